@@ -2,18 +2,15 @@
 
 #include "tenon/Repair/Selection/RepairGoals.h"
 
-#include "AssumptionText.h"
 #include "Diagnosis.h"
 #include "QuestionNames.h"
-#include "RepairText.h"
-#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
 
 #include "tenon/Core/Solver/Smt.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
-#include "tenon/Repair/TraceRemoval/SourceRepair.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -227,7 +224,7 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // The loop of the paper
+  // When the paper's loop is asked, and what is made of its answer
   //===--------------------------------------------------------------------===//
 
   AgrOptions loopOptions(const Budget &limits) const {
@@ -242,96 +239,50 @@ private:
     return options;
   }
 
-  static void takeProof(RepairAttempt &attempt, const RepairTarget &target, size_t copy, const AgrResult &learned) {
-    attempt.result.membershipQueries = learned.statistics.membershipQueries;
-    attempt.result.equivalenceQueries = learned.statistics.equivalenceQueries;
-    attempt.report.states = learned.component ? learned.component->fullSize() : 0;
-    if (std::optional<AssumptionReport> assumption = reportAssumption(target, copy, learned)) {
-      attempt.report.component = target.definition;
-      attempt.report.assumption = assumption->automaton.source;
-      attempt.result.assumptions = {*assumption};
+  RemovalQuestion askedOf(const std::string &component) const {
+    return {question.system, component, question.property, settings.check.meaning.reading};
+  }
+
+  static void takeProof(RepairAttempt &attempt, const LearnedProof &proof) {
+    attempt.result.membershipQueries = proof.membershipQueries;
+    attempt.result.equivalenceQueries = proof.equivalenceQueries;
+    attempt.report.states = proof.states;
+    if (proof.assumption) {
+      attempt.report.component = proof.component;
+      attempt.report.assumption = proof.assumption->automaton.source;
+      attempt.result.assumptions = {*proof.assumption};
     }
   }
 
   /// Adds the proof by an assumption to a text that is right.
   void learnAssumption(RepairAttempt &attempt, const Budget &limits) {
     LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings.sema, limits);
-    RepairQuestion asked = question;
-    if (asked.component.empty())
-      asked.component = attempt.report.component;
-    AgrOptions options = loopOptions(limits);
-    options.maxRepairs = 0;
-    if (std::optional<RepairTarget> target = expectedToStdOptional(targetOf(loaded, asked, settings)))
-      takeProof(attempt, *target, 0, repairComponent(target->system, target->copies.front(), options, limits));
-  }
-
-  /// Copies of a definition change together, so only one error trace is taken out, of the copy that moves last in it.
-  AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, const Budget &limits) const {
-    AgrOptions options = loopOptions(limits);
-    SearchAnswer answer;
-    if (target.copies.size() > 1)
-      answer = ErrorSearch(target.system, 0, {}, limits, options.maxWork).check(target.system.components.front());
-    for (const SystemStep &step : answer.run)
-      for (auto [mover, transition] : step.movers)
-        if (auto found = find(target.copies, mover); found != target.copies.end())
-          copy = static_cast<size_t>(found - target.copies.begin());
-    uint32_t position = target.copies[copy];
-    if (const ComponentModel *model = target.models[copy]) {
-      ComponentText source(target.system.components[position], *model, loaded.text());
-      options.hasPlaceFor = [=](Location location) { return source.hasPlaceFor(location); };
-      options.hasPlaceBefore = [=](ArrayRef<ProgramTransition> actions) { return source.hasPlaceBefore(actions); };
-    }
-    return answer.verdict == Verdict::Violated ? repairRun(target.system, position, answer.run, options, limits)
-                                               : repairComponent(target.system, position, options, limits);
-  }
-
-  static void takeSteps(RepairAttempt &attempt, const AgrResult &result) {
-    attempt.outcome = result.outcome;
-    attempt.result.reason = result.reason;
-    if (!result.cycle.empty()) {
-      attempt.report.cycle = result.cycle;
-      attempt.result.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") +
-                              " (--method=approximate or aggressive may)";
-    }
-    for (const RepairStep &step : result.repairs) {
-      const char *trigger = step.inEquivalenceQuery ? "equivalence query" : "membership query";
-      attempt.report.steps.push_back({trigger, step.trace, step.constraint, step.location});
-      attempt.report.details.push_back((step.constraint.empty() ? "a trace removed" : "[" + step.constraint + "]") +
-                                       " at " + step.location + ", because of " + step.trace + " (" + trigger + ")");
-    }
-    attempt.result.iterations = attempt.report.steps.size() + 1;
+    RemovalQuestion asked = askedOf(question.component.empty() ? attempt.report.component : question.component);
+    if (std::optional<LearnedProof> proof = learnProof(loaded, asked, loopOptions(limits), limits))
+      takeProof(attempt, *proof);
   }
 
   Expected<RepairAttempt> loopOn(const std::string &component, const Budget &limits) {
-    constexpr unsigned MaxRounds = 60;
+    RemovalOptions options{loopOptions(limits), settings.sema, settings.allowTrivial};
+    Expected<RemovalResult> removal = removeTraces(text, file, askedOf(component), options, budget, limits);
+    if (!removal)
+      return removal.takeError();
     RepairAttempt attempt;
-    RepairedText written{text.str()};
-    for (unsigned round = 0; round < MaxRounds; ++round) {
-      LoadedModel loaded(written.text, file, settings.sema, budget);
-      Expected<RepairTarget> target = targetOf(loaded, {question.system, component, question.property}, settings);
-      if (!target)
-        return target.takeError();
-      size_t copy = 0;
-      AgrResult result = loopOnce(loaded, *target, copy, limits);
-      attempt.report.component = target->definition;
-      takeProof(attempt, *target, copy, result);
-      takeSteps(attempt, result);
-      if (result.outcome == Outcome::Verified) {
-        bool isEmpty = isTrivial(target->system, target->system.components[target->copies.front()], {}, limits);
-        attempt.outcome = isEmpty ? Outcome::Trivial : Outcome::Repaired;
-        break;
-      }
-      if (!result.component ||
-          (result.outcome != Outcome::Repaired && (result.outcome != Outcome::Trivial || !settings.allowTrivial)))
-        return attempt;
-      if (Error error = writeRepair(loaded, *target, copy, *result.component, written)) {
-        unwritable = toString(std::move(error));
-        return undecided(attempt, unwritable);
-      }
-      if (target->copies.size() == 1)
-        break;
+    takeProof(attempt, removal->proof);
+    attempt.outcome = removal->outcome;
+    attempt.result.reason = removal->reason;
+    attempt.result.iterations = removal->steps.size() + 1;
+    attempt.report.component = removal->proof.component;
+    attempt.report.steps = removal->steps;
+    attempt.report.details = removal->details;
+    attempt.report.cycle = removal->cycle;
+    if (!removal->unwritable.empty()) {
+      unwritable = removal->unwritable;
+      return undecided(attempt, unwritable);
     }
-    return judged(std::move(attempt), written, loopMethod == RepairMethod::Approximate ? budget : limits);
+    if (!removal->written)
+      return attempt;
+    return judged(std::move(attempt), *removal->written, loopMethod == RepairMethod::Approximate ? budget : limits);
   }
 
   static RepairAttempt undecided(RepairAttempt attempt, std::string reason) {
@@ -359,14 +310,14 @@ private:
   }
 
   Expected<RepairAttempt> loopOnEach(const Budget &limits) {
-    Expected<RepairTarget> target = targetOf(original, question, settings);
-    if (!target)
-      return target.takeError();
-    if (!target->extended.empty())
-      return problem("'" + target->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
+    Expected<RemovalScope> scope = scopeOfRemoval(original, askedOf(question.component));
+    if (!scope)
+      return scope.takeError();
+    if (!scope->extended.empty())
+      return problem("'" + scope->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
                      "' does not know, such as guards, operations or buffers; --method=best knows them");
     std::vector<RepairAttempt> attempts;
-    for (const std::string &component : question.component.empty() ? target->editable : std::vector{question.component})
+    for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
       if (Error error = loopOn(component, limits).moveInto(attempts.emplace_back()))
         return error;
     return std::ranges::min(attempts, {}, &RepairAttempt::rank);
@@ -397,7 +348,7 @@ private:
     if (asWritten.verdict == Verdict::Unknown)
       return undecided({}, asWritten.reason);
     if (asWritten.verdict == Verdict::Holds || (asWritten.vacuous && !asWritten.counterexample)) {
-      if (Error error = targetOf(original, question, settings).takeError())
+      if (Error error = scopeOfRemoval(original, askedOf(question.component)).takeError())
         return error;
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
     }

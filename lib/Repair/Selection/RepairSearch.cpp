@@ -2,13 +2,15 @@
 
 #include "tenon/Repair/Selection/RepairSearch.h"
 
+#include "QuestionNames.h"
 #include "Regret.h"
 #include "RepairAnswers.h"
-#include "RepairTarget.h"
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -235,11 +237,13 @@ private:
       failure = std::move(run);
     if (&loaded == &original || failure)
       addComputed(*words);
-    if (&loaded == &original && words->guessesConditions && isTraceAim(question) && !question.property.empty())
+    if (&loaded == &original && words->guessesConditions && isTraceAim(question) && !question.property.empty() &&
+        isAboutSafety(question, original.theModel()))
       for (const ast::Definition *definition : words->editable)
         if (StringRef name = definition->name.name; original.theModel().findComponent(name))
-          abduced[name] = abducedConditions(original, {question.system, name.str(), question.property}, settings,
-                                            Allowance(budget, 3 * ProofSeconds, /*isTimed=*/true));
+          abduced[name] = abducedConditions(
+              original, {question.system, name.str(), question.property, settings.check.meaning.reading},
+              Allowance(budget, 3 * ProofSeconds, /*isTimed=*/true));
     words->conditions = abduced;
     std::vector<ModelEdit> edits = editsOf(*words);
     // A step that lacks its partner is as good as named.

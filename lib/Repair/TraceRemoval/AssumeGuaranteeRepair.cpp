@@ -2,8 +2,8 @@
 
 #include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
 
-#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
-#include "tenon/Repair/TraceRemoval/TraceBlocking.h"
+#include "ErrorSearch.h"
+#include "TraceBlocking.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,7 +1,7 @@
 //===- AssumptionText.h - Assumptions as source -----------------*- C++ -*-===//
 
-#ifndef TENON_LIB_REPAIR_SELECTION_ASSUMPTIONTEXT_H
-#define TENON_LIB_REPAIR_SELECTION_ASSUMPTIONTEXT_H
+#ifndef TENON_LIB_REPAIR_TRACEREMOVAL_ASSUMPTIONTEXT_H
+#define TENON_LIB_REPAIR_TRACEREMOVAL_ASSUMPTIONTEXT_H
 
 #include "RepairTarget.h"
 
@@ -16,4 +16,4 @@ Lts ltsOf(const Program &program, const std::shared_ptr<LabelTable> &labels);
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_SELECTION_ASSUMPTIONTEXT_H
+#endif // TENON_LIB_REPAIR_TRACEREMOVAL_ASSUMPTIONTEXT_H

@@ -1,6 +1,6 @@
 //===- ErrorSearch.cpp - Error traces with a component replaced -----------===//
 
-#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
+#include "ErrorSearch.h"
 
 #include "llvm/ADT/STLExtras.h"
 

@@ -1,7 +1,7 @@
-//===- tenon/Repair/TraceRemoval/ErrorSearch.h - Error traces with a component replaced -===//
+//===- ErrorSearch.h - Error traces with a component replaced -------------===//
 
-#ifndef TENON_REPAIR_TRACEREMOVAL_ERRORSEARCH_H
-#define TENON_REPAIR_TRACEREMOVAL_ERRORSEARCH_H
+#ifndef TENON_LIB_REPAIR_TRACEREMOVAL_ERRORSEARCH_H
+#define TENON_LIB_REPAIR_TRACEREMOVAL_ERRORSEARCH_H
 
 #include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
@@ -49,4 +49,4 @@ std::vector<SystemStep> transferred(llvm::ArrayRef<SystemStep> run, uint32_t com
 
 } // namespace tenon
 
-#endif // TENON_REPAIR_TRACEREMOVAL_ERRORSEARCH_H
+#endif // TENON_LIB_REPAIR_TRACEREMOVAL_ERRORSEARCH_H

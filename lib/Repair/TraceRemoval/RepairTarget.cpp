@@ -2,11 +2,6 @@
 
 #include "RepairTarget.h"
 
-#include "QuestionNames.h"
-
-#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
-#include "tenon/Repair/TraceRemoval/TraceBlocking.h"
-
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
@@ -28,8 +23,8 @@ namespace {
 
 class TargetFinder {
 public:
-  TargetFinder(LoadedModel &loadedModel, RepairQuestion asked, const RepairSettings &repairSettings)
-      : loaded(loadedModel), model(loadedModel.theModel()), question(std::move(asked)), settings(repairSettings) {}
+  TargetFinder(LoadedModel &loadedModel, RemovalQuestion asked)
+      : loaded(loadedModel), model(loadedModel.theModel()), question(std::move(asked)) {}
 
   Expected<RepairTarget> run();
 
@@ -40,8 +35,7 @@ private:
 
   LoadedModel &loaded;
   const Model &model;
-  RepairQuestion question;
-  const RepairSettings &settings;
+  RemovalQuestion question;
   RepairTarget target;
   std::vector<std::string> known; ///< Names of what could be repaired.
 };
@@ -129,7 +123,7 @@ Expected<RepairTarget> TargetFinder::run() {
   const SystemModel *system = model.findSystem(question.system);
   if (Error error = system ? addComponents(*system) : addNetwork())
     return error;
-  target.system.reading = settings.check.meaning.reading;
+  target.system.reading = question.reading;
   if (is_contained(target.editable, target.definition))
     return std::move(target);
   if (!target.copies.empty() || question.component.empty())
@@ -144,53 +138,8 @@ Expected<RepairTarget> TargetFinder::run() {
                  question.system + "' has " + join(known, ", "));
 }
 
-Expected<RepairTarget> targetOf(LoadedModel &loaded, const RepairQuestion &question, const RepairSettings &settings) {
-  return loaded.isGood() ? TargetFinder(loaded, question, settings).run() : loaded.failure();
-}
-
-std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQuestion &question,
-                                           const RepairSettings &settings, const Budget &budget) {
-  constexpr size_t MaxTraces = 6, MaxConditions = 12;
-  const SystemModel *data = loaded.theModel().findSystem(question.system);
-  std::optional<RepairTarget> target = data && isAboutSafety(question, loaded.theModel())
-                                           ? expectedToStdOptional(targetOf(loaded, question, settings))
-                                           : std::nullopt;
-  // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
-  if (!target || (!target->extended.empty() && whyInfinite(*data).empty()))
-    return {};
-  const ProgramSystem &system = target->system;
-  uint32_t position = target->copies.front();
-  AgrOptions options;
-  options.check.maxSets = 300;
-  ComponentRepair repair(system.components[position]);
-  TraceBlocker blocker(system, position, options, repair, budget);
-  std::vector<Term> found;
-  for (size_t i = 0; i < MaxTraces; ++i) {
-    SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
-    if (RepairStep step; !blocker.block(answer.run, step))
-      break;
-    append_range(found, blocker.considered);
-  }
-  // What stands in the end is about all of these traces, and so comes first.
-  for (const ComponentRepair::Gate &gate : repair.gates())
-    found.insert(found.begin(), gate.condition);
-  // One trace has one value of a counter, where a person would write a bound.
-  for (Term term : std::exchange(found, {})) {
-    if (Term equal = system.terms->notOf(term);
-        equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
-      for (unsigned side : {0, 1})
-        found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
-    // A part may be enough, where the rest holds anyway.
-    if (term->op() == TermOp::And)
-      append_range(found, term->operands());
-    found.push_back(term);
-  }
-  std::vector<std::string> conditions;
-  for (Term term : found)
-    if (std::string text = printWithin(repair.program(), term, system.variables);
-        conditions.size() < MaxConditions && !is_contained(conditions, text))
-      conditions.push_back(std::move(text));
-  return conditions;
+Expected<RepairTarget> targetOf(LoadedModel &loaded, const RemovalQuestion &question) {
+  return loaded.isGood() ? TargetFinder(loaded, question).run() : loaded.failure();
 }
 
 //===----------------------------------------------------------------------===//

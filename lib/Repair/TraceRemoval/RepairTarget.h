@@ -1,10 +1,10 @@
 //===- RepairTarget.h - What a repair is about ------------------*- C++ -*-===//
 
-#ifndef TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H
-#define TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H
+#ifndef TENON_LIB_REPAIR_TRACEREMOVAL_REPAIRTARGET_H
+#define TENON_LIB_REPAIR_TRACEREMOVAL_REPAIRTARGET_H
 
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Repair/Selection/Versions.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 
 namespace tenon {
 
@@ -23,13 +23,7 @@ struct RepairTarget {
 
 /// Lowers the system and finds the component, which may be named by its definition or by its place in the system.
 /// Without a name it is the first editable one. Systems without data become programs without variables.
-llvm::Expected<RepairTarget> targetOf(LoadedModel &loaded, const RepairQuestion &question,
-                                      const RepairSettings &settings);
-
-/// The conditions that abduction finds for the error traces of the question's component, in its own names. There are
-/// none where the paper's loop does not apply.
-std::vector<std::string> abducedConditions(LoadedModel &loaded, const RepairQuestion &question,
-                                           const RepairSettings &settings, const Budget &budget);
+llvm::Expected<RepairTarget> targetOf(LoadedModel &loaded, const RemovalQuestion &question);
 
 /// The program with the labels of `own`, whose locations and transitions are those of `lowered`, the component as the
 /// system has it. Nullopt if a label of the program has none.
@@ -41,4 +35,4 @@ std::vector<ProgramVariable> withOwnNames(const ProgramSystem &system, uint32_t 
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_SELECTION_REPAIRTARGET_H
+#endif // TENON_LIB_REPAIR_TRACEREMOVAL_REPAIRTARGET_H

@@ -1,9 +1,9 @@
 //===- TraceBlocking.cpp - A constraint for an error trace ----------------===//
 
-#include "tenon/Repair/TraceRemoval/TraceBlocking.h"
+#include "TraceBlocking.h"
 
+#include "ErrorSearch.h"
 #include "RegionShape.h"
-#include "tenon/Repair/TraceRemoval/ErrorSearch.h"
 
 #include "tenon/Core/Solver/ReadableTerm.h"
 

@@ -1,7 +1,7 @@
-//===- tenon/Repair/TraceRemoval/TraceBlocking.h - A constraint for an error trace -===//
+//===- TraceBlocking.h - A constraint for an error trace ------------------===//
 
-#ifndef TENON_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H
-#define TENON_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H
+#ifndef TENON_LIB_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H
+#define TENON_LIB_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H
 
 #include "tenon/Repair/TraceRemoval/Abduction.h"
 #include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
@@ -48,4 +48,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H
+#endif // TENON_LIB_REPAIR_TRACEREMOVAL_TRACEBLOCKING_H

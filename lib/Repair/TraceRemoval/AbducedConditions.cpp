@@ -1,0 +1,57 @@
+//===- AbducedConditions.cpp - Conditions for the search for edits --------===//
+
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
+
+#include "ErrorSearch.h"
+#include "RepairTarget.h"
+#include "TraceBlocking.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQuestion &question, const Budget &budget) {
+  constexpr size_t MaxTraces = 6, MaxConditions = 12;
+  const SystemModel *data = loaded.theModel().findSystem(question.system);
+  std::optional<RepairTarget> target = data ? expectedToStdOptional(targetOf(loaded, question)) : std::nullopt;
+  // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
+  if (!target || (!target->extended.empty() && whyInfinite(*data).empty()))
+    return {};
+  const ProgramSystem &system = target->system;
+  uint32_t position = target->copies.front();
+  AgrOptions options;
+  options.check.maxSets = 300;
+  ComponentRepair repair(system.components[position]);
+  TraceBlocker blocker(system, position, options, repair, budget);
+  std::vector<Term> found;
+  for (size_t i = 0; i < MaxTraces; ++i) {
+    SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
+    if (RepairStep step; !blocker.block(answer.run, step))
+      break;
+    append_range(found, blocker.considered);
+  }
+  // What stands in the end is about all of these traces, and so comes first.
+  for (const ComponentRepair::Gate &gate : repair.gates())
+    found.insert(found.begin(), gate.condition);
+  // One trace has one value of a counter, where a person would write a bound.
+  for (Term term : std::exchange(found, {})) {
+    if (Term equal = system.terms->notOf(term);
+        equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
+      for (unsigned side : {0, 1})
+        found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
+    // A part may be enough, where the rest holds anyway.
+    if (term->op() == TermOp::And)
+      append_range(found, term->operands());
+    found.push_back(term);
+  }
+  std::vector<std::string> conditions;
+  for (Term term : found)
+    if (std::string text = printWithin(repair.program(), term, system.variables);
+        conditions.size() < MaxConditions && !is_contained(conditions, text))
+      conditions.push_back(std::move(text));
+  return conditions;
+}
+
+} // namespace tenon

@@ -1,0 +1,114 @@
+//===- TraceRemoval.cpp - The paper's loop on a text ----------------------===//
+
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
+
+#include "AssumptionText.h"
+#include "ErrorSearch.h"
+#include "RepairText.h"
+
+#include "tenon/Repair/TraceRemoval/SourceRepair.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion &question) {
+  Expected<RepairTarget> target = targetOf(loaded, question);
+  if (!target)
+    return target.takeError();
+  return RemovalScope{target->editable, target->extended};
+}
+
+/// The assumption of an earlier round stays if this one has none.
+static void takeProof(LearnedProof &proof, const RepairTarget &target, size_t copy, const AgrResult &learned) {
+  proof.component = target.definition;
+  proof.states = learned.component ? learned.component->fullSize() : 0;
+  proof.membershipQueries = learned.statistics.membershipQueries;
+  proof.equivalenceQueries = learned.statistics.equivalenceQueries;
+  if (std::optional<AssumptionReport> assumption = reportAssumption(target, copy, learned))
+    proof.assumption = std::move(assumption);
+}
+
+std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestion &question, AgrOptions options,
+                                       const Budget &budget) {
+  std::optional<RepairTarget> target = expectedToStdOptional(targetOf(loaded, question));
+  if (!target)
+    return std::nullopt;
+  options.maxRepairs = 0;
+  LearnedProof proof;
+  takeProof(proof, *target, 0, repairComponent(target->system, target->copies.front(), options, budget));
+  return proof;
+}
+
+/// Copies of a definition change together, so only one error trace is taken out, of the copy that moves last in it.
+static AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, AgrOptions options,
+                          const Budget &limits) {
+  SearchAnswer answer;
+  if (target.copies.size() > 1)
+    answer = ErrorSearch(target.system, 0, {}, limits, options.maxWork).check(target.system.components.front());
+  for (const SystemStep &step : answer.run)
+    for (auto [mover, transition] : step.movers)
+      if (auto found = find(target.copies, mover); found != target.copies.end())
+        copy = static_cast<size_t>(found - target.copies.begin());
+  uint32_t position = target.copies[copy];
+  if (const ComponentModel *model = target.models[copy]) {
+    ComponentText source(target.system.components[position], *model, loaded.text());
+    options.hasPlaceFor = [=](Location location) { return source.hasPlaceFor(location); };
+    options.hasPlaceBefore = [=](ArrayRef<ProgramTransition> actions) { return source.hasPlaceBefore(actions); };
+  }
+  return answer.verdict == Verdict::Violated ? repairRun(target.system, position, answer.run, options, limits)
+                                             : repairComponent(target.system, position, options, limits);
+}
+
+static void takeSteps(RemovalResult &removal, const AgrResult &result) {
+  removal.outcome = result.outcome;
+  removal.reason = result.reason;
+  if (!result.cycle.empty()) {
+    removal.cycle = result.cycle;
+    removal.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") +
+                     " (--method=approximate or aggressive may)";
+  }
+  for (const RepairStep &step : result.repairs) {
+    const char *trigger = step.inEquivalenceQuery ? "equivalence query" : "membership query";
+    removal.steps.push_back({trigger, step.trace, step.constraint, step.location});
+    removal.details.push_back((step.constraint.empty() ? "a trace removed" : "[" + step.constraint + "]") + " at " +
+                              step.location + ", because of " + step.trace + " (" + trigger + ")");
+  }
+}
+
+Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const RemovalQuestion &question,
+                                     const RemovalOptions &options, const Budget &budget, const Budget &limits) {
+  using enum AgrResult::Outcome;
+  constexpr unsigned MaxRounds = 60;
+  RemovalResult removal;
+  RepairedText written{text.str()};
+  for (unsigned round = 0; round < MaxRounds; ++round) {
+    LoadedModel loaded(written.text, file, options.sema, budget);
+    Expected<RepairTarget> target = targetOf(loaded, question);
+    if (!target)
+      return target.takeError();
+    size_t copy = 0;
+    AgrResult result = loopOnce(loaded, *target, copy, options.loop, limits);
+    takeProof(removal.proof, *target, copy, result);
+    takeSteps(removal, result);
+    if (result.outcome == Verified) {
+      bool isEmpty = isTrivial(target->system, target->system.components[target->copies.front()], {}, limits);
+      removal.outcome = isEmpty ? Trivial : Repaired;
+      break;
+    }
+    if (!result.component || (result.outcome != Repaired && (result.outcome != Trivial || !options.allowTrivial)))
+      return removal;
+    if (Error error = writeRepair(loaded, *target, copy, *result.component, written)) {
+      removal.unwritable = toString(std::move(error));
+      return removal;
+    }
+    if (target->copies.size() == 1)
+      break;
+  }
+  removal.written = std::move(written);
+  return removal;
+}
+
+} // namespace tenon
