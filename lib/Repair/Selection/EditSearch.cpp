@@ -2,8 +2,12 @@
 
 #include "tenon/Repair/Selection/EditSearch.h"
 
+#include "RepairLog.h"
+
 #include "tenon/Support/Parcel.h"
 #include "tenon/Support/WorkerPool.h"
+
+#include "llvm/Support/FormatVariadic.h"
 
 #include <deque>
 #include <map>
@@ -21,8 +25,8 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, depth, unmended, flaws, distance] = look.assessment;
-  parcel.carry(outcome, loses, harms, depth, unmended, flaws, distance, look.work);
+  auto &[outcome, loses, harms, depth, unmended, flaws, distance, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, depth, unmended, flaws, distance, notes, look.work);
 }
 
 class EditSearch {
@@ -45,6 +49,7 @@ public:
     std::vector<Revision *> best = proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/true);
     if (best.empty() && options.takesTrivial)
       best = proveBest(1, /*counts=*/false, /*isPatient=*/false);
+    logOrder(best);
     for (Revision *revision : best) {
       FoundRepair &repair = result.repairs.emplace_back(revision->repair);
       repair.counts = revision->counts();
@@ -102,6 +107,9 @@ private:
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates);
     if (version.lowering())
       look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
+    // Some errors show only when the judge lowers the version.
+    if (isRepairLogged() && !version.lowering())
+      look.assessment.notes = {"it does not compile: " + version.firstError()};
     look.work = std::exchange(judge.work, before) - before + version.work;
     return look;
   }
@@ -154,22 +162,38 @@ private:
            proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/false).size() == options.alternatives;
   }
 
-  void expand(const Revision &parent, LoadedModel &base, uint64_t limit) {
-    Mentions mentions(base);
+  /// Returns the edits of a text that go with the edits that it has already.
+  std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
     std::vector<ModelEdit> edits = judge.editsFor(base, mentions);
-    bool isFirst = parent.repair.changes.empty();
+    auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
+      filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
+    };
+    // What has passed with a new fault may only lack an `unlock()` on some way out.
+    if (parent.outcome >= Outcome::Passes)
+      leaveOut("a text that passes gets only another call in the same definition", [&](const ModelEdit &edit) {
+        return edit.kind != EditKind::Insert || !StringRef(edit.changes.front().text).contains("()") ||
+               edit.definition != parent.repair.changes.back().definition;
+      });
+    if (parent.repair.changes.empty())
+      return edits;
     // Two large edits, or two that add something, are no slip but another design. With a second edit, one of values can
     // pass any test.
-    erase_if(edits, [&](const ModelEdit &edit) {
-      // What has passed with a new fault may only lack an `unlock()` on some way out.
-      if (parent.outcome >= Outcome::Passes &&
-          (edit.kind != EditKind::Insert || !StringRef(edit.changes.front().text).contains("()") ||
-           edit.definition != parent.repair.changes.back().definition))
-        return true;
-      return !isFirst &&
-             (edit.weight() > SmallWeight || edit.changesValues ||
-              (parent.has(Adding) && is_contained(Adding, edit.kind)) || !canWin(weightAfter(parent, edit.weight())));
+    leaveOut("a further edit must be small, keep the values, and not add something again", [&](const ModelEdit &edit) {
+      return edit.weight() > SmallWeight || edit.changesValues ||
+             (parent.has(Adding) && is_contained(Adding, edit.kind));
     });
+    leaveOut("the best repair so far is lighter",
+             [&](const ModelEdit &edit) { return !canWin(weightAfter(parent, edit.weight())); });
+    return edits;
+  }
+
+  void expand(const Revision &parent, LoadedModel &base, uint64_t limit) {
+    bool isFirst = parent.repair.changes.empty();
+    if (!isFirst)
+      logRepair([&] { return "going on from: " + describeRevision(parent); });
+    Mentions mentions(base);
+    std::vector<ModelEdit> edits = candidatesFor(parent, base, mentions);
+    logCandidates(edits);
     std::ranges::stable_sort(edits, {}, &ModelEdit::weight);
     ArrayRef<ModelEdit> rest = edits;
     // The batches grow, so that a search whose looks are dear stops in time.
@@ -180,8 +204,12 @@ private:
            !rest.empty() && rest.front().weight() == weight && batch.size() < size; rest = rest.drop_front())
         if (judge.canHelp(rest.front()))
           batch.push_back(&rest.front());
+        else
+          logUntried(rest.front(), base.text(), "the counterexample does not come to this place");
       uint64_t before = judge.work;
       std::vector<Look> looks = lookAt(batch, parent, base, mentions);
+      if (isRepairLogged() && budget.exceeded() != Budget::Limit::None)
+        logRepair([] { return "the budget has ended, so the next edits may fail only for that reason"; });
       for (auto [edit, look] : zip(batch, looks))
         keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
       size = judge.work - before < options.maxWork / 50 ? std::min(2 * size, BatchSize) : 2 * SliceSize;
@@ -190,6 +218,10 @@ private:
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
     }
+    if (isRepairLogged())
+      logUntried(rest, base.text(),
+                 mayGoOn(limit) ? "a repair is in hand, and little is to be gained"
+                                : "the work or the budget has run out");
     result.triedAll |= isFirst && rest.empty();
   }
 
@@ -197,10 +229,15 @@ private:
     ++result.candidates;
     judge.work += look.work;
     result.refuted += look.assessment.outcome < Outcome::Passes;
+    auto assessed = [&] {
+      Revision revision = revised(parent, edit, changed);
+      static_cast<Assessment &>(revision) = look.assessment;
+      return revision;
+    };
+    logRepair([&] { return "tried: " + describeRevision(assessed()); });
     if (look.assessment.outcome == Outcome::Fails)
       return;
-    Revision revision = revised(parent, edit, changed);
-    static_cast<Assessment &>(revision) = look.assessment;
+    Revision revision = assessed();
     if (parent.repair.changes.empty())
       result.suspects.insert(revision.repair.changes.front().line);
     if (revision.outcome == Outcome::Passes || (edit.weight() <= SmallWeight && !edit.changesValues))
@@ -245,6 +282,7 @@ private:
       if (isWanted && isDue) {
         ++result.proved;
         judge.prove(revision, isPatient);
+        logRepair([&] { return "checked in full: " + describeRevision(revision); });
         continue;
       }
       if (isWanted)
@@ -252,6 +290,41 @@ private:
       open.erase(first);
     }
     return best;
+  }
+
+  /// Says whether and why proveBest() has taken a text that passes. It asks the judge nothing, so it changes no result.
+  std::string standingOf(const Revision &revision, ArrayRef<Revision *> best) const {
+    if (is_contained(best, &revision))
+      return revision.counts() ? "chosen" : "chosen for lack of one that counts";
+    if (!revision.counts())
+      return "does not count";
+    if (hasNeedlessEdit(revision))
+      return "a part of it is enough";
+    for (const Revision *better : best)
+      if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
+        return "behaves like a better one";
+    if (best.size() == options.alternatives && best.back()->counts() && best.back()->rank() <= revision.rank())
+      return best.back()->rank() == revision.rank() ? "ties with one that was tried earlier" : "ranks lower";
+    return "no proof within the work";
+  }
+
+  /// Logs all texts that pass in the order of preference, beginning with those that count.
+  void logOrder(ArrayRef<Revision *> best) const {
+    if (!isRepairLogged())
+      return;
+    std::vector<const Revision *> passing;
+    for (const Revision &revision : revisions)
+      if (revision.outcome >= Outcome::Passes)
+        passing.push_back(&revision);
+    std::ranges::stable_sort(passing, {}, [](const Revision *one) { return std::pair(!one->counts(), one->rank()); });
+    logRepair([&] {
+      return formatv("final order of the {0} of {1} edits that pass", passing.size(), result.candidates).str();
+    });
+    size_t place = 0;
+    for (const Revision *revision : passing)
+      logRepair([&] {
+        return formatv("place {0}, {1}: {2}", ++place, standingOf(*revision, best), describeRevision(*revision)).str();
+      });
   }
 
   /// These few texts with so many edits come closest: those that pass with moved steps but have a new fault, and of
@@ -275,6 +348,7 @@ private:
       if (++weighed > MaxWeighed || !mayGoOn(options.maxWork))
         return true;
       judge.weigh(*revision);
+      logRepair([&] { return "weighed for a further edit: " + describeRevision(*revision); });
       return revision->loses;
     });
     std::vector<Revision> parents;

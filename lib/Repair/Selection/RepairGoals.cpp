@@ -4,6 +4,7 @@
 
 #include "Diagnosis.h"
 #include "QuestionNames.h"
+#include "RepairLog.h"
 
 #include "tenon/Core/Solver/Smt.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -267,6 +268,12 @@ private:
     Expected<RemovalResult> removal = removeTraces(text, file, askedOf(component), options, budget, limits);
     if (!removal)
       return removal.takeError();
+    logRepair([&] {
+      std::vector<std::string> findings{outcomeName(removal->outcome).str(), removal->reason, removal->unwritable};
+      erase(findings, "");
+      append_range(findings, removal->details);
+      return formatv("method {0} on {1}: {2}", repairMethodName(loopMethod), component, join(findings, "; ")).str();
+    });
     RepairAttempt attempt;
     takeProof(attempt, removal->proof);
     attempt.outcome = removal->outcome;

@@ -5,6 +5,7 @@
 #include "QuestionNames.h"
 #include "Regret.h"
 #include "RepairAnswers.h"
+#include "RepairLog.h"
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Front/Syntax/Tokens.h"
@@ -14,6 +15,7 @@
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -92,6 +94,7 @@ public:
     // The faulty model is looked at before there are workers, so that they need not each do it.
     if (Revision unchanged; asWritten.verdict == Verdict::Violated &&
                             regret.weigh(unchanged, question.system, original.lowering(), ShortWork, true, work)) {
+      logRepair([&] { return "searching for edits, since " + describeFailure(question, asWritten); });
       // A goal that is only vacuous stays that, unless a repair counts.
       bool isVacuous = asWritten.vacuous && !asWritten.counterexample;
       static_cast<EditSearchResult &>(result) = searchEdits(
@@ -120,6 +123,7 @@ public:
     Revision revision;
     revision.repair.text = text;
     proveWithin(revision, budget);
+    logRepair([&] { return "checked in full: " + describeRevision(revision); });
     revision.repair.counts = revision.counts();
     return revision.outcome == Outcome::Proved && certify(revision.repair) ? std::optional(revision.repair)
                                                                            : std::nullopt;
@@ -131,6 +135,12 @@ private:
     RepairQuestion question;
     Verdict before;
     std::vector<BadRun> known, recent; ///< These are the counterexamples of proofs, and those of the last looks.
+  };
+
+  /// A counterexample that is known or quickly found.
+  struct Refutation {
+    size_t depth = 0;   ///< Its length, or 0 if the version fails as the text before the edit did.
+    std::string forLog; ///< It is made only while repairs are logged.
   };
 
   /// Whether one run to ERROR or to a deadlock is a counterexample.
@@ -177,8 +187,10 @@ private:
         StringRef text = edit.changes.front().text;
         bool skips = text.ltrim("{ ").starts_with("if (");
         // Between two calls, a lock may be let go.
-        if (skips && text.count("();") > 1)
+        if (skips && text.count("();") > 1) {
+          logUntried(edit, words.text, "it would skip several calls");
           continue;
+        }
         if (skips)
           edit.ownWeight = SmallWeight + 1;
         edit.familiarity = edits == &computed.beaten ? -1 : 0;
@@ -254,11 +266,15 @@ private:
             return isAlnum(c) || c == '_' || c == '.';
           }))))
         edit.ownWeight = weightOf({});
-    spareTests(edits, *words, regret.forbiddenWords());
+    filterEdits(edits, words->text, "it would switch a test off",
+                [&] { spareTests(edits, *words, regret.forbiddenWords()); });
     if (isRace)
-      spareResults(edits, *words);
-    erase_if(edits, [&](const ModelEdit &edit) {
-      return (edit.kind == EditKind::Recast && question.component.empty()) || (options.allows && !options.allows(edit));
+      filterEdits(edits, words->text, "it would forge the result of a race", [&] { spareResults(edits, *words); });
+    filterEdits(edits, words->text, "the question or the options do not allow it", [&] {
+      erase_if(edits, [&](const ModelEdit &edit) {
+        return (edit.kind == EditKind::Recast && question.component.empty()) ||
+               (options.allows && !options.allows(edit));
+      });
     });
     // A goal that looks at values is there to judge them, so that changing them is the last resort.
     for (ModelEdit &edit : edits)
@@ -325,21 +341,31 @@ private:
           numbers.push_back(value.scalar());
   }
 
-  /// The length of a counterexample that is known or quickly found. It is 0 if it is `same`. `found` gets the run.
-  std::optional<size_t> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr) {
+  static Refutation refutationOf(size_t depth, function_ref<std::string()> describe) {
+    return {depth, isRepairLogged() ? describe() : ""};
+  }
+
+  /// Looks for a counterexample, and first tries whether `same` is one. `found` gets any other run.
+  std::optional<Refutation> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr,
+                                   const BadRun *same = nullptr) {
     if (!isTraceAim(aim.question)) {
       // To find out that the components are small by themselves takes longer than to search their system.
       lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
       std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
       lowering.setMaxStates(DefaultMaxStates);
       work += ShortWork / 10 + (answer ? answer->statistics.transitions : 0);
-      return answer && answer->verdict != Verdict::Violated
-                 ? std::nullopt
-                 : std::optional(answer && answer->counterexample ? answer->counterexample->trace.size() : 0);
+      if (!answer)
+        return refutationOf(0, [] { return "it does not compile"; });
+      if (answer->verdict != Verdict::Violated)
+        return std::nullopt;
+      return refutationOf(answer->counterexample ? answer->counterexample->trace.size() : 0,
+                          [&] { return describeFailure(aim.question, *answer); });
     }
     std::unique_ptr<StateSpace> space = regret.spaceFor(aim.question.system, aim.question.property, lowering);
+    if (!space && lowering.theDiagnostics().hasErrors())
+      return refutationOf(0, [] { return "it does not compile"; });
     if (!space)
-      return lowering.theDiagnostics().hasErrors() ? std::optional(0) : std::nullopt;
+      return std::nullopt;
     bool isSame = same && goesAsBadly(*space, *same);
     std::optional<BadRun> run;
     for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
@@ -351,8 +377,16 @@ private:
     work += space->work;
     if (found && run)
       *found = *run;
-    return isSame ? std::optional<size_t>(0) : run ? std::optional(run->steps.size()) : std::nullopt;
+    if (!isSame && !run)
+      return std::nullopt;
+    return refutationOf(isSame ? 0 : run->steps.size(), [&] {
+      return formatv("'{0}' is {1}violated within {2}", aim.question.statement(), isSame ? "still " : "",
+                     describeRun(isSame ? *same : *run, *settings.sema.labels))
+          .str();
+    });
   }
+
+  static std::string describeUntouched(const Aim &aim) { return "'" + aim.question.statement() + "' stays violated"; }
 
   void forget() override {
     for (Aim &aim : aims)
@@ -361,21 +395,35 @@ private:
 
   Assessment look(Lowering &version, const Revision &edited) override {
     Revision revision = edited;
-    if (std::optional<size_t> depth = refute(aims.front(), version, nullptr, failure ? &*failure : nullptr))
-      return {.outcome = *depth == 0 ? Outcome::Fails : Outcome::FailsLater, .depth = static_cast<uint32_t>(*depth)};
+    Assessment failed;
+    if (std::optional<Refutation> refuted = refute(aims.front(), version, nullptr, failure ? &*failure : nullptr)) {
+      failed.outcome = refuted->depth == 0 ? Outcome::Fails : Outcome::FailsLater;
+      failed.depth = static_cast<uint32_t>(refuted->depth);
+      noteForLog(failed, [&] { return refuted->forLog; });
+      return failed;
+    }
     std::optional<Behavior> behavior = regret.weigh(revision, question.system, version, ShortWork, true, work);
-    if (behavior && behavior->deadlock && question.kind == Goal::Kind::DeadlockFree)
-      return {};
+    if (behavior && behavior->deadlock && question.kind == Goal::Kind::DeadlockFree) {
+      noteForLog(failed,
+                 [&] { return "it deadlocks after " + describeRun(*behavior->deadlock, *settings.sema.labels); });
+      return failed;
+    }
     revision.outcome = Outcome::Passes;
 
     for (Aim &aim : drop_begin(aims)) {
       bool isChanged = revision.changed.contains(aim.question.system);
       if (revision.loses || aim.before == Verdict::Unknown)
         continue;
-      bool fails = isChanged ? refute(aim, version).has_value() : aim.before == Verdict::Violated;
+      std::optional<Refutation> refuted = isChanged ? refute(aim, version) : std::nullopt;
+      bool fails = isChanged ? refuted.has_value() : aim.before == Verdict::Violated;
+      if (fails)
+        noteForLog(revision, [&] { return refuted ? refuted->forLog : describeUntouched(aim); });
       revision.harms |= fails && aim.before == Verdict::Holds;
       revision.unmended += fails;
     }
+    // Only the assessment leaves a look, so it takes the costs along.
+    if (isRepairLogged())
+      append_range(revision.notes, revision.repair.costs);
     return revision;
   }
 
@@ -418,8 +466,12 @@ private:
     LoadedModel loaded(repair.text, file, settings.sema, allowance);
     // An earlier proof may have found a counterexample since.
     revision.outcome = Outcome::Fails;
-    if (!loaded.isGood() || (isTraceAim(question) && refute(aims.front(), loaded.lowering())))
-      return;
+    revision.notes.clear();
+    if (!loaded.isGood())
+      return noteForLog(revision, [] { return "it does not compile"; });
+    if (std::optional<Refutation> refuted =
+            isTraceAim(question) ? refute(aims.front(), loaded.lowering()) : std::nullopt)
+      return noteForLog(revision, [&] { return refuted->forLog; });
     repair.costs.clear();
     repair.isCompared = true;
     revision.loses = revision.harms = false;
@@ -431,12 +483,16 @@ private:
       bool isAsked = &aim == &aims.front();
       if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
         revision.unmended += aim.before == Verdict::Violated;
+        if (aim.before == Verdict::Violated)
+          noteForLog(revision, [&] { return describeUntouched(aim); });
         continue;
       }
       std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), settings,
                                                    /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
       if (!answer)
-        return;
+        return noteForLog(revision, [] { return "it does not compile"; });
+      if (answer->verdict != Verdict::Holds)
+        noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
       // A decision diagram counts transitions that it has never taken.
       work += ShortWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
       learn(aim, *answer, /*takesValues=*/false);
@@ -528,6 +584,11 @@ private:
                                        : std::nullopt;
     repair.certified = answer ? answer->certified : false;
     repair.isAfterTranslation = answer && answer->isAfterTranslation;
+    if (repair.certified == false)
+      logRepair([&] {
+        auto descriptions = map_range(repair.changes, std::mem_fn(&FoundRepair::Change::description));
+        return "dropped, since its certificate fails: " + join(descriptions, " + ");
+      });
     return repair.certified.value_or(true);
   }
 

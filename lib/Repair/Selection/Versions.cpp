@@ -112,6 +112,13 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
 }
 
+std::string ModelVersion::firstError() const {
+  for (const Diagnostic &diagnostic : diagnostics.all())
+    if (diagnostic.severity == Severity::Error)
+      return diagnostic.message;
+  return "";
+}
+
 /// The labels that a leaf could write to take part in one of these, or that it has already.
 static std::vector<std::string> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
   std::set<std::string> names;

@@ -2,7 +2,7 @@
 //
 // Repairs and the hints of a grade are found by one search. It tries the lightest edits first, and proves those that
 // pass in the order of preference, which docs/repair.md explains. Where no single edit is enough, it goes on from the
-// few that come closest.
+// few that come closest. With TENON_LOG=repair, it says what becomes of each edit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -50,6 +50,8 @@ struct Assessment {
   uint32_t unmended = 0; ///< So many other goals are still violated.
   uint32_t flaws = 0;    ///< It counts ERROR, deadlock, stuck threads, and actions that are dead or lack a partner.
   double distance = 0;   ///< It differs in so many short runs from what it should be like.
+  /// These say why it fails, or which other goals it violates. They are made only while repairs are logged.
+  std::vector<std::string> notes = {};
 
   bool counts() const { return !loses && !harms; }
 };

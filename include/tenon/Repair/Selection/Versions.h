@@ -35,6 +35,8 @@ public:
 
   /// Null if the text has an error.
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
+  /// The message of the first error, or nothing if there is none.
+  std::string firstError() const;
 
   llvm::StringSet<> changed;
   uint64_t work = 0; ///< As StateSpace::work.

@@ -1,0 +1,139 @@
+//===- RepairLog.cpp - How repairs are ranked and rejected ----------------===//
+
+#include "RepairLog.h"
+
+#include "tenon/Support/Plural.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+void logRepair(function_ref<std::string()> line) {
+  if (!isRepairLogged())
+    return;
+  // The description of an edit may quote several lines of the model.
+  std::string text = line();
+  std::ranges::replace_if(
+      text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  writeLog(LogTopic::Repair, text);
+}
+
+void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
+  if (isRepairLogged())
+    assessment.notes.push_back(note());
+}
+
+static StringRef editKindName(EditKind kind) {
+  static constexpr StringLiteral Names[] = {"operator", "exchange", "number",  "sibling", "guard",    "leave out",
+                                            "insert",   "borrow",   "narrow",  "remove",  "operand",  "next state",
+                                            "widen",    "move",     "enclose", "copy",    "alphabet", "invent",
+                                            "turns",    "reshape",  "replace", "offer",   "recast"};
+  static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
+  return Names[static_cast<size_t>(kind)];
+}
+
+static std::string describeChange(const FoundRepair::Change &change, EditKind kind) {
+  return formatv("{0}{1}line {2}, {3} ({4})", change.definition, change.definition.empty() ? "" : ", ", change.line,
+                 change.description, editKindName(kind));
+}
+
+void logCandidates(ArrayRef<ModelEdit> edits) {
+  logRepair([&] {
+    std::map<EditKind, size_t> counts;
+    for (const ModelEdit &edit : edits)
+      ++counts[edit.kind];
+    std::string line = countOf(edits.size(), "candidate");
+    for (auto [kind, count] : counts)
+      line += formatv("{0} {1} {2}", kind == counts.begin()->first ? ":" : ",", editKindName(kind), count);
+    return line;
+  });
+}
+
+void logUntried(ArrayRef<ModelEdit> edits, StringRef text, StringRef why) {
+  if (!isRepairLogged())
+    return;
+  for (const ModelEdit &edit : edits)
+    logRepair([&] {
+      auto line = static_cast<unsigned>(text.take_front(edit.changes.front().offset).count('\n') + 1);
+      return formatv("not tried: {0}: {1} [weight {2}]",
+                     describeChange({edit.definition.str(), edit.description, line}, edit.kind), why, edit.weight())
+          .str();
+    });
+}
+
+static bool changesTheSame(const ModelEdit &one, const ModelEdit &other) {
+  auto membersOf = [](const SourceEdit &change) { return std::tie(change.offset, change.length, change.text); };
+  return one.kind == other.kind && std::ranges::equal(one.changes, other.changes, {}, membersOf, membersOf);
+}
+
+void filterEdits(std::vector<ModelEdit> &edits, StringRef text, StringRef why, function_ref<void()> filter) {
+  std::vector<ModelEdit> before;
+  if (isRepairLogged())
+    before = edits;
+  filter();
+  ArrayRef<ModelEdit> kept = edits;
+  for (const ModelEdit &edit : before)
+    if (!kept.empty() && changesTheSame(edit, kept.front()))
+      kept = kept.drop_front();
+    else
+      logUntried(edit, text, why);
+}
+
+std::string describeEdits(const Revision &revision) {
+  std::vector<std::string> edits;
+  for (auto [change, kind] : zip(revision.repair.changes, revision.kinds))
+    edits.push_back(describeChange(change, kind));
+  return edits.empty() ? "the whole text" : join(edits, " + ");
+}
+
+static std::string describeOutcome(const Assessment &assessment) {
+  static constexpr StringLiteral Outcomes[] = {"fails", "fails later", "passes", "is undecided", "is proved"};
+  std::string text = Outcomes[static_cast<size_t>(assessment.outcome)].str();
+  if (assessment.loses)
+    text += ", but loses behavior";
+  if (assessment.harms)
+    text += assessment.loses ? " and has a new fault" : ", but has a new fault";
+  return text;
+}
+
+/// The keys are those of Revision::rank, in its order. Some are found out only for a text that passes.
+static std::string describeKeys(const Revision &revision) {
+  std::string ofEdits = formatv("weight {0}, familiarity {1}", revision.weight, revision.familiarity);
+  if (revision.outcome == Assessment::Outcome::Fails)
+    return ofEdits;
+  if (revision.outcome == Assessment::Outcome::FailsLater)
+    return formatv("{0}, depth {1}", ofEdits, revision.depth);
+  return formatv("unmended {0}, flaws {1}, {2}, distance {3:f3}", revision.unmended, revision.flaws, ofEdits,
+                 revision.distance);
+}
+
+std::string describeRevision(const Revision &revision) {
+  std::vector<std::string> findings{describeOutcome(revision)};
+  append_range(findings, revision.notes);
+  append_range(findings, revision.repair.costs);
+  return formatv("{0}: {1} [{2}]", describeEdits(revision), join(findings, "; "), describeKeys(revision));
+}
+
+static std::string listSteps(ArrayRef<Run::Step> steps) {
+  std::vector<std::string> actions;
+  for (const Run::Step &step : steps)
+    actions.push_back(step.hiddenAction.empty() ? step.shown() : step.hiddenAction);
+  return actions.empty() ? "no step" : join(actions, ", ");
+}
+
+std::string describeFailure(const RepairQuestion &question, const Answer &answer) {
+  std::string text =
+      formatv("'{0}' is {1}", question.statement(), answer.verdict == Verdict::Unknown ? "undecided" : "violated");
+  const std::optional<Run> &run = answer.counterexample;
+  if (!run)
+    return answer.reason.empty() ? text : text + ": " + answer.reason;
+  text += " after " + listSteps(run->trace);
+  return run->cycle.empty() ? text : text + " and then for ever " + listSteps(run->cycle);
+}
+
+} // namespace tenon
