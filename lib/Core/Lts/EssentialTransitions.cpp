@@ -9,14 +9,15 @@ namespace {
 
 class EssentialTransitions {
 public:
-  EssentialTransitions(const Lts &input, const Budget &budget) : lts(input), graph(input, true), watch(budget) {}
+  EssentialTransitions(const Lts &input, const Budget &budget)
+      : lts(input), graph(input, true), meter(budget, LtsSteps) {}
 
   /// A transition of s is implied if it can be made of a silent one of s and a weak one of its target, or of a
   /// transition of s to somewhere else and a silent way on. All implied transitions may go at once, as silent ways have
   /// no cycles.
   llvm::Expected<Lts> run(LtsBuilder::Keep keep) {
-    if (watch.ranOut(graph.cost()) || !computeWeakMoves())
-      return watch.error("weak bisimulation");
+    if (!meter.spend(graph.cost()) || !computeWeakMoves())
+      return budgetError(meter, "weak bisimulation");
     std::vector<size_t> rowStart{0};
     std::vector<Transition> kept;
     for (StateId s = 0; s < lts.stateCount(); ++s) {
@@ -27,8 +28,8 @@ public:
           kept.push_back(t);
       }
       rowStart.push_back(kept.size());
-      if (watch.ranOut(2 * implied.size() + 4))
-        return watch.error("weak bisimulation");
+      if (!meter.spend(2 * implied.size() + 4))
+        return budgetError(meter, "weak bisimulation");
     }
     return LtsBuilder::fromRows(lts.name(), lts.alphabet(), std::move(rowStart), std::move(kept), lts.end(), keep,
                                 Lts::initial(), lts.idleStates());
@@ -47,7 +48,7 @@ private:
       std::vector<uint32_t> reached{node};
       for (const Transition &t : graph.silentEdges(node))
         reached.insert(reached.end(), reachSets[reach[t.target]].begin(), reachSets[reach[t.target]].end());
-      if (watch.ranOut(reached.size() + 8))
+      if (!meter.spend(reached.size() + 8))
         return false;
       reach.push_back(reachSets.internUnsorted(reached));
     }
@@ -59,7 +60,7 @@ private:
         else
           for (uint32_t target : reachSets[reach[t.target]])
             implied.push_back(pack(t.action, target));
-      if (watch.ranOut(2 * implied.size() + 4))
+      if (!meter.spend(2 * implied.size() + 4))
         return false;
       moves.push_back(moveSets.internUnsorted(implied));
     }
@@ -80,7 +81,7 @@ private:
 
   const Lts &lts;
   TauGraph graph;
-  BudgetWatch watch;
+  WorkMeter meter;
   SetStore<uint32_t> reachSets;
   SetStore<uint64_t> moveSets;
   std::vector<uint32_t> reach, moves; ///< Of each node.

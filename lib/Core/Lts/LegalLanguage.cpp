@@ -25,7 +25,7 @@ public:
   bool sees(Action letter) const { return actionOf[letter] != TauAction; }
   bool isDeterministic() const;
 
-  BudgetWatch watch;
+  WorkMeter meter;
 
 private:
   /// False if the state can silently come to ERROR. What can never come there does not matter.
@@ -50,7 +50,7 @@ private:
 
 LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible,
                                 const Budget &budget)
-    : watch(budget), lts(source), actionOf(interface.size() + size_t(1), TauAction),
+    : meter(budget, LtsSteps), lts(source), actionOf(interface.size() + size_t(1), TauAction),
       silent(lts.alphabet().size() + 1, true), isMember(lts.stateCount()) {
   bool sameTable = interface.table() == lts.alphabet().table();
   for (Action letter : visible) {
@@ -63,11 +63,11 @@ LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, ll
   }
   dangers = findDangers(lts, silent);
   store.intern({}); // Free.
-  watch.ranOut(3 * (lts.transitionCount() + lts.stateCount()) + 2 * visible.size() + 128);
+  meter.spend(3 * (lts.transitionCount() + lts.stateCount()) + 2 * visible.size() + 128);
 }
 
 bool LegalLanguage::Subsets::moveAll(State subset, Action letter) {
-  watch.ranOut(3 * store[subset].size() + 4);
+  meter.spend(3 * store[subset].size() + 4);
   for (StateId member : store[subset])
     for (const Transition &t : lts.successors(member, actionOf[letter]))
       if (!add(t.target)) {
@@ -83,7 +83,7 @@ LegalLanguage::State LegalLanguage::Subsets::close() {
   // No member is doomed, so none silently comes to a state that is.
   for (size_t next = 0; next != members.size();) {
     llvm::ArrayRef<Transition> row = lts.successors(members[next++]);
-    watch.ranOut(row.size() / 2 + 4);
+    meter.spend(row.size() / 2 + 4);
     for (const Transition &t : row)
       if (silent[t.action])
         add(t.target);
@@ -134,7 +134,7 @@ LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
   State &known = rows[size_t(s) * letterCount + positionOf[letter]];
   if (!subsets->sees(letter))
     return known = s;
-  limitReached = subsets->watch.limit();
+  limitReached = subsets->meter.limit();
   if (limitReached != Budget::Limit::None)
     return Free;
   if (!subsets->moveAll(s, letter))
@@ -144,7 +144,7 @@ LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
   if (target != count)
     return target;
   addSubset(); // Invalidates `known`.
-  subsets->watch.ranOut(letterCount / 8);
+  subsets->meter.spend(letterCount / 8);
   if (target % ReportInterval == 0)
     budget.progress({target, 0, 0});
   return target;

@@ -29,6 +29,10 @@ llvm::Error budgetError(const Budget &budget, Budget::Limit limit, llvm::StringR
   return llvm::createStringError(what + ": " + budget.describe(limit));
 }
 
+llvm::Error budgetError(const WorkMeter &meter, llvm::StringRef what) {
+  return budgetError(meter.budget, meter.limit(), what);
+}
+
 Partition canonicalPartition(llvm::ArrayRef<uint32_t> classOf, StateId states) {
   Partition result;
   result.blockOf.resize(states);
@@ -106,8 +110,8 @@ llvm::Expected<Lts> minimized(const Lts &lts, Equivalence equivalence, const Bud
                                                                                 : refineWeak(lts, budget);
   if (!partition)
     return partition.takeError();
-  if (BudgetWatch watch(budget); watch.ranOut(lts.transitionCount() + 2 * size_t(lts.stateCount()) + 64))
-    return watch.error("minimization");
+  if (WorkMeter meter(budget, LtsSteps); !meter.spend(lts.transitionCount() + 2 * size_t(lts.stateCount()) + 64))
+    return budgetError(meter, "minimization");
   Lts result = quotient(lts, *partition, equivalence != Equivalence::Strong, Keep::Reachable);
   if (equivalence != Equivalence::Weak)
     return result;

@@ -48,8 +48,8 @@ std::pair<RefinementTree::Vertex, RefinementTree::Vertex> RefinementTree::separa
 //===----------------------------------------------------------------------===//
 
 SignatureRefinement::SignatureRefinement(const TauGraph &input, Equivalence relation, const Budget &budget, bool record)
-    : graph(input), equivalence(relation), watch(budget), keepTree(record), partition(input.nodeCount()), vertexOf{0},
-      refinementTree(0) {
+    : graph(input), equivalence(relation), meter(budget, LtsSteps), keepTree(record),
+      partition(input.nodeCount()), vertexOf{0}, refinementTree(0) {
   uint32_t nodes = graph.nodeCount();
   moves.assign(nodes, None);
   isChanged.assign(nodes, false);
@@ -62,12 +62,12 @@ SignatureRefinement::SignatureRefinement(const TauGraph &input, Equivalence rela
 
 llvm::Error SignatureRefinement::run(uint32_t first, uint32_t second) {
   bool wantsPair = first != second;
-  watch.ranOut(graph.cost());
+  meter.spend(graph.cost());
   while (!wantsPair || blockOf(first) == blockOf(second)) {
     ++roundNumber;
     recomputeDirty();
-    if (watch.ranOut(graph.nodeCount() / 256 + 6 * changed.size()))
-      return watch.error("refinement");
+    if (!meter.spend(graph.nodeCount() / 256 + 6 * changed.size()))
+      return budgetError(meter, "refinement");
     splitBlocks();
     if (partition.movedNodes().empty() && dirty.none() && (equivalence != Equivalence::Weak || reachDirty.none()))
       break;
@@ -83,7 +83,7 @@ bool SignatureRefinement::recomputeReach(uint32_t node) {
     llvm::ArrayRef<uint32_t> more = reachSets[reach[t.target]];
     reachBuffer.insert(reachBuffer.end(), more.begin(), more.end());
   }
-  watch.ranOut(reachBuffer.size() + 2);
+  meter.spend(reachBuffer.size() + 2);
   uint32_t set = reachSets.internUnsorted(reachBuffer);
   return std::exchange(reach[node], set) != set;
 }
@@ -111,7 +111,7 @@ void SignatureRefinement::collectSignature(uint32_t node) {
 
 bool SignatureRefinement::recompute(uint32_t node) {
   collectSignature(node);
-  watch.ranOut(2 * moveBuffer.size() + 4);
+  meter.spend(2 * moveBuffer.size() + 4);
   uint32_t set = moveSets.internUnsorted(moveBuffer);
   return std::exchange(moves[node], set) != set;
 }
@@ -126,7 +126,7 @@ void SignatureRefinement::recomputeDirty() {
   };
   if (equivalence == Equivalence::Weak)
     for (int node = reachDirty.find_first(); node >= 0; node = reachDirty.find_next(node)) {
-      if (watch.ranOut())
+      if (!meter.spend(1))
         return;
       reachDirty.reset(node);
       if (!recomputeReach(node))
@@ -136,7 +136,7 @@ void SignatureRefinement::recomputeDirty() {
         (t.action == TauAction ? reachDirty : dirty).set(t.target);
     }
   for (int node = dirty.find_first(); node >= 0; node = dirty.find_next(node)) {
-    if (watch.ranOut())
+    if (!meter.spend(1))
       return;
     dirty.reset(node);
     if (!recompute(node))

@@ -70,7 +70,7 @@ private:
 
   const TauGraph &graph;
   const Equivalence equivalence;
-  BudgetWatch watch;
+  WorkMeter meter;
   const bool keepTree;
 
   RoundPartition partition;

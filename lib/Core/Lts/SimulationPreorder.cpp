@@ -35,7 +35,7 @@ bool SimulationPreorder::simulates(StateId greater, StateId less) const {
 class SimulationRefiner {
 public:
   SimulationRefiner(SimulationPreorder &preorder, const TauGraph &source, const Budget &limits)
-      : result(preorder), graph(source), budget(limits), watch(limits) {}
+      : result(preorder), graph(source), budget(limits), meter(limits, LtsSteps) {}
 
   /// `blockOf`: the node of each state.
   llvm::Error run(std::vector<uint32_t> blockOf);
@@ -54,7 +54,7 @@ private:
   SimulationPreorder &result;
   const TauGraph &graph;
   const Budget &budget;
-  BudgetWatch watch;
+  WorkMeter meter;
   std::vector<std::vector<Action>> offers;    ///< By group.
   std::vector<std::vector<uint32_t>> groups;  ///< Nodes, by group.
   std::vector<std::vector<uint32_t>> removed; ///< By node: those that have ceased to simulate it.
@@ -224,14 +224,14 @@ llvm::Error SimulationRefiner::run(std::vector<uint32_t> blockOf) {
     });
     for (uint32_t other : failing)
       remove(node, other);
-    if (watch.ranOut(tested))
-      return watch.error("simulation");
+    if (!meter.spend(tested))
+      return budgetError(meter, "simulation");
   }
   while (!queue.empty()) {
     uint32_t node = queue.back();
     queue.pop_back();
-    if (watch.ranOut(removed[node].size()))
-      return watch.error("simulation");
+    if (!meter.spend(removed[node].size()))
+      return budgetError(meter, "simulation");
     propagate(node);
   }
   numberClasses();

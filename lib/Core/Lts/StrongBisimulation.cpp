@@ -49,7 +49,7 @@ struct Predecessors {
 class HashedRounds {
 public:
   HashedRounds(const Lts &input, const Budget &budget)
-      : lts(input), watch(budget), states(input.stateCount()), partition(states + 1), hashes(states + 1, 0),
+      : lts(input), meter(budget, LtsSteps), states(input.stateCount()), partition(states + 1), hashes(states + 1, 0),
         dirty(states + 1, true) {}
 
   /// Runs until nothing changes or the work is more than `workFactor` times the size of the LTS.
@@ -57,7 +57,7 @@ public:
     Predecessors predecessors(lts);
     size_t work = 0, limit = workFactor * (lts.transitionCount() + states);
     // This is for the predecessors, and for the check at the end.
-    watch.ranOut(lts.transitionCount() + states + 64);
+    meter.spend(lts.transitionCount() + states + 64);
     do {
       for (int s = dirty.find_first(); s >= 0; s = dirty.find_next(s)) {
         collect(static_cast<StateId>(s));
@@ -66,8 +66,8 @@ public:
           partition.reportChange(static_cast<uint32_t>(s), hash);
         hashes[s] = hash;
         work += signature.size() + 1;
-        if (watch.ranOut(signature.size() + 5))
-          return watch.error("strong bisimulation");
+        if (!meter.spend(signature.size() + 5))
+          return budgetError(meter, "strong bisimulation");
       }
       dirty.reset();
       partition.split();
@@ -75,7 +75,7 @@ public:
         for (StateId source : predecessors.of(s))
           dirty.set(source);
       work += states / 64;
-      watch.ranOut(states / 512);
+      meter.spend(states / 512);
     } while (dirty.any() && work < limit);
     return llvm::Error::success();
   }
@@ -141,7 +141,7 @@ private:
   }
 
   const Lts &lts;
-  BudgetWatch watch;
+  WorkMeter meter;
   const StateId states; ///< Also the number of ERROR.
   RoundPartition partition;
   std::vector<uint64_t> hashes;
@@ -228,14 +228,14 @@ private:
 class StrongRefiner {
 public:
   StrongRefiner(const Lts &input, const Budget &limits)
-      : lts(input), watch(limits), states(input.stateCount()), base(input.successors(0).data()) {
+      : lts(input), meter(limits, LtsSteps), states(input.stateCount()), base(input.successors(0).data()) {
     assert(lts.transitionCount() < None && "transitions are numbered by 32 bits");
   }
 
   /// Bisimilarity; `start` must not be finer, and separate ERROR, END and idle states from the other states.
   llvm::Expected<Partition> run(const RoundPartition &start) {
-    if (watch.ranOut(6 * (lts.transitionCount() + states)))
-      return watch.error("strong bisimulation");
+    if (!meter.spend(6 * (lts.transitionCount() + states)))
+      return budgetError(meter, "strong bisimulation");
     indexTransitions();
     std::vector<uint32_t> order(states + 1);
     std::iota(order.begin(), order.end(), 0);
@@ -252,8 +252,8 @@ public:
       uint32_t bunch = unready.back();
       uint32_t splitter = detachSmall(bunch);
       refineBy(splitter);
-      if (watch.ranOut(4 * size_t(splitters.size(splitter)) + 4))
-        return watch.error("strong bisimulation");
+      if (!meter.spend(4 * size_t(splitters.size(splitter)) + 4))
+        return budgetError(meter, "strong bisimulation");
     }
     std::vector<uint32_t> classOf(states);
     for (StateId s = 0; s < states; ++s)
@@ -405,7 +405,7 @@ private:
   }
 
   const Lts &lts;
-  BudgetWatch watch;
+  WorkMeter meter;
   const StateId states; ///< Also the number of ERROR among the elements of `blocks`.
   const Transition *const base;
 

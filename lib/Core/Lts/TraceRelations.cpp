@@ -38,8 +38,8 @@ class Subsets {
 public:
   using Id = uint32_t;
   /// `errorAbsorbs`: a subset with ERROR in it is ERROR alone.
-  Subsets(const Lts &input, llvm::ArrayRef<uint32_t> placeOfAction, bool errorAbsorbs, BudgetWatch &budget)
-      : lts(input), places(placeOfAction), absorbing(errorAbsorbs), watch(budget), seen(input.stateCount(), false) {}
+  Subsets(const Lts &input, llvm::ArrayRef<uint32_t> placeOfAction, bool errorAbsorbs, WorkMeter &budget)
+      : lts(input), places(placeOfAction), absorbing(errorAbsorbs), meter(budget), seen(input.stateCount(), false) {}
 
   Id initial() { return closure({Lts::initial()}); }
   bool hasError(Id set) const { return !sets[set].empty() && sets[set].back() == ErrorState; }
@@ -54,7 +54,7 @@ public:
       for (const Transition &t : lts.successors(s))
         if (offer.empty() || offer.back() != places[t.action])
           offer.push_back(places[t.action]);
-      watch.ranOut(offer.size() + 4);
+      meter.spend(offer.size() + 4);
       if (offer.empty() || offer.front() != places[TauAction])
         all.insert(std::move(offer));
     }
@@ -112,7 +112,7 @@ private:
       }
     for (StateId s : result)
       seen[s] = false;
-    watch.ranOut(3 * (members.size() + result.size()) + 12);
+    meter.spend(3 * (members.size() + result.size()) + 12);
     if (reachesError && absorbing)
       result.clear();
     if (reachesError)
@@ -123,7 +123,7 @@ private:
   const Lts &lts;
   llvm::ArrayRef<uint32_t> places;
   const bool absorbing;
-  BudgetWatch &watch;
+  WorkMeter &meter;
   std::vector<bool> seen;
   SetStore<StateId> sets;
   llvm::DenseMap<Id, uint32_t> cache; ///< Into `rows`.
@@ -148,8 +148,8 @@ std::vector<std::string> readTrace(const std::vector<Link> &links, uint32_t at, 
 class TraceComparison {
 public:
   TraceComparison(const Lts &left, const Lts &right, const Budget &budget, bool seesRefusals)
-      : seesRefusals(seesRefusals), labels(left.alphabet(), right.alphabet()), watch(budget),
-        leftSets(left, labels.fromLeft, true, watch), rightSets(right, labels.fromRight, true, watch) {}
+      : seesRefusals(seesRefusals), labels(left.alphabet(), right.alphabet()), meter(budget, LtsSteps),
+        leftSets(left, labels.fromLeft, true, meter), rightSets(right, labels.fromRight, true, meter) {}
 
   llvm::Expected<FailuresComparison> run() {
     visit(leftSets.initial(), rightSets.initial(), {0, 0});
@@ -167,8 +167,8 @@ public:
           right = rightRow[k++].second;
         visit(left, right, {at, place});
       }
-      if (watch.ranOut(2 * (leftRow.size() + rightRow.size()) + 8))
-        return watch.error("trace comparison");
+      if (!meter.spend(2 * (leftRow.size() + rightRow.size()) + 8))
+        return budgetError(meter, "trace comparison");
     }
     return std::move(result);
   }
@@ -198,7 +198,7 @@ private:
   void compareOffers(const std::set<Offer> &left, const std::set<Offer> &right) {
     for (auto [own, other] : {std::pair(&left, &right), std::pair(&right, &left)})
       for (const Offer &offer : *own) {
-        if (other->contains(offer) || watch.ranOut(other->size()))
+        if (other->contains(offer) || !meter.spend(other->size()))
           continue;
         bool isMatched = llvm::any_of(*other, [&](const Offer &less) { return std::ranges::includes(offer, less); });
         // A deadlock refuses all that END does, so END differs from it only by the step that it offers.
@@ -223,7 +223,7 @@ private:
 
   const bool seesRefusals;
   MergedLabels labels;
-  BudgetWatch watch;
+  WorkMeter meter;
   Subsets leftSets, rightSets;
   std::vector<std::pair<Subsets::Id, Subsets::Id>> pairs;
   std::vector<Link> links; ///< Of each pair.
@@ -236,8 +236,8 @@ private:
 class TraceRefinement {
 public:
   TraceRefinement(const Lts &input, const Lts &right, const Budget &budget)
-      : left(input), labels(left.alphabet(), right.alphabet()), watch(budget),
-        rightSets(right, labels.fromRight, false, watch), isRightLabel(labels.texts.size(), false) {
+      : left(input), labels(left.alphabet(), right.alphabet()), meter(budget, LtsSteps),
+        rightSets(right, labels.fromRight, false, meter), isRightLabel(labels.texts.size(), false) {
     for (Action a = 1; a <= right.alphabet().size(); ++a)
       isRightLabel[labels.fromRight[a]] = true;
   }
@@ -247,8 +247,8 @@ public:
     for (uint32_t at = 0; at < groups.size() && result.equivalent; ++at) {
       expand(at);
       groups[at] = {};
-      if (watch.ranOut())
-        return watch.error("trace refinement");
+      if (!meter.spend(1))
+        return budgetError(meter, "trace refinement");
     }
     return std::move(result);
   }
@@ -306,7 +306,7 @@ private:
           return report(link, true);
       }
     }
-    watch.ranOut(6 * (candidates.size() + group.size()) + 8);
+    meter.spend(6 * (candidates.size() + group.size()) + 8);
     if (group.empty())
       return;
     groups.push_back(std::move(group));
@@ -325,7 +325,7 @@ private:
 
   const Lts &left;
   MergedLabels labels;
-  BudgetWatch watch;
+  WorkMeter meter;
   Subsets rightSets;
   std::vector<bool> isRightLabel; ///< By place.
   std::vector<std::vector<Item>> groups;

@@ -108,7 +108,8 @@ struct SubsetHash {
 class SubsetConstruction {
 public:
   SubsetConstruction(const Lts &source, const Budget &limits)
-      : lts(source), budget(limits), watch(limits), builder(source.alphabet()), isMember(source.stateCount()) {}
+      : lts(source), budget(limits), meter(limits, LtsSteps), builder(source.alphabet()),
+        isMember(source.stateCount()) {}
 
   llvm::Expected<Lts> run();
 
@@ -121,7 +122,7 @@ private:
 
   const Lts &lts;
   const Budget &budget;
-  BudgetWatch watch;
+  WorkMeter meter;
   LtsBuilder builder;
   llvm::BitVector isMember;
   std::unordered_map<std::vector<StateId>, StateId, SubsetHash> numbers;
@@ -146,7 +147,7 @@ bool SubsetConstruction::close(std::vector<StateId> &subset) {
   for (StateId s : subset)
     isMember.reset(s);
   llvm::sort(subset);
-  watch.ranOut(4 * subset.size() + 12);
+  meter.spend(4 * subset.size() + 12);
   return isSafe;
 }
 
@@ -175,7 +176,7 @@ void SubsetConstruction::expand(StateId number) {
     for (const Transition &t : lts.successors(s))
       if (t.action != TauAction)
         moves.push_back(t);
-  watch.ranOut(4 * moves.size() + 16);
+  meter.spend(4 * moves.size() + 16);
   llvm::sort(moves);
   moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
 
@@ -203,7 +204,7 @@ llvm::Expected<Lts> SubsetConstruction::run() {
     expand(next);
     if (next % 1024 == 0)
       budget.progress({builder.stateCount(), 0, 0});
-    if (Budget::Limit limit = next == 0 ? budget.exceeded() : watch.limit(); limit != Budget::Limit::None)
+    if (Budget::Limit limit = next == 0 ? budget.exceeded() : meter.limit(); limit != Budget::Limit::None)
       return budgetError(budget, limit, "determinization of '" + lts.name() + "'");
   }
   return builder.build(lts.name());

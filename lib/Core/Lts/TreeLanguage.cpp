@@ -160,7 +160,7 @@ struct Item {
 class SmallestTree {
 public:
   SmallestTree(const TreeLanguage &trees, TreeRecognizer &recognizer, TreeDag &treeStore, const Budget &budget)
-      : language(trees), accepted(recognizer), store(treeStore), watch(budget), itemsOf(trees.stateCount()) {}
+      : language(trees), accepted(recognizer), store(treeStore), meter(budget, LtsSteps), itemsOf(trees.stateCount()) {}
 
   llvm::Expected<std::optional<TreeId>> run();
 
@@ -173,7 +173,7 @@ private:
   const TreeLanguage &language;
   TreeRecognizer &accepted;
   TreeDag &store;
-  BudgetWatch watch;
+  WorkMeter meter;
   std::vector<Item> items; ///< Those that are kept, in order of cost.
   std::vector<uint64_t> costs;
   std::vector<std::vector<uint32_t>> itemsOf; ///< By state.
@@ -243,8 +243,8 @@ llvm::Expected<std::optional<TreeId>> SmallestTree::run() {
     waiting.erase(waiting.begin());
     for (size_t i = 0; i < batch.size(); ++i) {
       Item item = batch[i];
-      if (watch.ranOut(1 + itemsOf[item.state].size()))
-        return watch.error("smallest tree");
+      if (!meter.spend(1 + itemsOf[item.state].size()))
+        return budgetError(meter, "smallest tree");
       if (isCovered(item))
         continue;
       auto number = static_cast<uint32_t>(items.size());

@@ -39,7 +39,7 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
     runners.push_back({strategy, runners.empty() ? 0 : HeadStart});
   const CompositionalReducer start(builder);
   size_t components = builder.common.network().components.size(), fewest = SIZE_MAX;
-  while (!builder.meter.ranOut()) {
+  while (!builder.meter.isStopped()) {
     auto runner = std::ranges::min_element(runners, {}, &Runner::work);
     if (!runner->reducer) {
       runner->reducer = std::make_unique<CompositionalReducer>(start);
@@ -52,11 +52,11 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
                                      std::to_string(components - left + (left < components)) + " of " +
                                          std::to_string(components) + " components composed"});
     }
-    Work work = builder.meter.total();
+    Work work = builder.meter.spent();
     SearchStatistics before = builder.totals;
     if (step(*runner->reducer))
       return std::move(runner->reducer);
-    runner->work += builder.meter.total() - work;
+    runner->work += builder.meter.spent() - work;
     runner->states +=
         std::max(builder.totals.states - before.states, (builder.totals.transitions - before.transitions) / 8);
     bool isStuck = std::exchange(builder.lacksRoom, false) && runner->reducer->groupCount() == left;
@@ -90,7 +90,7 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
           transitions.push_back({own[t.action], t.target});
       rowStart.push_back(transitions.size());
     }
-    builder.meter.ranOut(2000 + 20 * group->size() + 500 * labels.size());
+    builder.meter.spend(2000 + 20 * group->size() + 500 * labels.size());
     network.components.push_back({"", std::make_shared<const Lts>(LtsBuilder::fromRows(
                                           "", Alphabet(network.table, std::move(labels)), std::move(rowStart),
                                           std::move(transitions), std::nullopt, LtsBuilder::Keep::All))});
@@ -144,7 +144,7 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
   SafetySearch result;
   auto isDecided = [&] { return !builder.wants.error && !builder.wants.deadlock; };
   auto step = [&](CompositionalReducer &reducer) {
-    if (!isDecided() && (reducer.groupCount() <= 2 || !reducer.composeTwo()) && !builder.meter.ranOut()) {
+    if (!isDecided() && (reducer.groupCount() <= 2 || !reducer.composeTwo()) && !builder.meter.isStopped()) {
       searchGroups(reducer, builder, options, result);
       reducer.raiseCap();
     }
@@ -172,6 +172,7 @@ void keepShorter(SafetySearch &result) {
 std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<GroupRef> history, const Lasso &run,
                                const Budget &budget) {
   WorkMeter meter(budget);
+  meter.stop(budget.exceeded());
   RunRefiner refiner(common, history, meter);
   Lasso result;
   std::vector<Step> &steps = result.prefix.steps;
@@ -250,7 +251,7 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
   if (!winner)
     return result;
   std::vector<GroupRef> history = winner->history();
-  builder.meter.ranOut(40 * history.back()->size());
+  builder.meter.spend(40 * history.back()->size());
   result.network.table = network.table;
   result.network.seenAs = network.seenAs;
   result.network.components.push_back(

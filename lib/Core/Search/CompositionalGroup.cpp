@@ -59,7 +59,7 @@ std::vector<Action> CommonAlphabet::labelsOf(uint32_t index) const {
 }
 
 //===----------------------------------------------------------------------===//
-// Group, PairSteps and WorkMeter
+// Group and PairSteps
 //===----------------------------------------------------------------------===//
 
 const Group::Label &Group::label(Action action) const {
@@ -78,17 +78,15 @@ void PairSteps::turnTo(const Group &group) {
     fates[fate.label] = fate;
 }
 
-WorkMeter::WorkMeter(const Budget &limits) : budget(limits), reached(limits.exceeded()) {
-  cheap.onWork = [this](Work work) { return !ranOut(work); };
-}
-
 //===----------------------------------------------------------------------===//
 // GroupBuilder
 //===----------------------------------------------------------------------===//
 
 GroupBuilder::GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget)
     : common(alphabet), wants(std::move(goals)), meter(budget), steps(alphabet), positionOf(alphabet.markCount()) {
-  meter.ranOut(1000 * Work(common.markCount()));
+  cheap.onWork = [this](Work work) { return meter.spend(work); };
+  meter.stop(budget.exceeded());
+  meter.spend(1000 * Work(common.markCount()));
 }
 
 GroupRef GroupBuilder::leaf(uint32_t component) {
@@ -97,7 +95,7 @@ GroupRef GroupBuilder::leaf(uint32_t component) {
   group->lts = common.component(component);
   for (Action a : common.labelsOf(component))
     group->labels.push_back({a});
-  meter.ranOut(1000 + 10 * group->size() + 100 * group->labels.size());
+  meter.spend(1000 + 10 * group->size() + 100 * group->labels.size());
   describe(*group);
   return group;
 }
@@ -112,7 +110,7 @@ public:
     // A table of all pairs is faster than hashing.
     if (size_t all = width * group.left->lts.stateCount(); all <= std::min(2 * cap, size_t(1) << 24))
       table.resize(all, None);
-    meter.ranOut(2000 + table.size());
+    meter.spend(2000 + table.size());
     numberOf(Lts::initial(), Lts::initial());
   }
 
@@ -136,7 +134,7 @@ private:
   }
   bool mayGoOn(size_t looked, size_t taken) {
     lacksRoom = !meter.budget.allowsStates(states.size());
-    return !lacksRoom && !meter.ranOut(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
+    return !lacksRoom && meter.spend(40 + 3 * looked + (table.empty() ? 40 : 12) * taken) &&
            states.size() + transitionCount <= cap;
   }
   bool findPlaces(Restraint &restraint);
@@ -196,7 +194,7 @@ std::optional<Lts> PairProduct::build(Restraint &restraint, const Alphabet &alph
       return std::nullopt;
     rowStart.push_back(transitionCount);
   }
-  meter.ranOut(10 * transitionCount);
+  meter.spend(10 * transitionCount);
   return LtsBuilder::fromRows("", alphabet, std::move(rowStart), std::move(transitions), std::nullopt,
                               LtsBuilder::Keep::All);
 }
@@ -224,7 +222,7 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
     group.stateOf.reserve(product.states.size());
     for (auto [s, pair] : llvm::enumerate(product.states))
       group.stateOf[pairOf(pair.first, pair.second)] = s;
-    meter.ranOut(50 * product.states.size());
+    meter.spend(50 * product.states.size());
   }
   statistics.restrained += product.isRestrained;
   statistics.largestStates = std::max<uint64_t>(statistics.largestStates, product.states.size());
@@ -250,7 +248,7 @@ GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelF
 /// Twins are found by hashing the transitions of each label, and then checked.
 void GroupBuilder::describe(Group &group) {
   const Lts &lts = group.lts;
-  meter.ranOut(10 * group.size() + 40 * group.labels.size());
+  meter.spend(10 * group.size() + 40 * group.labels.size());
   for (auto [position, label] : llvm::enumerate(group.labels))
     positionOf[label.action] = position;
   auto isLabel = [&](Action a) { return a != TauAction && a < common.endMark(); };

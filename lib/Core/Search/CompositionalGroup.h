@@ -13,7 +13,7 @@
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Network.h"
 #include "tenon/Core/Search/Compositional.h"
-#include "tenon/Support/Budget.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
@@ -159,37 +159,6 @@ private:
   std::vector<LabelFate> fates; ///< By action.
 };
 
-/// Counts work in small amounts, and spends it from a budget in large ones.
-class WorkMeter {
-public:
-  explicit WorkMeter(const Budget &limits);
-  ~WorkMeter() { budget.spend(unspent); }
-
-  /// Counts the work, and says whether a limit has been reached.
-  bool ranOut(Work work = 0) {
-    done += work;
-    unspent += work;
-    if (unspent >= WorkPerMillisecond / 4)
-      stop(budget.spend(std::exchange(unspent, 0)));
-    return reached != Budget::Limit::None;
-  }
-  /// Counts work that has been spent from the budget already.
-  void note(Work work) {
-    done += work;
-    stop(budget.exceeded());
-  }
-  void stop(Budget::Limit limit) { reached = reached == Budget::Limit::None ? limit : reached; }
-  Budget::Limit limit() const { return reached; }
-  Work total() const { return done; }
-
-  const Budget &budget;
-  Budget cheap; ///< It spends from this meter. Asking it costs next to nothing, so it suits many small runs.
-
-private:
-  Work done = 0, unspent = 0;
-  Budget::Limit reached;
-};
-
 /// Other groups that share labels with one that is being made.
 struct Neighbors {
   std::vector<const Group *> groups;
@@ -220,6 +189,7 @@ private:
   bool divide(Group &group, llvm::Expected<Partition> classes);
   void describe(Group &group);
 
+  Budget cheap; ///< It spends from `meter`. Asking it costs next to nothing, so it suits many small runs.
   PairSteps steps;
   std::vector<uint32_t> positionOf; ///< By action: working space.
 };

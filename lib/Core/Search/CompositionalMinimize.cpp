@@ -97,18 +97,18 @@ Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
 class NormalForm {
 public:
   NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
-      : lts(source), common(alphabet), keepsOffers(wantsDeadlock), watch(budget), result(source.alphabet()),
+      : lts(source), common(alphabet), keepsOffers(wantsDeadlock), meter(budget, LtsSteps), result(source.alphabet()),
         isMember(source.stateCount()) {}
 
   /// Returns nullopt if the budget runs out.
   std::optional<Lts> build() {
     members = {Lts::initial()};
     stateOfMembers();
-    for (size_t next = 0; next != subsets.size() && !watch.ranOut();) {
+    for (size_t next = 0; next != subsets.size() && meter.spend(1);) {
       auto [subset, state] = subsets[next++];
       addState(state, stepsOf(subset), keepsOffers ? leastOffersOf(subset) : std::vector<Offer>());
     }
-    return watch.ranOut() ? std::nullopt : std::optional(result.build(""));
+    return meter.spend(1) ? std::optional(result.build("")) : std::nullopt;
   }
 
 private:
@@ -122,7 +122,7 @@ private:
   const Lts &lts;
   const CommonAlphabet &common;
   bool keepsOffers;
-  BudgetWatch watch;
+  WorkMeter meter;
   LtsBuilder result;
   llvm::BumpPtrAllocator arena;
   llvm::DenseMap<llvm::ArrayRef<StateId>, StateId> stateOf;
@@ -150,7 +150,7 @@ StateId NormalForm::stateOfMembers() {
   for (StateId s : members)
     isMember.reset(s);
   llvm::sort(members);
-  watch.ranOut(looked / 2 + 2 * members.size() + 8);
+  meter.spend(looked / 2 + 2 * members.size() + 8);
   if (auto known = stateOf.find(members); known != stateOf.end())
     return known->second;
   subsets.emplace_back(llvm::ArrayRef(members).copy(arena), result.addState());
@@ -165,11 +165,11 @@ std::vector<Transition> NormalForm::stepsOf(llvm::ArrayRef<StateId> subset) {
     llvm::copy_if(lts.successors(s), std::back_inserter(moves), [&](const Transition &t) {
       return t.action < common.endMark() && (t.action != TauAction || t.target == ErrorState);
     });
-  watch.ranOut(3 * moves.size() + subset.size() + 12);
+  meter.spend(3 * moves.size() + subset.size() + 12);
   llvm::sort(moves);
   moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
   std::vector<Transition> steps;
-  for (size_t next = 0; next != moves.size() && !watch.ranOut();) {
+  for (size_t next = 0; next != moves.size() && meter.spend(1);) {
     Action action = moves[next].action;
     members.clear();
     while (next != moves.size() && moves[next].action == action)
@@ -191,7 +191,7 @@ std::vector<NormalForm::Offer> NormalForm::leastOffersOf(llvm::ArrayRef<StateId>
     llvm::ArrayRef<Transition> row = lts.successors(s);
     if (!isStable(row, common))
       continue;
-    if (watch.ranOut(2 * least.size() + row.size() / 2 + 2))
+    if (!meter.spend(2 * least.size() + row.size() / 2 + 2))
       break;
     Offer offer;
     for (const Transition &t : row)
@@ -206,7 +206,7 @@ std::vector<NormalForm::Offer> NormalForm::leastOffersOf(llvm::ArrayRef<StateId>
 }
 
 void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers) {
-  watch.ranOut(steps.size() * (offers.size() + 2));
+  meter.spend(steps.size() * (offers.size() + 2));
   auto isIn = [](const Offer &offer) {
     return [&offer](const Transition &t) { return llvm::binary_search(offer, t.action); };
   };
@@ -237,7 +237,7 @@ bool GroupBuilder::divide(Group &group, llvm::Expected<Partition> classes) {
     return true;
   for (auto &entry : group.stateOf)
     entry.second = found->blockOf[entry.second];
-  meter.ranOut(15 * (group.size() + group.stateOf.size()));
+  meter.spend(15 * (group.size() + group.stateOf.size()));
   group.lts = quotient(group.lts, *found, /*silentInside=*/true,
                        wants.keepsRuns() ? LtsBuilder::Keep::All : LtsBuilder::Keep::Reachable);
   return true;
@@ -246,15 +246,14 @@ bool GroupBuilder::divide(Group &group, llvm::Expected<Partition> classes) {
 bool GroupBuilder::minimize(Group &group) {
   constexpr Work SharePerTransition = 1000;
   Lts &lts = group.lts;
-  if (meter.ranOut(50 * Work(lts.stateCount()) + 25 * lts.transitionCount()))
+  if (!meter.spend(50 * Work(lts.stateCount()) + 25 * lts.transitionCount()))
     return false;
   lts = wants.keepsRuns() ? withCyclesMarked(lts, common) : contracted(lts, common, wants);
-  if (!divide(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, meter.cheap)
-                                  : refineStrong(lts, meter.cheap)))
+  if (!divide(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, cheap) : refineStrong(lts, cheap)))
     return false;
 
   Budget share;
-  share.inherit(meter.cheap);
+  share.inherit(cheap);
   share.limitWork(WorkPerMillisecond / 4 + SharePerTransition * lts.transitionCount());
   if (wants.keepsRuns()) {
     if (lts.hasTau() && divide(group, refineBySignatures(lts, Equivalence::Weak, share)))
@@ -262,11 +261,11 @@ bool GroupBuilder::minimize(Group &group) {
         lts = std::move(*essential);
   } else if (!lts.isDeterministic()) {
     if (std::optional<Lts> normal = NormalForm(lts, common, wants.deadlock, share).build())
-      if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, meter.cheap));
+      if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, cheap));
           small && small->stateCount() + small->transitionCount() < group.size())
         lts = std::move(*small);
   }
-  return !meter.ranOut();
+  return !meter.isStopped();
 }
 
 } // namespace tenon::detail

@@ -15,7 +15,7 @@ static constexpr size_t ManyHolders = 16;
 CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
     : builder(groupBuilder), slots(builder.common.network().components.size()), holders(builder.common.markCount()),
       effects(holders.size()), blocked(holders.size()), known(std::make_shared<decltype(known)::element_type>()) {
-  for (uint32_t slot = 0; slot < slots.size() && !builder.meter.ranOut(); ++slot) {
+  for (uint32_t slot = 0; slot < slots.size() && !builder.meter.isStopped(); ++slot) {
     enter(slot, builder.leaf(slot));
     stale.insert(slot);
   }
@@ -51,7 +51,7 @@ bool CompositionalReducer::areAlikeOutside(Action a, Action b, uint32_t left, ui
   auto outside = [&](Action action) {
     return llvm::make_filter_range(holders[action], [=](uint32_t slot) { return slot != left && slot != right; });
   };
-  builder.meter.ranOut(40 * holders[a].size());
+  builder.meter.spend(40 * holders[a].size());
   return llvm::equal(outside(a), outside(b)) && llvm::all_of(outside(a), [&](uint32_t slot) {
            return slots[slot].group->label(a).twin == slots[slot].group->label(b).twin;
          });
@@ -63,7 +63,7 @@ std::vector<LabelFate> CompositionalReducer::fatesOf(uint32_t left, uint32_t rig
   llvm::ArrayRef<Group::Label> ofLeft = slots[left].group->labels, ofRight;
   if (right != NoSlot)
     ofRight = slots[right].group->labels;
-  builder.meter.ranOut(200 + 50 * (ofLeft.size() + ofRight.size()));
+  builder.meter.spend(200 + 50 * (ofLeft.size() + ofRight.size()));
   std::vector<LabelFate> fates;
   llvm::SmallDenseMap<uint64_t, Action, 32> firstWithEffect;
   while (!ofLeft.empty() || !ofRight.empty()) {
@@ -96,7 +96,7 @@ void CompositionalReducer::enter(uint32_t slot, GroupRef group) {
   const Group &entered = *slots[slot].group;
   ++alive;
   failing += entered.hasError;
-  builder.meter.ranOut(100 * entered.labels.size());
+  builder.meter.spend(100 * entered.labels.size());
   for (const Group::Label &label : entered.labels)
     if (!blocked[label.action]) {
       holders[label.action].insert(llvm::lower_bound(holders[label.action], slot), slot);
@@ -120,7 +120,7 @@ void CompositionalReducer::leave(uint32_t slot) {
       holders[label.action].erase(llvm::lower_bound(holders[label.action], slot));
       effects[label.action] -= effectOn(slot, label);
     }
-  builder.meter.ranOut(10 * tooLarge.size());
+  builder.meter.spend(10 * tooLarge.size());
   std::erase_if(tooLarge, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
 }
 
@@ -154,7 +154,7 @@ void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group
 
 void CompositionalReducer::refreshStale() {
   // Going round, as against always taking the first, lets a group with many neighbors wait for all of them.
-  for (uint32_t slot = 0; !stale.empty() && !builder.meter.ranOut(); ++slot) {
+  for (uint32_t slot = 0; !stale.empty() && !builder.meter.isStopped(); ++slot) {
     auto next = stale.lower_bound(slot);
     slot = next != stale.end() ? *next : *stale.begin();
     if (GroupRef group = builder.combine(slots[slot].group, nullptr, fatesOf(slot, NoSlot), {}, SIZE_MAX / 2))
@@ -230,16 +230,16 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
   }
   for (const auto &[other, link] : links)
     candidates.insert({scoreOf(slot, other, link), std::min(slot, other), std::max(slot, other), made.size()});
-  builder.meter.ranOut(work + 300 * links.size());
+  builder.meter.spend(work + 300 * links.size());
 }
 
 /// A merge changes the ratings of other pairs a little. They are all rated anew whenever that adds little to the work.
 void CompositionalReducer::findCandidates() {
-  Work before = builder.meter.total();
+  Work before = builder.meter.spent();
   candidates.clear();
   lastWithEffect.clear();
   std::vector<uint32_t> bySize;
-  for (uint32_t slot = 0; slot < slots.size() && !builder.meter.ranOut(5); ++slot)
+  for (uint32_t slot = 0; slot < slots.size() && builder.meter.spend(5); ++slot)
     if (slots[slot].group) {
       addCandidatesWith(slot, /*onlyEarlier=*/true);
       bySize.push_back(slot);
@@ -249,9 +249,9 @@ void CompositionalReducer::findCandidates() {
     for (size_t i = 1; i < bySize.size(); i += 2)
       candidates.insert(
           {double(i), std::min(bySize[i - 1], bySize[i]), std::max(bySize[i - 1], bySize[i]), made.size()});
-    builder.meter.ranOut(200 * bySize.size());
+    builder.meter.spend(200 * bySize.size());
   }
-  credit = 8 * (builder.meter.total() - before);
+  credit = 8 * (builder.meter.spent() - before);
 }
 
 /// Those with the most labels in common come first. One that is far larger than the parts would cost more than it
@@ -268,7 +268,7 @@ Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm:
         if (other != left && other != right &&
             slots[other].group->size() <= std::min<double>(product + 256, strategy.cap))
           ++common[other];
-  builder.meter.ranOut(40 * fates.size() + 40 * common.size());
+  builder.meter.spend(40 * fates.size() + 40 * common.size());
   auto sorted = common.takeVector();
   llvm::stable_sort(sorted, [](const auto &a, const auto &b) { return a.second > b.second; });
   Neighbors neighbors{{}, &blocked};
@@ -315,11 +315,11 @@ bool CompositionalReducer::composeTwo() {
   if (credit == 0 || currentFrom(candidates.begin()) == candidates.end())
     findCandidates();
   auto next = candidates.begin();
-  for (unsigned failures = 0; failures < MostFailures && next != candidates.end() && !builder.meter.ranOut();
+  for (unsigned failures = 0; failures < MostFailures && next != candidates.end() && !builder.meter.isStopped();
        ++failures) {
-    Work before = builder.meter.total();
+    Work before = builder.meter.spent();
     GroupRef group = attempt(next->left, next->right);
-    credit -= std::min(credit, builder.meter.total() - before);
+    credit -= std::min(credit, builder.meter.spent() - before);
     if (group) {
       replace(next->left, next->right, std::move(group));
       refreshStale();

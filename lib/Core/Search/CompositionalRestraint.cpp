@@ -20,9 +20,9 @@ Restraint::Restraint(const Group &group, const Neighbors &neighbors, const Commo
       effectOf.resize(fate.label - firstAction + 1);
       effectOf.back() = effects.size();
     }
-  meter.ranOut(30 * effects.size() + effectOf.size() / 4);
+  meter.spend(30 * effects.size() + effectOf.size() / 4);
   for (const Group *neighbor : neighbors.groups) {
-    meter.ranOut(500 + 25 * neighbor->size());
+    meter.spend(500 + 25 * neighbor->size());
     add(*neighbor, *neighbors.blocked);
   }
 }

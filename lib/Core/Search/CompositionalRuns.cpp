@@ -99,7 +99,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
           if (seen.insert({pairOf(l, r), node.position + counts}).second)
             nodes.push_back({l, r, node.position + counts, next, a, leftMoves, rightMoves});
         });
-    if (meter.ranOut(work))
+    if (!meter.spend(work))
       return std::nullopt;
   }
   llvm::report_fatal_error("internal error: a trace of minimized parts is no run of the system; this is a fault in "
@@ -142,7 +142,7 @@ std::optional<SafetySearch::Finding> RunRefiner::refine(Ending ending) {
     steps.turnTo(*group);
     countRefusals(*group, -1);
     std::optional<std::vector<Node>> path = pathOfParts(*group, ending);
-    if (!path || meter.ranOut(1000 + 60 * group->fates.size() + 100 * path->size()))
+    if (!path || !meter.spend(1000 + 60 * group->fates.size() + 100 * path->size()))
       return std::nullopt;
     handToParts(*group, *path);
     countRefusals(*group->left, 1);

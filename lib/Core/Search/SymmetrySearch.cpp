@@ -2,6 +2,8 @@
 
 #include "SymmetrySearch.h"
 
+#include "tenon/Support/WorkMeter.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -24,16 +26,13 @@ public:
   const std::vector<uint32_t> &componentsOf(Action action) const { return users[action]; }
   Action globalAction(uint32_t component, Action local) const { return global[component][local]; }
   /// Whether so much has been looked at that the search should end.
-  bool isTired() {
-    constexpr Work WorkOfStep = 25;
-    if (Work due = (work - paid) * WorkOfStep; due >= WorkBatch)
-      paid = work = budget.spend(due) == Budget::Limit::None ? work : MaxWork + 1;
-    return work > MaxWork;
-  }
-  void addWork(size_t steps) { work += steps; }
+  bool isTired() { return !meter.spend(0); }
+  void addWork(size_t steps) { meter.count(steps); }
 
 private:
-  static constexpr size_t MaxWork = size_t(1) << 25;
+  static constexpr Work WorkOfStep = 25;
+  static constexpr MeterOptions Steps{
+      .unit = WorkOfStep, .portion = WorkBatch / WorkOfStep, .most = 1 << 25, .spendsRest = false};
   std::optional<ComponentMove> isomorphism(uint32_t from, uint32_t to, const ActionMap &images);
   bool matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map);
   bool keepsPriority(const ActionMap &images) const;
@@ -41,15 +40,14 @@ private:
 
   const Product &product;
   const Network &network;
-  const Budget &budget;
+  WorkMeter meter;
   bool verifyShared;
   std::vector<std::vector<uint32_t>> users; ///< Per action.
   std::vector<std::vector<Action>> global;  ///< Per component and local action.
-  size_t work = 0, paid = 0;
 };
 
 Verifier::Verifier(const Product &source, bool looksAtShared, const Budget &limits)
-    : product(source), network(source.network()), budget(limits), verifyShared(looksAtShared),
+    : product(source), network(source.network()), meter(limits, Steps), verifyShared(looksAtShared),
       users(source.alphabet().size() + size_t(1)) {
   for (auto [c, component] : llvm::enumerate(network.components)) {
     const Alphabet &own = component.lts->alphabet();
@@ -79,7 +77,7 @@ bool Verifier::keepsRest(const Automorphism &moves) {
     images[move.from] = move.to;
   }
   return llvm::all_of(rule.covers(), [&](RestRule::Cover cover) {
-    work += cover.size();
+    meter.count(cover.size());
     for (uint32_t &member : llvm::make_first_range(cover))
       member = images.try_emplace(member, member).first->second;
     llvm::sort(cover);
@@ -105,7 +103,7 @@ bool Verifier::matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> lo
     llvm::ArrayRef<Transition> other = b.successors(map[s]);
     if (row.size() != other.size())
       return false;
-    work += row.size() + 1;
+    meter.count(row.size() + 1);
     for (Transition &t : row)
       t.action = localImage[t.action];
     llvm::sort(row);
@@ -133,7 +131,7 @@ std::optional<ComponentMove> Verifier::isomorphism(uint32_t from, uint32_t to, c
       a.alphabet().size() != b.alphabet().size())
     return std::nullopt;
   std::vector<Action> localImage(a.alphabet().size() + size_t(1), TauAction);
-  work += localImage.size();
+  meter.count(localImage.size());
   for (Action local = 1; local < localImage.size(); ++local) {
     auto entry = images.find(global[from][local]);
     Action image = entry == images.end() ? global[from][local] : entry->second;
@@ -166,7 +164,7 @@ std::optional<Automorphism> Verifier::verify(const ActionMap &images, bool isInv
   }
   llvm::sort(affected);
   affected.erase(llvm::unique(affected), affected.end());
-  work += affected.size();
+  meter.count(affected.size());
 
   Automorphism result;
   llvm::DenseSet<uint32_t> assigned, taken;

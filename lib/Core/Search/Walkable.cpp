@@ -21,7 +21,7 @@ void Walkable::write(uint32_t cell, uint32_t value) {
     std::iota(stale.begin(), stale.end(), 0);
   }
   stale.push_back(cell);
-  done += 7;
+  count(7);
 }
 
 void Walkable::set(uint32_t cell, uint32_t value) {
@@ -33,7 +33,7 @@ void Walkable::set(uint32_t cell, uint32_t value) {
 
 bool Walkable::take(Move move) {
   changed.clear();
-  done += 16;
+  count(16);
   return !failed && apply(move);
 }
 
@@ -48,7 +48,7 @@ void Walkable::load(const State &other) {
   for (uint32_t cell = 0; cell < cells.size(); ++cell)
     if (cells[cell] != other[cell])
       write(cell, other[cell]);
-  done += 10 + cells.size();
+  count(10 + cells.size());
   changed.clear();
   failed = false;
 }
@@ -67,10 +67,8 @@ uint64_t Walkable::pick(uint64_t &choice, uint64_t count) {
 }
 
 Budget::Limit Walkable::report() {
-  if (ended == Budget::Limit::None)
-    ended = budget.spend(done - reported);
-  reported = done;
-  return ended;
+  meter.poll();
+  return meter.limit();
 }
 
 } // namespace tenon

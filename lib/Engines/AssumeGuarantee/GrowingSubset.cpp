@@ -208,11 +208,11 @@ std::optional<PartsOutcome> GrowingSubset::addMover(const Trace &run, const Budg
   DenseMap<LabelId, size_t> offers;
   std::optional<std::tuple<bool, size_t, size_t>> least;
   SmallVector<uint32_t, 2> movers;
-  WorkTally tally(budget);
+  WorkMeter meter(budget);
   for (uint32_t component = 0; component < system.size(); ++component) {
     const Lts &lts = system.lts(component);
     ArrayRef<Transition> row = lts.successors(states[component]);
-    tally.add(20 + 60 * row.size());
+    meter.spend(20 + 60 * row.size());
     for (size_t i = 0; i < row.size(); ++i) {
       LabelId label = lts.alphabet().label(row[i].action);
       ArrayRef<uint32_t> holders = label == LabelTable::Tau ? ArrayRef(component) : system.holders(label);

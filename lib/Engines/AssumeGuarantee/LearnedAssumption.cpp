@@ -5,10 +5,10 @@
 #include "ReplicatedLabels.h"
 #include "RuleReport.h"
 #include "WordAutomaton.h"
-#include "WorkTally.h"
 
 #include "tenon/Core/Lts/LegalLanguage.h"
 #include "tenon/Core/Search/Compose.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -53,7 +53,7 @@ private:
   const Alphabet interface;
   const LearningOptions &options;
   const Budget &budget;
-  WorkTally tally{budget};
+  WorkMeter meter{budget};
   std::vector<Action> everything; ///< The interface.
   std::vector<Action> visible;
   LegalLanguage precise;              ///< Over the whole interface.
@@ -90,8 +90,8 @@ std::optional<bool> AssumptionLearning::isMember(ArrayRef<Letter> word) {
   bool answer = language.isLegal(word);
   if (++queries % CheckInterval == 0)
     showProgress();
-  if (!tally.add(200 + 15 * word.size())) // This includes the learner's share.
-    result.limit = tally.limit();
+  if (!meter.spend(200 + 15 * word.size())) // This includes the learner's share.
+    result.limit = meter.limit();
   if (language.limit() != Budget::Limit::None)
     result.limit = language.limit();
   if (isOver())
@@ -244,8 +244,8 @@ AssumptionResult AssumptionLearning::run() {
     ++result.equivalenceQueries;
     statesNow = conjecture->stateCount();
     showProgress();
-    if (!tally.add(60 * conjecture->next.size() + 500 * size_t(interface.size())))
-      result.limit = tally.limit();
+    if (!meter.spend(60 * conjecture->next.size() + 500 * size_t(interface.size())))
+      result.limit = meter.limit();
     if (isOver())
       break;
     // Premise 1: the conjecture allows no illegal word.

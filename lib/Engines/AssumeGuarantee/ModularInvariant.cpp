@@ -2,7 +2,7 @@
 
 #include "ModularInvariant.h"
 
-#include "WorkTally.h"
+#include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
 
@@ -69,13 +69,13 @@ Work ModularInvariant::visit(Node node) {
 }
 
 bool ModularInvariant::compute(const Budget &budget) {
-  WorkTally tally(budget);
+  WorkMeter meter(budget);
   for (uint32_t component = 0; component < system.size(); ++component)
     open.push_back({Lts::initial(), component, Lts::initial()});
   while (!open.empty()) {
     Node node = open.back();
     open.pop_back();
-    if (node.mode == ErrorState || !tally.add(visit(node)))
+    if (node.mode == ErrorState || !meter.spend(visit(node)))
       return false;
   }
   return true;

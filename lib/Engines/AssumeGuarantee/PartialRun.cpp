@@ -10,7 +10,7 @@ namespace tenon {
 
 PartialRun::PartialRun(const PartsSystem &parts, Trace steps, DenseSet<LabelId> labels, bool mayFail,
                        const Budget &budget)
-    : system(parts), run(std::move(steps)), settled(std::move(labels)), allowsError(mayFail), tally(budget) {}
+    : system(parts), run(std::move(steps)), settled(std::move(labels)), allowsError(mayFail), meter(budget) {}
 
 PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
   const Lts &lts = system.lts(component);
@@ -22,7 +22,7 @@ PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
   for (auto [index, step] : enumerate(run.steps))
     if (Action action = lts.alphabet().find(step.visibleLabel).value_or(TauAction); action != TauAction)
       word.emplace_back(action, index);
-  tally.add(1000 + 20 * (uses.size() + run.size()));
+  meter.spend(1000 + 20 * (uses.size() + run.size()));
 
   Way way;
   SearchTree<std::pair<StateId, uint32_t>, Transition> tree({Lts::initial(), 0});
@@ -32,7 +32,7 @@ PartialRun::Way PartialRun::findWay(uint32_t component, bool toError) {
       return {tree.pathTo(node)};
     if (done < word.size())
       way.refused = std::max(way.refused, word[done].second);
-    if (!tally.add(60 + 15 * lts.successors(state).size()))
+    if (!meter.spend(60 + 15 * lts.successors(state).size()))
       return {};
     for (const Transition &t : lts.successors(state)) {
       bool isNext = done < word.size() && t.action == word[done].first;
@@ -75,7 +75,7 @@ bool PartialRun::join(uint32_t component, bool toError) {
   run.steps = std::move(steps);
   for (LabelId label : alphabet.labels())
     settled.insert(label);
-  tally.add(60 * run.size() + 30 * alphabet.size());
+  meter.spend(60 * run.size() + 30 * alphabet.size());
   return true;
 }
 
@@ -91,7 +91,7 @@ std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
         isKnown[holder] = true;
         found.push_back(holder);
       }
-    tally.add(15 + 2 * holders.size());
+    meter.spend(15 + 2 * holders.size());
   }
   return found;
 }

@@ -4,7 +4,8 @@
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_PARTIALRUN_H
 
 #include "PartsSystem.h"
-#include "WorkTally.h"
+
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -30,7 +31,7 @@ public:
 
   const Trace &trace() const { return run; }
   /// If there is one, the results mean nothing.
-  Budget::Limit limit() const { return tally.limit(); }
+  Budget::Limit limit() const { return meter.limit(); }
 
 private:
   struct Way {
@@ -44,7 +45,7 @@ private:
   Trace run;
   llvm::DenseSet<LabelId> settled;
   bool allowsError;
-  WorkTally tally;
+  WorkMeter meter;
 };
 
 } // namespace tenon

@@ -4,7 +4,8 @@
 
 #include "ModularInvariant.h"
 #include "RuleReport.h"
-#include "WorkTally.h"
+
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -38,11 +39,11 @@ std::optional<bool> PartsProof::certify(const Budget &budget) const {
 
 PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
     : network(whole), task(asked), views(size()), trusted(size()) {
-  WorkTally tally(budget);
+  WorkMeter meter(budget);
   for (uint32_t component = 0; component < size(); ++component) {
     for (LabelId label : lts(component).alphabet().labels())
       holdersOf[label].push_back(component);
-    tally.add(100 + 80 * lts(component).alphabet().size() + lts(component).transitionCount());
+    meter.spend(100 + 80 * lts(component).alphabet().size() + lts(component).transitionCount());
   }
 }
 

@@ -4,9 +4,9 @@
 
 #include "RuleReport.h"
 #include "WordAutomaton.h"
-#include "WorkTally.h"
 
 #include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -23,8 +23,8 @@ class Subsets {
 public:
   Subsets(const Lts &system, const Alphabet &letters, uint64_t maxWork, const Budget &limits)
       : side(system), alphabet(lettersOf(system, letters)), letterOf(system.alphabet().size() + size_t(1)),
-        isMember(system.stateCount()), most(maxWork), tally(limits) {
-    tally.add(5000 + 300 * alphabet.size() + 20 * (letters.size() + letterOf.size()));
+        isMember(system.stateCount()), most(maxWork), meter(limits) {
+    meter.spend(5000 + 300 * alphabet.size() + 20 * (letters.size() + letterOf.size()));
     for (Action action = 1; action <= side.alphabet().size(); ++action)
       letterOf[action] = alphabet.find(side.alphabet().label(action)).value_or(TauAction);
   }
@@ -42,7 +42,7 @@ public:
             moves[letter].push_back(t.target);
       for (auto &[letter, targets] : moves) {
         builder.addAction(from, letter, intern(std::move(targets)));
-        if (work > most || tally.limit() != Budget::Limit::None)
+        if (work > most || meter.limit() != Budget::Limit::None)
           return std::nullopt;
       }
     }
@@ -62,7 +62,7 @@ private:
       for (const Transition &t : side.successors(s))
         fails |= t.target == ErrorState && letterOf[t.action] == TauAction;
     }
-    tally.add(400 + 20 * states.size() + 6 * (work - before));
+    meter.spend(400 + 20 * states.size() + 6 * (work - before));
     if (fails)
       return ErrorState;
     llvm::sort(states);
@@ -77,7 +77,7 @@ private:
   std::vector<Action> letterOf; ///< By action of the side: TauAction if it is silent.
   std::vector<bool> isMember;   ///< By state: working space.
   uint64_t most, work = 0;
-  WorkTally tally;
+  WorkMeter meter;
   std::map<std::vector<StateId>, StateId> ids;
   std::vector<const std::vector<StateId> *> members;
 };

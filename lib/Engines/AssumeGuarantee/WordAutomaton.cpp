@@ -2,9 +2,8 @@
 
 #include "WordAutomaton.h"
 
-#include "WorkTally.h"
-
 #include "tenon/Support/SearchTree.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -80,7 +79,7 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
   if (language.initial() == LegalLanguage::Illegal)
     return std::vector<Action>();
   PairSearchTree tree({0, language.initial()});
-  WorkTally tally(budget);
+  WorkMeter meter(budget);
   for (size_t i = 0; i < tree.size(); ++i) {
     auto [from, legalFrom] = tree[i];
     for (auto [position, letter] : llvm::enumerate(conjecture.letters)) {
@@ -93,8 +92,8 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
       if (legal != LegalLanguage::Free)
         tree.add({state, legal}, i, letter);
     }
-    if (!tally.add(40 + 15 * conjecture.letters.size())) {
-      limit = tally.limit();
+    if (!meter.spend(40 + 15 * conjecture.letters.size())) {
+      limit = meter.limit();
       return std::nullopt;
     }
   }

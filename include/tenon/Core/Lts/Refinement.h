@@ -5,7 +5,7 @@
 
 #include "tenon/Core/Lts/Lts.h"
 #include "tenon/Core/Lts/Minimize.h"
-#include "tenon/Support/Budget.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/Support/Error.h"
 
@@ -18,35 +18,12 @@ constexpr uint32_t None = ~uint32_t(0);
 
 /// The error for a budget that ran out while `what` was going on.
 llvm::Error budgetError(const Budget &budget, Budget::Limit limit, llvm::StringRef what);
+/// The same for a meter that has stopped.
+llvm::Error budgetError(const WorkMeter &meter, llvm::StringRef what);
 
-/// Counts the steps of an algorithm, and spends them from the budget in portions. A step is about what it takes to
-/// visit a transition, or to sort it into a short list.
-class BudgetWatch {
-public:
-  explicit BudgetWatch(const Budget &limits) : budget(limits) {}
-  BudgetWatch(const BudgetWatch &) = delete;
-  ~BudgetWatch() {
-    if (steps != 0 && reached == Budget::Limit::None)
-      budget.spend(steps * WorkPerStep);
-  }
-  /// Whether the budget has run out, asked after `more` steps.
-  bool ranOut(size_t more = 1) {
-    steps += more;
-    if (steps < Interval || reached != Budget::Limit::None)
-      return reached != Budget::Limit::None;
-    reached = budget.spend(std::exchange(steps, 0) * WorkPerStep);
-    return reached != Budget::Limit::None;
-  }
-  Budget::Limit limit() const { return reached; }
-  llvm::Error error(llvm::StringRef what) const { return budgetError(budget, reached, what); }
-
-private:
-  static constexpr size_t Interval = 16384;
-  static constexpr Work WorkPerStep = 12;
-  const Budget &budget;
-  size_t steps = 0;
-  Budget::Limit reached = Budget::Limit::None;
-};
+/// The algorithms on transition systems count steps. A step is about what it takes to visit a transition, or to sort it
+/// into a short list.
+constexpr MeterOptions LtsSteps{.unit = 12, .portion = 16384};
 
 /// `roundWork`: how often the rounds may visit each transition on average before Valmari's algorithm takes over.
 llvm::Expected<Partition> refineStrong(const Lts &lts, const Budget &budget, size_t roundWork = 24);

@@ -17,7 +17,7 @@ public:
   TauGraph(const Lts &lts, bool contractSilentCycles);
 
   uint32_t nodeCount() const { return static_cast<uint32_t>(rowStart.size() - 1); }
-  /// The steps of a BudgetWatch that it takes to build the graph, and a quotient of it.
+  /// The LtsSteps that it takes to build the graph, and a quotient of it.
   size_t cost() const { return 3 * successors.size() + 6 * nodeOfState.size() + 128; }
   /// By (action, target): silent ones first.
   llvm::ArrayRef<Transition> edges(uint32_t node) const { return slice(successors, rowStart, node); }

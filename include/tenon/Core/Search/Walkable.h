@@ -10,6 +10,7 @@
 #define TENON_CORE_SEARCH_WALKABLE_H
 
 #include "tenon/Core/Search/Walk.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -38,7 +39,8 @@ public:
   };
   static constexpr uint64_t RandomChoice = uint64_t(1) << 63;
 
-  explicit Walkable(const Budget &budget) : budget(budget) {}
+  /// The budget may be gone before the system is, so only goesOn() and report() spend from it.
+  explicit Walkable(const Budget &budget) : meter(budget, {.spendsRest = false}) {}
   virtual ~Walkable() = default;
 
   /// The rules that are worth trying, until the state changes. If one is sure to fail as wanted, it may be alone.
@@ -69,13 +71,13 @@ public:
   static uint64_t hashOf(uint32_t cell, uint32_t value) { return scramble((uint64_t(cell) + 1) << 32 | value); }
 
   /// Counts work. It is passed on to the budget in portions, by goesOn().
-  void count(Work more) { done += more; }
-  Work work() const { return done; }
+  void count(Work more) { meter.count(more); }
+  Work work() const { return meter.spent(); }
   /// Whether the budget allows more. It is cheap enough to ask at each step.
-  bool goesOn() { return (done < reported + WorkPerMillisecond / 4 ? ended : report()) == Budget::Limit::None; }
+  bool goesOn() { return meter.spend(0); }
   /// Passes all work on, and returns the limit that has been reached, if any.
   Budget::Limit report();
-  const Budget &theBudget() const { return budget; }
+  const Budget &theBudget() const { return meter.budget; }
 
 protected:
   /// Does what take() says, by set() and fail().
@@ -91,13 +93,11 @@ protected:
 private:
   void write(uint32_t cell, uint32_t value);
 
-  const Budget &budget;
+  WorkMeter meter;
   State cells;
   std::vector<Change> changed;
   uint64_t cellHash = 0;
   bool failed = false;
-  Work done = 0, reported = 0;
-  Budget::Limit ended = Budget::Limit::None;
 };
 
 /// Walks at random until it meets a fault. The lengths of the walks follow Luby, Sinclair and Zuckerman ("Optimal
