@@ -1,7 +1,7 @@
 //===- EssentialTransitions.cpp -------------------------------------------===//
 
-#include "SetStore.h"
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/SetStore.h"
 #include "tenon/Core/Lts/TauGraph.h"
 
 namespace tenon {

@@ -3,8 +3,8 @@
 #include "tenon/Core/Lts/LegalLanguage.h"
 
 #include "Dangers.h"
-#include "SetStore.h"
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/SetStore.h"
 
 #include "llvm/ADT/BitVector.h"
 

@@ -12,7 +12,7 @@
 #define TENON_LIB_CORE_LTS_SIGNATUREREFINEMENT_H
 
 #include "RoundPartition.h"
-#include "SetStore.h"
+#include "tenon/Core/Lts/SetStore.h"
 #include "tenon/Core/Lts/TauGraph.h"
 
 #include "llvm/ADT/BitVector.h"

@@ -2,9 +2,9 @@
 
 #include "TraceRelations.h"
 
-#include "SetStore.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/SetStore.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

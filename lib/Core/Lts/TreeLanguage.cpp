@@ -1,7 +1,7 @@
 //===- TreeLanguage.cpp - The trees that an LTS simulates -----------------===//
 
-#include "SetStore.h"
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/SetStore.h"
 #include "tenon/Core/Lts/TauGraph.h"
 
 #include "tenon/Core/Lts/TreeAutomaton.h"

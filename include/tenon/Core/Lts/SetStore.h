@@ -1,7 +1,7 @@
-//===- SetStore.h - Hash-consed sets of integers ----------------*- C++ -*-===//
+//===- tenon/Core/Lts/SetStore.h - Hash-consed sets of integers -----------===//
 
-#ifndef TENON_LIB_CORE_LTS_SETSTORE_H
-#define TENON_LIB_CORE_LTS_SETSTORE_H
+#ifndef TENON_CORE_LTS_SETSTORE_H
+#define TENON_CORE_LTS_SETSTORE_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/Support/xxhash.h"
@@ -84,4 +84,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CORE_LTS_SETSTORE_H
+#endif // TENON_CORE_LTS_SETSTORE_H
