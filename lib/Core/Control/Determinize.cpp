@@ -2,8 +2,7 @@
 
 #include "tenon/Core/Control/Synthesis.h"
 
-#include <map>
-#include <set>
+#include "tenon/Core/Lts/Subsets.h"
 
 using namespace llvm;
 
@@ -12,40 +11,18 @@ namespace tenon {
 std::optional<Lts> determinizedForControl(const Lts &plant, const DenseSet<LabelId> &controllable,
                                           const Budget &budget) {
   LtsBuilder builder(plant.alphabet());
-  std::map<std::set<StateId>, StateId> numbers;
-  std::vector<const std::set<StateId> *> subsets;
-  auto numberOf = [&](std::vector<StateId> work) {
-    std::set<StateId> closure;
-    while (!work.empty()) {
-      StateId state = work.back();
-      work.pop_back();
-      if (state == ErrorState)
-        return ErrorState;
-      if (closure.insert(state).second)
-        for (const Transition &t : plant.successors(state, TauAction))
-          work.push_back(t.target);
-    }
-    auto [entry, isNew] = numbers.try_emplace(std::move(closure), subsets.size());
-    if (isNew)
-      subsets.push_back(&entry->first);
-    return entry->second;
-  };
-  if (numberOf({Lts::initial()}) == ErrorState)
+  Subsets subsets(plant, Subsets::OnError::Absorb);
+  if (subsets.initial() == ErrorState)
     builder.addAction(builder.addState(), TauAction, ErrorState);
-  for (StateId from = 0; from < subsets.size(); ++from) {
+  for (Subsets::Id from = 0; from < subsets.size(); ++from) {
     if (from % 256 == 255 && budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
-    std::map<Action, std::vector<StateId>> targets;
-    for (StateId state : *subsets[from])
-      for (const Transition &t : plant.successors(state))
-        targets[t.action].push_back(t.target);
-    targets.erase(TauAction);
-    for (const auto &step : targets) {
+    for (const Subsets::Move &move : subsets.movesOf(from)) {
       auto refuses = [&](StateId s) {
-        return plant.successors(s, step.first).empty() && plant.successors(s, TauAction).empty();
+        return plant.successors(s, move.action).empty() && plant.successors(s, TauAction).empty();
       };
-      if (!controllable.contains(plant.alphabet().label(step.first)) || none_of(*subsets[from], refuses))
-        builder.addAction(from, step.first, numberOf(step.second));
+      if (!controllable.contains(plant.alphabet().label(move.action)) || none_of(subsets[from], refuses))
+        builder.addAction(from, move.action, subsets.close(move.targets));
     }
   }
   builder.reserveStates(subsets.size());

@@ -4,23 +4,44 @@
 
 #include "Dangers.h"
 #include "tenon/Core/Lts/Refinement.h"
-#include "tenon/Core/Lts/SetStore.h"
+#include "tenon/Core/Lts/Subsets.h"
 
 #include "llvm/ADT/BitVector.h"
 
 namespace tenon {
 
-/// The system as the environment sees it, and the subsets of its states that have occurred.
-class LegalLanguage::Subsets {
-public:
-  Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible, const Budget &budget);
+static_assert(LegalLanguage::Illegal == ErrorState, "the states of the language are those of the subset construction");
 
-  /// Collects what `letter` leads to from the members of a subset; false if ERROR is among it.
-  bool moveAll(State subset, Action letter);
-  /// Collects the initial state.
-  bool begin() { return add(Lts::initial()); }
-  /// Adds what silent steps lead to, and numbers the subset.
-  State close();
+/// By letter: the action of the system, or tau if the letter is not visible or the system lacks it.
+static std::vector<Action> actionsOfLetters(const Lts &lts, const Alphabet &interface, llvm::ArrayRef<Action> visible) {
+  std::vector<Action> actionOf(interface.size() + size_t(1), TauAction);
+  bool sameTable = interface.table() == lts.alphabet().table();
+  for (Action letter : visible) {
+    std::optional<Action> action =
+        sameTable ? lts.alphabet().find(interface.label(letter)) : lts.alphabet().find(interface.text(letter));
+    actionOf[letter] = action.value_or(TauAction);
+  }
+  return actionOf;
+}
+
+/// By action of the system: whether no letter stands for it.
+static llvm::BitVector actionsWithoutLetter(const Lts &lts, llvm::ArrayRef<Action> actionOf) {
+  llvm::BitVector silent(lts.alphabet().size() + 1, true);
+  for (Action action : actionOf)
+    silent[action] = action == TauAction;
+  return silent;
+}
+
+/// The system as the environment sees it, and the subsets of its states that have occurred.
+class LegalLanguage::View {
+public:
+  View(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible, const Budget &budget);
+
+  State initial() { return charged(subsets.initial()); }
+  State after(State subset, Action letter) {
+    meter.spend(3 * subsets[subset].size() + 4);
+    return charged(subsets.after(subset, actionOf[letter]));
+  }
 
   bool sees(Action letter) const { return actionOf[letter] != TauAction; }
   bool isDeterministic() const;
@@ -28,74 +49,35 @@ public:
   WorkMeter meter;
 
 private:
-  /// False if the state can silently come to ERROR. What can never come there does not matter.
-  bool add(StateId s) {
-    if (s == ErrorState || dangers.doomed[s])
-      return false;
-    if (dangers.dangerous[s] && !isMember[s]) {
-      isMember.set(s);
-      members.push_back(s);
-    }
-    return true;
-  }
+  /// Counts the work for the subset that has just been closed, and returns it.
+  State charged(State subset);
 
   const Lts &lts;
-  std::vector<Action> actionOf; ///< By letter: the action of the system, tau if it has none.
-  llvm::BitVector silent;       ///< By action of the system.
+  std::vector<Action> actionOf;
+  llvm::BitVector silent;
   Dangers dangers;
-  llvm::BitVector isMember;
-  std::vector<StateId> members;
-  SetStore<StateId> store;
+  Subsets subsets;
 };
 
-LegalLanguage::Subsets::Subsets(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible,
-                                const Budget &budget)
-    : meter(budget, LtsSteps), lts(source), actionOf(interface.size() + size_t(1), TauAction),
-      silent(lts.alphabet().size() + 1, true), isMember(lts.stateCount()) {
-  bool sameTable = interface.table() == lts.alphabet().table();
-  for (Action letter : visible) {
-    std::optional<Action> action =
-        sameTable ? lts.alphabet().find(interface.label(letter)) : lts.alphabet().find(interface.text(letter));
-    if (!action)
-      continue;
-    actionOf[letter] = *action;
-    silent.reset(*action);
-  }
-  dangers = findDangers(lts, silent);
-  store.intern({}); // Free.
+LegalLanguage::View::View(const Lts &source, const Alphabet &interface, llvm::ArrayRef<Action> visible,
+                          const Budget &budget)
+    : meter(budget, LtsSteps), lts(source), actionOf(actionsOfLetters(lts, interface, visible)),
+      silent(actionsWithoutLetter(lts, actionOf)), dangers(findDangers(lts, silent)),
+      subsets(lts, Subsets::OnError::Absorb, silent) {
+  // What can never come to ERROR does not matter, and what can do so silently needs no closure.
+  subsets.leaveOut(llvm::BitVector(dangers.dangerous).flip());
+  subsets.treatAsError(dangers.doomed);
+  subsets.close({}); // The empty set gets the number of Free.
   meter.spend(3 * (lts.transitionCount() + lts.stateCount()) + 2 * visible.size() + 128);
 }
 
-bool LegalLanguage::Subsets::moveAll(State subset, Action letter) {
-  meter.spend(3 * store[subset].size() + 4);
-  for (StateId member : store[subset])
-    for (const Transition &t : lts.successors(member, actionOf[letter]))
-      if (!add(t.target)) {
-        for (StateId s : members)
-          isMember.reset(s);
-        members.clear();
-        return false;
-      }
-  return true;
+LegalLanguage::State LegalLanguage::View::charged(State subset) {
+  for (StateId s : subsets.lastEffort().states)
+    meter.spend(lts.successors(s).size() / 2 + 4);
+  return subset;
 }
 
-LegalLanguage::State LegalLanguage::Subsets::close() {
-  // No member is doomed, so none silently comes to a state that is.
-  for (size_t next = 0; next != members.size();) {
-    llvm::ArrayRef<Transition> row = lts.successors(members[next++]);
-    meter.spend(row.size() / 2 + 4);
-    for (const Transition &t : row)
-      if (silent[t.action])
-        add(t.target);
-  }
-  for (StateId s : members)
-    isMember.reset(s);
-  State id = store.internUnsorted(members);
-  members.clear();
-  return id;
-}
-
-bool LegalLanguage::Subsets::isDeterministic() const {
+bool LegalLanguage::View::isDeterministic() const {
   for (unsigned s : dangers.dangerous.set_bits()) {
     std::optional<Action> previous;
     for (const Transition &t : lts.successors(s)) {
@@ -112,14 +94,14 @@ bool LegalLanguage::Subsets::isDeterministic() const {
 LegalLanguage::LegalLanguage(const Lts &lts, const Alphabet &interface, llvm::ArrayRef<Action> visible,
                              const Budget &limits)
     : letterCount(visible.size()), positionOf(interface.size() + size_t(1)),
-      subsets(std::make_unique<Subsets>(lts, interface, visible, limits)), budget(limits) {
+      view(std::make_unique<View>(lts, interface, visible, limits)), budget(limits) {
   for (size_t i = 0; i < visible.size(); ++i)
     positionOf[visible[i]] = static_cast<uint32_t>(i);
   addSubset();
-  start = subsets->begin() ? subsets->close() : Illegal;
+  start = view->initial();
   if (start != Illegal && start != Free)
     addSubset();
-  deterministic = subsets->isDeterministic();
+  deterministic = view->isDeterministic();
 }
 
 LegalLanguage::~LegalLanguage() = default;
@@ -132,19 +114,17 @@ void LegalLanguage::addSubset() {
 LegalLanguage::State LegalLanguage::explore(State s, Action letter) {
   constexpr size_t ReportInterval = 1024;
   State &known = rows[size_t(s) * letterCount + positionOf[letter]];
-  if (!subsets->sees(letter))
+  if (!view->sees(letter))
     return known = s;
-  limitReached = subsets->meter.limit();
+  limitReached = view->meter.limit();
   if (limitReached != Budget::Limit::None)
     return Free;
-  if (!subsets->moveAll(s, letter))
-    return known = Illegal;
-  State target = subsets->close();
+  State target = view->after(s, letter);
   known = target;
   if (target != count)
     return target;
   addSubset(); // Invalidates `known`.
-  subsets->meter.spend(letterCount / 8);
+  view->meter.spend(letterCount / 8);
   if (target % ReportInterval == 0)
     budget.progress({target, 0, 0});
   return target;

@@ -4,9 +4,8 @@
 
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Core/Lts/Refinement.h"
-#include "tenon/Core/Lts/SetStore.h"
+#include "tenon/Core/Lts/Subsets.h"
 
-#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 
 #include <algorithm>
@@ -33,16 +32,15 @@ namespace {
 /// What a stable state offers: the places of its labels in ascending order, or `None` alone if it is END.
 using Offer = std::vector<uint32_t>;
 
-/// The subset automaton of an LTS, built as far as it is asked for. Subsets are closed under silent steps.
-class Subsets {
+/// The subset automaton of an LTS over the places of its labels. It keeps the rows that have been asked for.
+class SubsetRows {
 public:
-  using Id = uint32_t;
-  /// `errorAbsorbs`: a subset with ERROR in it is ERROR alone.
-  Subsets(const Lts &input, llvm::ArrayRef<uint32_t> placeOfAction, bool errorAbsorbs, WorkMeter &budget)
-      : lts(input), places(placeOfAction), absorbing(errorAbsorbs), meter(budget), seen(input.stateCount(), false) {}
+  using Id = Subsets::Id;
+  SubsetRows(const Lts &input, llvm::ArrayRef<uint32_t> placeOfAction, Subsets::OnError onError, WorkMeter &workMeter)
+      : lts(input), places(placeOfAction), meter(workMeter), sets(input, onError) {}
 
-  Id initial() { return closure({Lts::initial()}); }
-  bool hasError(Id set) const { return !sets[set].empty() && sets[set].back() == ErrorState; }
+  Id initial() { return close(Lts::initial()); }
+  bool hasError(Id set) const { return sets.hasError(set); }
   /// Whether it has a member besides ERROR.
   bool hasState(Id set) const { return !sets[set].empty() && sets[set].front() != ErrorState; }
 
@@ -63,26 +61,14 @@ public:
 
   /// Successors by the place of the label, ascending.
   llvm::ArrayRef<std::pair<uint32_t, Id>> successors(Id set) {
-    auto [entry, isNew] = cache.try_emplace(set, static_cast<uint32_t>(rows.size()));
-    if (isNew) {
-      std::vector<std::pair<uint32_t, StateId>> steps;
-      for (StateId s : sets[set])
-        if (s != ErrorState)
-          for (const Transition &t : lts.successors(s))
-            if (t.action != TauAction)
-              steps.push_back({places[t.action], t.target});
-      std::sort(steps.begin(), steps.end());
-      std::vector<std::pair<uint32_t, Id>> row;
-      for (size_t begin = 0, end = 0; begin < steps.size(); begin = end) {
-        std::vector<StateId> targets;
-        for (; end < steps.size() && steps[end].first == steps[begin].first; ++end)
-          targets.push_back(steps[end].second);
-        row.push_back({steps[begin].first, closure(targets)});
-      }
-      rows.push_back(std::move(row));
-      return rows.back();
+    rows.resize(sets.size());
+    std::optional<Row> &row = rows[set];
+    if (!row) {
+      row.emplace();
+      for (const Subsets::Move &move : sets.movesOf(set))
+        row->emplace_back(places[move.action], close(move.targets));
     }
-    return rows[entry->second];
+    return *row;
   }
   std::optional<Id> after(Id set, uint32_t place) {
     auto row = successors(set);
@@ -91,43 +77,19 @@ public:
   }
 
 private:
-  Id closure(const std::vector<StateId> &members) {
-    bool reachesError = false;
-    std::vector<StateId> result;
-    auto visit = [&](StateId s) {
-      if (s == ErrorState)
-        reachesError = true;
-      else if (!seen[s]) {
-        seen[s] = true;
-        result.push_back(s);
-      }
-    };
-    for (StateId s : members)
-      visit(s);
-    for (size_t next = 0; next != result.size();)
-      for (const Transition &t : lts.successors(result[next++])) {
-        if (t.action != TauAction)
-          break;
-        visit(t.target);
-      }
-    for (StateId s : result)
-      seen[s] = false;
-    meter.spend(3 * (members.size() + result.size()) + 12);
-    if (reachesError && absorbing)
-      result.clear();
-    if (reachesError)
-      result.push_back(ErrorState);
-    return sets.internUnsorted(result);
+  using Row = std::vector<std::pair<uint32_t, Id>>;
+
+  Id close(llvm::ArrayRef<StateId> states) {
+    Id set = sets.close(states);
+    meter.spend(3 * (states.size() + sets.lastEffort().states.size()) + 12);
+    return set;
   }
 
   const Lts &lts;
   llvm::ArrayRef<uint32_t> places;
-  const bool absorbing;
   WorkMeter &meter;
-  std::vector<bool> seen;
-  SetStore<StateId> sets;
-  llvm::DenseMap<Id, uint32_t> cache; ///< Into `rows`.
-  std::vector<std::vector<std::pair<uint32_t, Id>>> rows;
+  Subsets sets;
+  std::vector<std::optional<Row>> rows; ///< By set.
 };
 
 /// How a point of the search was reached, to read the trace off.
@@ -149,7 +111,8 @@ class TraceComparison {
 public:
   TraceComparison(const Lts &left, const Lts &right, const Budget &budget, bool seesRefusals)
       : seesRefusals(seesRefusals), labels(left.alphabet(), right.alphabet()), meter(budget, LtsSteps),
-        leftSets(left, labels.fromLeft, true, meter), rightSets(right, labels.fromRight, true, meter) {}
+        leftSets(left, labels.fromLeft, Subsets::OnError::Absorb, meter),
+        rightSets(right, labels.fromRight, Subsets::OnError::Absorb, meter) {}
 
   llvm::Expected<FailuresComparison> run() {
     visit(leftSets.initial(), rightSets.initial(), {0, 0});
@@ -224,7 +187,7 @@ private:
   const bool seesRefusals;
   MergedLabels labels;
   WorkMeter meter;
-  Subsets leftSets, rightSets;
+  SubsetRows leftSets, rightSets;
   std::vector<std::pair<Subsets::Id, Subsets::Id>> pairs;
   std::vector<Link> links; ///< Of each pair.
   llvm::DenseSet<std::pair<uint32_t, uint32_t>> seen;
@@ -237,7 +200,7 @@ class TraceRefinement {
 public:
   TraceRefinement(const Lts &input, const Lts &right, const Budget &budget)
       : left(input), labels(left.alphabet(), right.alphabet()), meter(budget, LtsSteps),
-        rightSets(right, labels.fromRight, false, meter), isRightLabel(labels.texts.size(), false) {
+        rightSets(right, labels.fromRight, Subsets::OnError::Keep, meter), isRightLabel(labels.texts.size(), false) {
     for (Action a = 1; a <= right.alphabet().size(); ++a)
       isRightLabel[labels.fromRight[a]] = true;
   }
@@ -326,7 +289,7 @@ private:
   const Lts &left;
   MergedLabels labels;
   WorkMeter meter;
-  Subsets rightSets;
+  SubsetRows rightSets;
   std::vector<bool> isRightLabel; ///< By place.
   std::vector<std::vector<Item>> groups;
   std::vector<Link> links; ///< Of each group.

@@ -3,12 +3,10 @@
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/Subsets.h"
 
-#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Twine.h"
-
-#include <unordered_map>
 
 namespace tenon {
 
@@ -96,115 +94,38 @@ Lts completedProperty(const Lts &lts) {
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 
-namespace {
-
-struct SubsetHash {
-  size_t operator()(const std::vector<StateId> &subset) const {
-    return llvm::hash_combine_range(subset.begin(), subset.end());
-  }
-};
-
-/// Subset construction over weak steps. Subsets are sorted and closed under tau.
-class SubsetConstruction {
-public:
-  SubsetConstruction(const Lts &source, const Budget &limits)
-      : lts(source), budget(limits), meter(limits, LtsSteps), builder(source.alphabet()),
-        isMember(source.stateCount()) {}
-
-  llvm::Expected<Lts> run();
-
-private:
-  /// Closes under tau and sorts; false if a silent move to ERROR is among the moves.
-  bool close(std::vector<StateId> &subset);
-  StateId numberOf(std::vector<StateId> subset);
-  bool isIdle(llvm::ArrayRef<StateId> subset) const;
-  void expand(StateId number);
-
-  const Lts &lts;
-  const Budget &budget;
-  WorkMeter meter;
-  LtsBuilder builder;
-  llvm::BitVector isMember;
-  std::unordered_map<std::vector<StateId>, StateId, SubsetHash> numbers;
-  std::vector<const std::vector<StateId> *> subsets;
-};
-
-} // namespace
-
-bool SubsetConstruction::close(std::vector<StateId> &subset) {
-  for (StateId s : subset)
-    isMember.set(s);
-  bool isSafe = true;
-  for (size_t i = 0; i < subset.size(); ++i)
-    for (const Transition &t : lts.successors(subset[i], TauAction)) {
-      if (t.target == ErrorState) {
-        isSafe = false;
-      } else if (!isMember.test(t.target)) {
-        isMember.set(t.target);
-        subset.push_back(t.target);
-      }
-    }
-  for (StateId s : subset)
-    isMember.reset(s);
-  llvm::sort(subset);
-  meter.spend(4 * subset.size() + 12);
-  return isSafe;
-}
-
 /// A member with a silent step does not wait, so it need not be allowed to.
-bool SubsetConstruction::isIdle(llvm::ArrayRef<StateId> subset) const {
+static bool isIdleSubset(const Lts &lts, llvm::ArrayRef<StateId> subset) {
   return llvm::any_of(subset, [&](StateId s) { return lts.isIdle(s); }) &&
          llvm::all_of(subset, [&](StateId s) { return lts.mayRest(s) || !lts.successors(s, TauAction).empty(); });
 }
 
-StateId SubsetConstruction::numberOf(std::vector<StateId> subset) {
-  auto [entry, isNew] = numbers.try_emplace(std::move(subset), builder.stateCount());
-  if (isNew) {
-    subsets.push_back(&entry->first);
-    StateId number = builder.addState();
-    if (entry->first.size() == 1 && lts.end() == entry->first.front())
-      builder.setEnd(number);
-    else if (lts.hasIdle() && isIdle(entry->first))
-      builder.setIdle(number);
-  }
-  return entry->second;
-}
-
-void SubsetConstruction::expand(StateId number) {
-  std::vector<Transition> moves;
-  for (StateId s : *subsets[number])
-    for (const Transition &t : lts.successors(s))
-      if (t.action != TauAction)
-        moves.push_back(t);
-  meter.spend(4 * moves.size() + 16);
-  llvm::sort(moves);
-  moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
-
-  std::vector<StateId> subset;
-  for (size_t i = 0; i < moves.size();) {
-    Action action = moves[i].action;
-    subset.clear();
-    for (; i < moves.size() && moves[i].action == action; ++i)
-      subset.push_back(moves[i].target);
-    // ERROR sorts last.
-    bool isSafe = subset.back() != ErrorState && close(subset);
-    builder.addAction(number, action, isSafe ? numberOf(subset) : ErrorState);
-  }
-}
-
-llvm::Expected<Lts> SubsetConstruction::run() {
-  std::vector<StateId> start{Lts::initial()};
-  if (!close(start)) {
+static llvm::Expected<Lts> subsetAutomaton(const Lts &lts, const Budget &budget) {
+  WorkMeter meter(budget, LtsSteps);
+  Subsets subsets(lts, Subsets::OnError::Absorb);
+  auto close = [&](llvm::ArrayRef<StateId> states) {
+    Subsets::Id set = subsets.close(states);
+    if (size_t visited = subsets.lastEffort().states.size(); visited != 0)
+      meter.spend(4 * visited + 12);
+    return set;
+  };
+  LtsBuilder builder(lts.alphabet());
+  if (close(Lts::initial()) == ErrorState)
+    builder.addAction(builder.addState(), TauAction, ErrorState);
+  for (Subsets::Id set = 0; set < subsets.size(); ++set) {
     builder.addState();
-    builder.addAction(0, TauAction, ErrorState);
-    return builder.build(lts.name());
-  }
-  numberOf(std::move(start));
-  for (StateId next = 0; next < subsets.size(); ++next) {
-    expand(next);
-    if (next % 1024 == 0)
-      budget.progress({builder.stateCount(), 0, 0});
-    if (Budget::Limit limit = next == 0 ? budget.exceeded() : meter.limit(); limit != Budget::Limit::None)
+    if (subsets[set].size() == 1 && lts.end() == subsets[set].front())
+      builder.setEnd(set);
+    else if (lts.hasIdle() && isIdleSubset(lts, subsets[set]))
+      builder.setIdle(set);
+    meter.spend(16);
+    for (const Subsets::Move &move : subsets.movesOf(set)) {
+      meter.spend(4 * move.targets.size());
+      builder.addAction(set, move.action, close(move.targets));
+    }
+    if (set % 1024 == 0)
+      budget.progress({subsets.size(), 0, 0});
+    if (Budget::Limit limit = set == 0 ? budget.exceeded() : meter.limit(); limit != Budget::Limit::None)
       return budgetError(budget, limit, "determinization of '" + lts.name() + "'");
   }
   return builder.build(lts.name());
@@ -213,7 +134,7 @@ llvm::Expected<Lts> SubsetConstruction::run() {
 llvm::Expected<Lts> determinized(const Lts &lts, const Budget &budget) {
   if (lts.isDeterministic())
     return lts;
-  llvm::Expected<Lts> result = SubsetConstruction(lts, budget).run();
+  llvm::Expected<Lts> result = subsetAutomaton(lts, budget);
   if (!result)
     return result.takeError();
   return minimized(*result, Equivalence::Strong, budget);

@@ -12,10 +12,10 @@
 #include "CompositionalGroup.h"
 
 #include "tenon/Core/Lts/Refinement.h"
+#include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/Allocator.h"
 
 #include <algorithm>
 
@@ -98,15 +98,15 @@ class NormalForm {
 public:
   NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
       : lts(source), common(alphabet), keepsOffers(wantsDeadlock), meter(budget, LtsSteps), result(source.alphabet()),
-        isMember(source.stateCount()) {}
+        subsets(source, Subsets::OnError::Drop) {}
 
   /// Returns nullopt if the budget runs out.
   std::optional<Lts> build() {
-    members = {Lts::initial()};
-    stateOfMembers();
-    for (size_t next = 0; next != subsets.size() && meter.spend(1);) {
-      auto [subset, state] = subsets[next++];
-      addState(state, stepsOf(subset), keepsOffers ? leastOffersOf(subset) : std::vector<Offer>());
+    stateOfClosure(Lts::initial());
+    for (Subsets::Id set = 0; set != subsets.size() && meter.spend(1); ++set) {
+      std::vector<Offer> offers = keepsOffers ? leastOffersOf(subsets[set]) : std::vector<Offer>();
+      std::vector<Transition> steps = stepsOf(set);
+      addState(stateOf[set], steps, offers);
     }
     return meter.spend(1) ? std::optional(result.build("")) : std::nullopt;
   }
@@ -114,8 +114,8 @@ public:
 private:
   using Offer = llvm::SmallVector<Action, 8>;
 
-  StateId stateOfMembers();
-  std::vector<Transition> stepsOf(llvm::ArrayRef<StateId> subset);
+  StateId stateOfClosure(llvm::ArrayRef<StateId> states);
+  std::vector<Transition> stepsOf(Subsets::Id set);
   std::vector<Offer> leastOffersOf(llvm::ArrayRef<StateId> subset);
   void addState(StateId state, llvm::ArrayRef<Transition> steps, llvm::ArrayRef<Offer> offers);
 
@@ -124,63 +124,36 @@ private:
   bool keepsOffers;
   WorkMeter meter;
   LtsBuilder result;
-  llvm::BumpPtrAllocator arena;
-  llvm::DenseMap<llvm::ArrayRef<StateId>, StateId> stateOf;
-  std::vector<std::pair<llvm::ArrayRef<StateId>, StateId>> subsets;
-  std::vector<StateId> members;
-  llvm::BitVector isMember;
-  std::vector<Transition> moves;
+  Subsets subsets;
+  std::vector<StateId> stateOf; ///< By subset: its state in the result.
 };
 
-/// Closes `members` under silent steps, and numbers the subset.
-StateId NormalForm::stateOfMembers() {
-  size_t looked = 0;
-  for (StateId s : members)
-    isMember.set(s);
-  for (size_t next = 0; next != members.size();)
-    for (const Transition &t : lts.successors(members[next++])) {
-      if (t.action != TauAction || t.target == ErrorState)
-        break;
-      ++looked;
-      if (!isMember[t.target]) {
-        isMember.set(t.target);
-        members.push_back(t.target);
-      }
-    }
-  for (StateId s : members)
-    isMember.reset(s);
-  llvm::sort(members);
-  meter.spend(looked / 2 + 2 * members.size() + 8);
-  if (auto known = stateOf.find(members); known != stateOf.end())
-    return known->second;
-  subsets.emplace_back(llvm::ArrayRef(members).copy(arena), result.addState());
-  stateOf.insert(subsets.back());
-  return subsets.back().second;
+StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
+  Subsets::Id set = subsets.close(states);
+  const Subsets::Effort &effort = subsets.lastEffort();
+  meter.spend(effort.silentSteps / 2 + 2 * effort.states.size() + 8);
+  if (set == stateOf.size())
+    stateOf.push_back(result.addState());
+  return stateOf[set];
 }
 
 /// The marks are no steps here. What follows beside ERROR matters only for deadlock.
-std::vector<Transition> NormalForm::stepsOf(llvm::ArrayRef<StateId> subset) {
-  moves.clear();
-  for (StateId s : subset)
-    llvm::copy_if(lts.successors(s), std::back_inserter(moves), [&](const Transition &t) {
-      return t.action < common.endMark() && (t.action != TauAction || t.target == ErrorState);
-    });
-  meter.spend(3 * moves.size() + subset.size() + 12);
-  llvm::sort(moves);
-  moves.erase(std::unique(moves.begin(), moves.end()), moves.end());
+std::vector<Transition> NormalForm::stepsOf(Subsets::Id set) {
+  llvm::ArrayRef<Subsets::Move> moves =
+      subsets.movesOf(set).take_while([&](const Subsets::Move &move) { return move.action < common.endMark(); });
+  size_t targets = 0;
+  for (const Subsets::Move &move : moves)
+    targets += move.targets.size();
+  meter.spend(3 * targets + subsets[set].size() + 12);
   std::vector<Transition> steps;
-  for (size_t next = 0; next != moves.size() && meter.spend(1);) {
-    Action action = moves[next].action;
-    members.clear();
-    while (next != moves.size() && moves[next].action == action)
-      members.push_back(moves[next++].target);
-    bool fails = members.back() == ErrorState;
-    if (fails) {
-      steps.push_back({action, ErrorState});
-      members.pop_back();
-    }
-    if (!members.empty() && (keepsOffers || !fails))
-      steps.push_back({action, stateOfMembers()});
+  for (const Subsets::Move &move : moves) {
+    if (!meter.spend(1))
+      break;
+    bool fails = move.targets.back() == ErrorState;
+    if (fails)
+      steps.push_back({move.action, ErrorState});
+    if (move.targets.front() != ErrorState && (keepsOffers || !fails))
+      steps.push_back({move.action, stateOfClosure(move.targets)});
   }
   return steps;
 }

@@ -3,13 +3,13 @@
 #include "Explorer.h"
 #include "tenon/Core/Lts/Refinement.h"
 
+#include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Core/Search/SimulationSearch.h"
 
 #include "llvm/ADT/STLExtras.h"
 
 #include <bit>
 #include <numeric>
-#include <set>
 
 namespace tenon {
 
@@ -43,36 +43,22 @@ struct View {
 
 } // namespace
 
-static std::vector<StateId> silentClosure(const Lts &lts, StateId s, bool weak) {
-  std::vector<StateId> closure{s};
-  std::set<StateId> seen{s};
-  for (size_t i = 0; weak && i < closure.size(); ++i)
-    if (closure[i] != ErrorState)
-      for (const Transition &t : lts.successors(closure[i], TauAction))
-        if (seen.insert(t.target).second)
-          closure.push_back(t.target);
-  return closure;
-}
-
 Answers::Answers(const Lts &right, bool weak) {
-  std::vector<std::vector<StateId>> closures;
+  Subsets subsets(right, Subsets::OnError::Keep, /*silent=*/llvm::BitVector(1, weak));
+  std::vector<Subsets::Id> closures;
   for (StateId s = 0; s < right.stateCount(); ++s) {
-    closures.push_back(silentClosure(right, s, weak));
-    canEnd.push_back(right.end() && llvm::is_contained(closures[s], *right.end()));
-    canFail.push_back(llvm::is_contained(closures[s], ErrorState));
+    Subsets::Id closure = closures.emplace_back(subsets.close(s));
+    canEnd.push_back(right.end() && llvm::is_contained(subsets[closure], *right.end()));
+    canFail.push_back(subsets.hasError(closure));
   }
-  for (StateId s = 0; s < right.stateCount(); ++s) {
-    size_t first = moves.size();
-    for (StateId before : closures[s])
-      for (const Transition &t : before == ErrorState ? llvm::ArrayRef<Transition>() : right.successors(before)) {
-        if (weak && t.action == TauAction)
-          continue;
-        moves.push_back(t);
-        if (t.target != ErrorState && canFail[t.target])
-          moves.push_back({t.action, ErrorState});
-      }
-    std::sort(moves.begin() + first, moves.end());
-    moves.erase(std::unique(moves.begin() + first, moves.end()), moves.end());
+  for (Subsets::Id closure : closures) {
+    for (const Subsets::Move &move : subsets.movesOf(closure)) {
+      for (StateId target : move.targets)
+        moves.push_back({move.action, target});
+      if (llvm::any_of(move.targets, [&](StateId target) { return target != ErrorState && canFail[target]; }))
+        moves.push_back({move.action, ErrorState});
+    }
+    moves.erase(std::unique(moves.begin() + rowStart.back(), moves.end()), moves.end());
     rowStart.push_back(moves.size());
   }
 }

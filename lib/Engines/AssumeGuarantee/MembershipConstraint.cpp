@@ -23,18 +23,15 @@ CircularLanguages::CircularLanguages(ArrayRef<LtsRef> systems, const Lts &proper
                                      const Budget &budget)
     : alphabet(std::move(letters)), legal(property, alphabet, alphabet.actions(), budget) {
   for (const LtsRef &lts : systems) {
-    Side side{lts, {}, {}, {}, {}};
-    side.letterOf.resize(lts->alphabet().size() + size_t(1));
-    side.actionOf.resize(alphabet.size() + size_t(1));
-    side.isMember.resize(lts->stateCount());
+    std::vector<Action> letterOf(lts->alphabet().size() + size_t(1)), actionOf(alphabet.size() + size_t(1));
     for (Action action = 1; action <= lts->alphabet().size(); ++action)
       if (std::optional<Action> letter = alphabet.find(lts->alphabet().label(action))) {
-        side.letterOf[action] = *letter;
-        side.actionOf[*letter] = action;
+        letterOf[action] = *letter;
+        actionOf[*letter] = action;
       }
-    side.nodes.push_back({{Lts::initial()}, {}});
-    closeSilently(*side.lts, side.letterOf, side.isMember, side.nodes.front().states);
-    sides.push_back(std::move(side));
+    Subsets subsets(*lts, Subsets::OnError::Drop, silentActions(letterOf));
+    subsets.initial();
+    sides.push_back({lts, std::move(letterOf), std::move(actionOf), std::move(subsets), Side::Steps()});
   }
 }
 
@@ -44,35 +41,28 @@ std::vector<Action> CircularLanguages::project(ArrayRef<Action> word, uint32_t s
   return result;
 }
 
-const CircularLanguages::Node &CircularLanguages::find(uint32_t index, ArrayRef<Action> word) {
+ArrayRef<StateId> CircularLanguages::statesAfter(uint32_t index, ArrayRef<Action> word) {
   Side &side = sides[index];
-  uint32_t at = 0;
+  Subsets::Id at = 0; // The initial set was made first.
   for (Action letter : word) {
     Action action = side.actionOf[letter];
     if (action == TauAction)
       continue;
-    auto [child, isNew] = side.nodes[at].children.try_emplace(letter, static_cast<uint32_t>(side.nodes.size()));
-    uint32_t next = child->second;
-    if (isNew) {
-      std::vector<StateId> states;
-      for (StateId s : side.nodes[at].states)
-        for (const Transition &t : side.lts->successors(s, action))
-          states.push_back(t.target);
-      closeSilently(*side.lts, side.letterOf, side.isMember, states);
-      side.nodes.push_back({std::move(states), {}});
-    }
-    at = next;
+    auto [step, isNew] = side.steps.try_emplace({at, letter});
+    if (isNew)
+      step->second = side.subsets.after(at, action);
+    at = step->second;
   }
-  return side.nodes[at];
+  return side.subsets[at];
 }
 
 bool CircularLanguages::contains(uint32_t side, ArrayRef<Action> word) {
-  return !find(side, word).states.empty();
+  return !statesAfter(side, word).empty();
 }
 
 std::vector<Action> CircularLanguages::continuations(uint32_t side, ArrayRef<Action> word) {
   std::vector<Action> result;
-  for (StateId s : find(side, word).states)
+  for (StateId s : statesAfter(side, word))
     for (const Transition &t : sides[side].lts->successors(s))
       if (Action letter = sides[side].letterOf[t.action]; letter != TauAction)
         result.push_back(letter);

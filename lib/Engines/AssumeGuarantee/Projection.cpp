@@ -6,92 +6,60 @@
 #include "WordAutomaton.h"
 
 #include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace tenon {
 
-namespace {
+/// The subset automaton over the letters that the side has, without the empty set. Nullopt if it takes too long, or if
+/// the empty word leads to ERROR.
+static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &letters, uint64_t maxWork,
+                                           const Budget &budget) {
+  Alphabet alphabet = lettersOf(side, letters);
+  std::vector<Action> letterOf(side.alphabet().size() + size_t(1), TauAction);
+  for (Action action = 1; action <= side.alphabet().size(); ++action)
+    letterOf[action] = alphabet.find(side.alphabet().label(action)).value_or(TauAction);
+  WorkMeter meter(budget);
+  meter.spend(5000 + 300 * alphabet.size() + 20 * (letters.size() + letterOf.size()));
 
-/// The subset construction, ε-closed, without the empty set.
-class Subsets {
-public:
-  Subsets(const Lts &system, const Alphabet &letters, uint64_t maxWork, const Budget &limits)
-      : side(system), alphabet(lettersOf(system, letters)), letterOf(system.alphabet().size() + size_t(1)),
-        isMember(system.stateCount()), most(maxWork), meter(limits) {
-    meter.spend(5000 + 300 * alphabet.size() + 20 * (letters.size() + letterOf.size()));
-    for (Action action = 1; action <= side.alphabet().size(); ++action)
-      letterOf[action] = alphabet.find(side.alphabet().label(action)).value_or(TauAction);
-  }
-
-  /// Nullopt if it takes too long, or if the empty word leads to ERROR.
-  std::optional<Lts> run() {
-    LtsBuilder builder(alphabet);
-    if (intern({Lts::initial()}) == ErrorState)
-      return std::nullopt;
-    for (StateId from = 0; from < members.size(); ++from) {
-      std::map<Action, std::vector<StateId>> moves;
-      for (StateId s : *members[from])
-        for (const Transition &t : side.successors(s))
-          if (Action letter = letterOf[t.action]; letter != TauAction)
-            moves[letter].push_back(t.target);
-      for (auto &[letter, targets] : moves) {
-        builder.addAction(from, letter, intern(std::move(targets)));
-        if (work > most || meter.limit() != Budget::Limit::None)
-          return std::nullopt;
-      }
-    }
-    builder.reserveStates(static_cast<StateId>(members.size()));
-    return builder.build("projection");
-  }
-
-private:
-  StateId intern(std::vector<StateId> states) {
-    if (llvm::is_contained(states, ErrorState))
-      return ErrorState;
-    closeSilently(side, letterOf, isMember, states);
+  Subsets subsets(side, Subsets::OnError::Absorb, silentActions(letterOf));
+  uint64_t work = 0;
+  auto close = [&](llvm::ArrayRef<StateId> states) {
+    Subsets::Id set = subsets.close(states);
+    llvm::ArrayRef<StateId> visited = subsets.lastEffort().states;
     uint64_t before = work;
-    bool fails = false;
-    for (StateId s : states) {
+    for (StateId s : visited)
       work += side.successors(s).size() + 1;
-      for (const Transition &t : side.successors(s))
-        fails |= t.target == ErrorState && letterOf[t.action] == TauAction;
+    if (!visited.empty())
+      meter.spend(400 + 20 * visited.size() + 6 * (work - before));
+    return set;
+  };
+  if (close(Lts::initial()) == ErrorState)
+    return std::nullopt;
+  LtsBuilder builder(alphabet);
+  for (Subsets::Id from = 0; from < subsets.size(); ++from)
+    for (const Subsets::Move &move : subsets.movesOf(from)) {
+      builder.addAction(from, letterOf[move.action], close(move.targets));
+      if (work > maxWork || meter.isStopped())
+        return std::nullopt;
     }
-    meter.spend(400 + 20 * states.size() + 6 * (work - before));
-    if (fails)
-      return ErrorState;
-    llvm::sort(states);
-    auto [entry, isNew] = ids.try_emplace(std::move(states), static_cast<StateId>(members.size()));
-    if (isNew)
-      members.push_back(&entry->first);
-    return entry->second;
-  }
-
-  const Lts &side;
-  Alphabet alphabet;
-  std::vector<Action> letterOf; ///< By action of the side: TauAction if it is silent.
-  std::vector<bool> isMember;   ///< By state: working space.
-  uint64_t most, work = 0;
-  WorkMeter meter;
-  std::map<std::vector<StateId>, StateId> ids;
-  std::vector<const std::vector<StateId> *> members;
-};
-
-} // namespace
+  builder.reserveStates(subsets.size());
+  return builder.build("projection");
+}
 
 std::optional<Lts> projectedLts(const Lts &side, const Alphabet &letters, uint64_t maxWork, const Budget &budget) {
-  std::optional<Lts> subsets = Subsets(side, letters, maxWork, budget).run();
+  std::optional<Lts> subsets = projectedSubsets(side, letters, maxWork, budget);
   return subsets ? llvm::expectedToStdOptional(minimized(*subsets, Equivalence::Strong, budget)) : std::nullopt;
 }
 
 std::optional<Conjecture> projectedAutomaton(const Lts &side, const Alphabet &letters, uint64_t maxWork,
                                              const Budget &budget) {
-  std::optional<Lts> subsets = Subsets(side, letters, maxWork, budget).run();
+  std::optional<Lts> subsets = projectedSubsets(side, letters, maxWork, budget);
   if (!subsets)
     return std::nullopt;
   budget.spend(150 * subsets->transitionCount() + size_t(subsets->stateCount()) * subsets->alphabet().size());

@@ -9,19 +9,22 @@
 
 namespace tenon {
 
-InterfaceView::InterfaceView(const Lts &lts, const Alphabet &interface) : letterOf(lts.alphabet().size() + size_t(1)) {
+InterfaceView::InterfaceView(const Lts &lts, const Alphabet &interface)
+    : letterOf(lts.alphabet().size() + size_t(1)), actionOf(interface.size() + size_t(1)) {
   bool sameTable = interface.table() == lts.alphabet().table();
   for (Action letter = 1; letter <= interface.size(); ++letter) {
     std::optional<Action> action =
         sameTable ? lts.alphabet().find(interface.label(letter)) : lts.alphabet().find(interface.text(letter));
     assert(action && "the interface is within the alphabet of the covered side");
     letterOf[*action] = letter;
+    actionOf[letter] = *action;
   }
 }
 
 Sample::Sample(const AssumptionProblem &problem, LegalLanguage &language)
     : covered(problem.covered), view(covered, problem.interface), legal(language),
-      letterCount(problem.interface.size()), nodeOfState(covered.stateCount(), NoNode), isMember(covered.stateCount()) {
+      letterCount(problem.interface.size()), nodeOfState(covered.stateCount(), NoNode),
+      subsets(covered, Subsets::OnError::Drop, silentActions(view.letters())) {
   assert(legal.initial() != LegalLanguage::Illegal && "nothing can be separated");
   internSet({});
   addWord(Root, TauAction);
@@ -49,17 +52,16 @@ void Sample::add(llvm::ArrayRef<Action> word) {
 void Sample::addWord(NodeId parent, Action letter) {
   Word word{parent, letter, {}, legal.initial(), {}};
   if (letter == TauAction) {
-    word.covered.push_back(Lts::initial());
-    closeSilently(covered, view.letters(), isMember, word.covered);
+    word.covered = subsets.initial();
   } else {
-    follow(words[parent].covered, letter, word.covered);
+    word.covered = subsets.after(words[parent].covered, view.action(letter));
     word.legal = legal.step(words[parent].legal, letter);
     steps.push_back({parent, letter, size()});
   }
   assert(word.legal != LegalLanguage::Illegal);
 
   std::vector<Action> needs, refuses;
-  for (StateId s : word.covered)
+  for (StateId s : subsets[word.covered])
     addNeeds(s, needs);
   std::sort(needs.begin(), needs.end());
   needs.erase(std::unique(needs.begin(), needs.end()), needs.end());
@@ -69,8 +71,8 @@ void Sample::addWord(NodeId parent, Action letter) {
 
   std::vector<Action> both;
   std::set_intersection(needs.begin(), needs.end(), refuses.begin(), refuses.end(), std::back_inserter(both));
-  nodes.push_back(
-      {true, !word.covered.empty(), letter == TauAction, internSet(std::move(needs)), internSet(std::move(refuses))});
+  nodes.push_back({true, !subsets[word.covered].empty(), letter == TauAction, internSet(std::move(needs)),
+                   internSet(std::move(refuses))});
   words.push_back(std::move(word));
   if (!both.empty()) {
     violation = wordOf(size() - 1);
@@ -126,14 +128,6 @@ std::vector<Action> Sample::wordOf(NodeId node) const {
     word.push_back(words[node].letter);
   std::reverse(word.begin(), word.end());
   return word;
-}
-
-void Sample::follow(const std::vector<StateId> &from, Action letter, std::vector<StateId> &to) {
-  for (StateId s : from)
-    for (const Transition &t : covered.successors(s))
-      if (view.letter(t.action) == letter && t.target != ErrorState)
-        to.push_back(t.target);
-  closeSilently(covered, view.letters(), isMember, to);
 }
 
 bool Sample::setsMeet(uint32_t a, uint32_t b) const {

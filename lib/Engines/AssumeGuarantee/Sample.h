@@ -4,6 +4,7 @@
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_SAMPLE_H
 
 #include "tenon/Core/Lts/LegalLanguage.h"
+#include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Engines/AssumeGuarantee/Assumption.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -21,9 +22,10 @@ public:
   /// TauAction if the action is silent.
   Action letter(Action action) const { return letterOf[action]; }
   llvm::ArrayRef<Action> letters() const { return letterOf; }
+  Action action(Action letter) const { return actionOf[letter]; }
 
 private:
-  std::vector<Action> letterOf;
+  std::vector<Action> letterOf, actionOf;
 };
 
 /// What is known of the words that an assumption must tell apart: a graph of nodes of two kinds. Words, which are
@@ -75,7 +77,7 @@ private:
   struct Word {
     NodeId parent = Root;
     Action letter = TauAction;
-    std::vector<StateId> covered; ///< Where `covered` can be.
+    Subsets::Id covered = 0; ///< Where `covered` can be.
     LegalLanguage::State legal = LegalLanguage::Free;
     std::vector<std::pair<Action, NodeId>> children; ///< Sorted.
   };
@@ -87,7 +89,6 @@ private:
   std::vector<Action> wordOf(NodeId node) const;
   bool conflict(NodeId a, NodeId b) const;
   bool setsMeet(uint32_t a, uint32_t b) const;
-  void follow(const std::vector<StateId> &from, Action letter, std::vector<StateId> &to);
 
   const Lts &covered;
   InterfaceView view;
@@ -101,7 +102,7 @@ private:
   llvm::DenseMap<StateId, llvm::SmallVector<std::pair<NodeId, Action>, 4>> pending;
   std::vector<std::vector<Action>> sets; ///< Sorted; set 0 is empty.
   std::map<std::vector<Action>, uint32_t> setIds;
-  std::vector<bool> isMember; ///< By state of `covered`: working space.
+  Subsets subsets; ///< Of the states of `covered`.
   std::optional<std::vector<Action>> violation;
 };
 

@@ -101,20 +101,11 @@ std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalL
   return std::nullopt;
 }
 
-void closeSilently(const Lts &lts, llvm::ArrayRef<Action> letterOf, std::vector<bool> &isMember,
-                   std::vector<StateId> &states) {
-  llvm::sort(states);
-  states.erase(llvm::unique(states), states.end());
-  for (StateId s : states)
-    isMember[s] = true;
-  for (size_t i = 0; i < states.size(); ++i)
-    for (const Transition &t : lts.successors(states[i]))
-      if (letterOf[t.action] == TauAction && t.target != ErrorState && !isMember[t.target]) {
-        isMember[t.target] = true;
-        states.push_back(t.target);
-      }
-  for (StateId s : states)
-    isMember[s] = false;
+llvm::BitVector silentActions(llvm::ArrayRef<Action> letterOf) {
+  llvm::BitVector silent(letterOf.size());
+  for (auto [action, letter] : llvm::enumerate(letterOf))
+    silent[action] = letter == TauAction;
+  return silent;
 }
 
 std::vector<Action> projection(const Trace &trace, const Alphabet &interface) {

@@ -8,6 +8,8 @@
 #include "tenon/Core/Search/Compose.h"
 #include "tenon/Engines/Learn/Learner.h"
 
+#include "llvm/ADT/BitVector.h"
+
 #include <optional>
 
 namespace tenon {
@@ -31,10 +33,8 @@ std::optional<std::vector<Action>> runAlong(const Lts &lts, const Alphabet &inte
 std::optional<std::vector<Action>> findIllegalWord(const Dfa &conjecture, LegalLanguage &language, const Budget &budget,
                                                    Budget::Limit &limit);
 
-/// Drops repetitions from the states and adds those, ERROR aside, to which actions lead whose letter is tau. `isMember`
-/// is working space by state, and is all false before and after.
-void closeSilently(const Lts &lts, llvm::ArrayRef<Action> letterOf, std::vector<bool> &isMember,
-                   std::vector<StateId> &states);
+/// Takes a letter for each action, and flags the actions whose letter is tau.
+llvm::BitVector silentActions(llvm::ArrayRef<Action> letterOf);
 
 /// The actions of the interface among the steps of a trace.
 std::vector<Action> projection(const Trace &trace, const Alphabet &interface);

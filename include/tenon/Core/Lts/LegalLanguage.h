@@ -63,7 +63,7 @@ public:
 
 private:
   static constexpr State Unknown = ~State(0) - 1;
-  class Subsets;
+  class View;
 
   State explore(State s, Action letter);
   void addSubset();
@@ -71,7 +71,7 @@ private:
   size_t letterCount;
   std::vector<uint32_t> positionOf; ///< Maps each visible action of the interface to its position in a row.
   std::vector<State> rows;          ///< letterCount entries for each state.
-  std::unique_ptr<Subsets> subsets;
+  std::unique_ptr<View> view;
   const Budget &budget;
   State start = Free;
   State count = 0;

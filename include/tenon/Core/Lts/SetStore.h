@@ -44,6 +44,7 @@ public:
   /// Valid until the next set is interned.
   llvm::ArrayRef<T> operator[](uint32_t id) const { return {arena.data() + entries[id].begin, entries[id].size}; }
 
+  uint32_t size() const { return static_cast<uint32_t>(entries.size()); }
   size_t bytes() const { return arena.size() * sizeof(T) + entries.size() * sizeof(Entry); }
 
   /// Forgets every set that is not in `ids`, and renumbers `ids`.

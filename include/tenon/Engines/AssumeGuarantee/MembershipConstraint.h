@@ -11,10 +11,11 @@
 
 #include "tenon/Core/Lts/LegalLanguage.h"
 #include "tenon/Core/Lts/Lts.h"
+#include "tenon/Core/Lts/Subsets.h"
 
 #include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/DenseMap.h"
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -52,7 +53,7 @@ struct MembershipConstraint {
 /// The languages that counterexamples are compared with: L(M_i↓αg_i) for each side, and what the property allows. The
 /// letters are all actions that assumptions speak of; αg_i are those among them that side i has.
 ///
-/// Words are looked up in trees, whose nodes keep sets of states: a word costs its length once its prefixes are known.
+/// Each step between sets of states is computed once, so a word costs its length once its prefixes are known.
 class CircularLanguages {
 public:
   /// The sides have no ERROR. `property` goes to ERROR where it is violated; its alphabet is within the letters.
@@ -73,18 +74,16 @@ public:
   Budget::Limit limit() const { return legal.limit(); }
 
 private:
-  struct Node {
-    std::vector<StateId> states;
-    std::map<Action, uint32_t> children;
-  };
   struct Side {
+    using Steps = llvm::DenseMap<std::pair<Subsets::Id, Action>, Subsets::Id>;
     LtsRef lts;
     std::vector<Action> letterOf; ///< By action of the LTS: TauAction if it is silent.
     std::vector<Action> actionOf; ///< By letter.
-    std::vector<Node> nodes;
-    std::vector<bool> isMember; ///< By state: working space.
+    Subsets subsets;
+    Steps steps; ///< By set and letter.
   };
-  const Node &find(uint32_t side, llvm::ArrayRef<Action> word);
+  /// The states in which the side can be after the word. They are valid until the next call.
+  llvm::ArrayRef<StateId> statesAfter(uint32_t side, llvm::ArrayRef<Action> word);
 
   Alphabet alphabet;
   std::vector<Side> sides;

@@ -1,0 +1,108 @@
+//===- Subsets.cpp - The subset construction ------------------------------===//
+
+#include "tenon/Core/Lts/Subsets.h"
+
+#include <algorithm>
+
+namespace tenon {
+
+Subsets::Subsets(const Lts &lts, OnError onError, llvm::BitVector silentActions)
+    : lts(lts), onError(onError), silent(std::move(silentActions)), status(lts.stateCount(), Status::Outside) {
+  silent.resize(silent.find_last() + 1);
+}
+
+void Subsets::leaveOut(const llvm::BitVector &states) {
+  for (unsigned state : states.set_bits())
+    status[state] = Status::LeftOut;
+}
+
+void Subsets::treatAsError(const llvm::BitVector &states) {
+  for (unsigned state : states.set_bits())
+    status[state] = Status::Error;
+}
+
+void Subsets::beginSet() {
+  members.clear();
+  meetsError = false;
+  effort = {};
+}
+
+inline void Subsets::add(StateId state) {
+  Status known = state == ErrorState ? Status::Error : status[state];
+  if (known == Status::Outside) {
+    status[state] = Status::Member;
+    members.push_back(state);
+  } else if (known == Status::Error) {
+    meetsError = true;
+  }
+}
+
+void Subsets::followSilentSteps() {
+  const Action visibleFrom = silent.size();
+  size_t followed = 0;
+  for (size_t next = 0; next != members.size();)
+    for (const Transition &t : lts.successors(members[next++])) {
+      if (t.action >= visibleFrom)
+        break;
+      if (silent[t.action]) {
+        followed += t.target != ErrorState;
+        add(t.target);
+      }
+    }
+  effort = {members, followed};
+}
+
+Subsets::Id Subsets::endSet() {
+  if (!isAbsorbed())
+    followSilentSteps();
+  for (StateId state : members)
+    status[state] = Status::Outside;
+  if (isAbsorbed())
+    return ErrorState;
+  std::sort(members.begin(), members.end());
+  if (meetsError && onError == OnError::Keep) {
+    members.push_back(ErrorState);
+    effort.states = llvm::ArrayRef(members).drop_back(); // The vector may have moved.
+  }
+  return sets.intern(members);
+}
+
+Subsets::Id Subsets::close(llvm::ArrayRef<StateId> states) {
+  beginSet();
+  for (StateId state : states)
+    add(state);
+  return endSet();
+}
+
+Subsets::Id Subsets::after(Id set, Action action) {
+  beginSet();
+  for (StateId state : statesOf(set)) {
+    for (const Transition &t : lts.successors(state, action))
+      add(t.target);
+    if (isAbsorbed())
+      break;
+  }
+  return endSet();
+}
+
+llvm::ArrayRef<Subsets::Move> Subsets::movesOf(Id set) {
+  steps.clear();
+  for (StateId state : statesOf(set))
+    for (const Transition &t : lts.successors(state))
+      if (!isSilent(t.action) || (t.target == ErrorState && onError == OnError::Drop))
+        steps.push_back(uint64_t(t.action) << 32 | t.target);
+  if (sets[set].size() > 1) // A single row is sorted already.
+    std::sort(steps.begin(), steps.end());
+
+  targets.resize(steps.size());
+  moves.clear();
+  for (size_t begin = 0, end = 0; begin < steps.size(); begin = end) {
+    auto action = static_cast<Action>(steps[begin] >> 32);
+    for (; end < steps.size() && steps[end] >> 32 == action; ++end)
+      targets[end] = static_cast<StateId>(steps[end]);
+    moves.push_back({action, llvm::ArrayRef(targets).slice(begin, end - begin)});
+  }
+  return moves;
+}
+
+} // namespace tenon
