@@ -4,7 +4,7 @@
 
 #include "OpenLabels.h"
 
-#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/CompiledSteps/RowEvaluator.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -34,7 +34,7 @@ public:
   Enumeration(const Program &source, const std::shared_ptr<LabelTable> &labelTable, const Budget &runBudget,
               uint64_t mostStates)
       : program(source), table(labelTable), budget(runBudget), maxStates(mostStates), layout(source.variables),
-        evaluator(layout), live(liveVariables(source, source.variables.size())), builder(labelTable) {
+        evaluator(source.variables), live(liveVariables(source, source.variables.size())), builder(labelTable) {
     for (const ProgramVariable &variable : program.variables) {
       domains.push_back(*smallDomainOf(variable));
       initial.push_back(
@@ -297,7 +297,7 @@ private:
     const ProgramAction &action = transition.action;
     llvm::SmallDenseSet<LabelId, 8> own;
     forEachValue(action.inputs, [&](llvm::ArrayRef<DataValue> values) {
-      evaluator.inputs = values;
+      evaluator.setInputs(values);
       std::optional<StateId> to = defined ? finish(state, transition) : ErrorState;
       // An operation that fails has no result. It says so as if it wrote, and every caller listens.
       if (to == ErrorState && !action.sent.empty())
@@ -330,7 +330,7 @@ private:
     if (!action.inputs.empty())
       addEdge(from, open(action.label, valueLabel(*table, action, message, Delivery::Failed), ChannelMark::Fail), from);
     forEachValue(action.inputs, [&](llvm::ArrayRef<DataValue> result) {
-      evaluator.inputs = result;
+      evaluator.setInputs(result);
       message.resize(action.sent.size());
       llvm::append_range(message, result);
       if (std::optional<StateId> to = finish(state, transition))

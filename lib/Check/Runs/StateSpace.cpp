@@ -277,7 +277,7 @@ private:
       if (t.to == ErrorLocation || !isQuiet(action) || countValues(action.inputs) > FewValues * FewValues)
         continue;
       forEachValue(action.inputs, [&](ArrayRef<DataValue> inputs) {
-        terms.inputs = inputs;
+        terms.setInputs(inputs);
         ++work;
         for (Term condition : {action.guard, action.defined, action.guardAfter, action.definedAfter})
           if (!terms.holds(condition, row))

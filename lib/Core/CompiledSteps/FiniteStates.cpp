@@ -14,7 +14,7 @@ namespace tenon {
 
 FiniteStates::FiniteStates(const ProgramSystem &source)
     : system(source), table(std::make_unique<StepTable>(source, planSteps(source, {}), /*stopsAtViolation=*/false)),
-      runner(std::make_unique<StepRunner>(*table, /*records=*/false)), terms(table->layout.rows),
+      runner(std::make_unique<StepRunner>(*table, /*records=*/false)), terms(source.variables),
       present(table->layout.words() + divideCeil(source.components.size(), 64)), next(present) {}
 FiniteStates::~FiniteStates() = default;
 
@@ -112,7 +112,7 @@ void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
     } else {
       layout.locations[component].set(next.data(), static_cast<int32_t>(location));
     }
-  terms.inputs = inputs;
+  terms.setInputs(inputs);
   for (const SystemStep::Update &update : step.source.updates) {
     DataValue value = terms.evaluate(update.value, state.row);
     for (auto [field, number] : zip(layout.cellsOf(update.variable), value.elements))
@@ -170,7 +170,7 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<v
       return false;
     maxSteps -= step.inputCount;
     forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) {
-      terms.inputs = inputs;
+      terms.setInputs(inputs);
       if (take(step, inputs))
         visit({*offer.action, offer.position, inputs, step.source.message, step.source.delivery, numberOfNext()});
     });

@@ -39,6 +39,13 @@ PackedLayout::PackedLayout(const ProgramSystem &system)
     locations.push_back(fieldFor({-1, std::ssize(system.monitor->program.locations) - 1}));
 }
 
+PackedLayout::PackedLayout(ArrayRef<ProgramVariable> rowVariables)
+    : variables(rowVariables), rows(variables), cells(rows.offset(static_cast<VariableId>(variables.size()))),
+      ends(cells.size(), uint64_t(1) << 63) {
+  for (auto [word, cell] : enumerate(cells))
+    cell = {static_cast<uint32_t>(word), 0, UINT64_MAX, {}};
+}
+
 Place PackedLayout::placeOf(const uint64_t *state) const {
   Place place;
   for (const BitField &field : locations)
@@ -82,6 +89,8 @@ PackedCode::Node PackedCode::compile(Term term) {
   }
   if (term->op() == TermOp::Variable) {
     VariableId id = term->variable();
+    if (id >= FirstInput && !knowsInputs)
+      return term->sort().kind == SortKind::Array ? Node() : Node{.kind = Kind::Input, .number = id - FirstInput};
     return {.kind = id < FirstInput ? Kind::Cell : Kind::Input,
             .number = static_cast<int64_t>(id < FirstInput ? layout.rows.offset(id) : inputOffsets[id - FirstInput])};
   }
@@ -229,6 +238,12 @@ int64_t PackedMachine::elementOf(uint32_t array, int64_t index) {
       return valueOf(operands[2]);
     array = operands[node.op == TermOp::Store ? 0 : valueOf(operands[0]) != 0 ? 1 : 2];
   }
+}
+
+std::optional<int64_t> PackedMachine::quickly(PackedCode::Root value) {
+  isExact = true;
+  int64_t number = valueOf(value.node);
+  return isExact ? std::optional(number) : std::nullopt;
 }
 
 DataValue PackedMachine::slowly(Term term) {

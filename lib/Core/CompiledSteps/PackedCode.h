@@ -27,6 +27,8 @@ struct BitField {
 /// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
 struct PackedLayout {
   explicit PackedLayout(const ProgramSystem &system);
+  /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
+  explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
 
   size_t words() const { return ends.size(); }
   llvm::ArrayRef<BitField> cellsOf(VariableId id) const {
@@ -56,6 +58,8 @@ public:
   };
 
   PackedCode(const PackedLayout &fields, llvm::ArrayRef<StepInput> inputs);
+  /// Code for terms of any steps. Each input is sent as one number, so the machine cannot read one that is an array.
+  explicit PackedCode(const PackedLayout &fields) : layout(fields), knowsInputs(false) {}
   Root add(Term term);
   /// The domain of each number that the environment sends.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }
@@ -76,6 +80,7 @@ private:
   Node compile(Term term);
 
   const PackedLayout &layout;
+  bool knowsInputs = true;
   std::vector<Sort> inputSorts;
   std::vector<size_t> inputOffsets;
   std::vector<SmallDomain> domains;
@@ -96,6 +101,8 @@ public:
   bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
   /// Appends bytes that are the same only for the same value.
   void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
+  /// The value of a term that is no array, unless the machine cannot compute it with its own numbers.
+  std::optional<int64_t> quickly(PackedCode::Root value);
   DataValue slowly(Term term);
   int64_t read(const BitField &field, const uint64_t *from) {
     touched[field.word] |= field.mask;

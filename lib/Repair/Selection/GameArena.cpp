@@ -288,7 +288,7 @@ void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<Da
   RowEvaluator &evaluator = states.evaluator();
   std::vector<DataValue> received = inputs;
   auto pass = [&](const ProgramAction &sender) {
-    evaluator.inputs = received;
+    evaluator.setInputs(received);
     std::vector<DataValue> sent;
     sent.reserve(sender.sent.size());
     for (Term term : sender.sent)
@@ -301,7 +301,7 @@ void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<Da
       if (who == 0)
         pass(reader);
     }
-  evaluator.inputs = received;
+  evaluator.setInputs(received);
   valuation.resize(site.terms.size() + 1);
   for (const ProgramAction::Store &store : action.stores)
     if (termOf.contains(store.variable) && (received.size() >= action.inputs.size() || !mentionsInputs(store.value)))

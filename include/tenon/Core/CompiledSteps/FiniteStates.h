@@ -8,7 +8,7 @@
 #ifndef TENON_CORE_COMPILEDSTEPS_FINITESTATES_H
 #define TENON_CORE_COMPILEDSTEPS_FINITESTATES_H
 
-#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/CompiledSteps/RowEvaluator.h"
 #include "tenon/Core/Program/ProgramSystem.h"
 
 #include "llvm/ADT/StringMap.h"

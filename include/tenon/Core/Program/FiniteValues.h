@@ -1,7 +1,7 @@
-//===- tenon/Core/Program/FiniteValues.h - Terms over small values --------===//
+//===- tenon/Core/Program/FiniteValues.h - Values of finite types ---------===//
 //
-// Evaluates terms over variables of finite types fast enough to enumerate states: the values of all variables are one
-// row of 64-bit numbers, an array one number for each element. What does not fit falls back on evaluate().
+// What it takes to enumerate states and messages. The values of all variables are one row of 64-bit numbers, in which
+// an array has a number for each element. CompiledSteps/RowEvaluator.h evaluates terms over such rows.
 //
 //===----------------------------------------------------------------------===//
 
@@ -59,42 +59,6 @@ LabelId valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayR
 
 /// Which variables are read before they are written, at each location.
 std::vector<llvm::BitVector> liveVariables(const Program &program, size_t variableCount);
-
-/// Evaluates terms; keeps what it compiled them to.
-class RowEvaluator {
-public:
-  explicit RowEvaluator(const RowLayout &rowLayout) : layout(rowLayout) {}
-
-  DataValue evaluate(Term term, ValueRow row);
-  Rational scalar(Term term, ValueRow row);
-  /// Evaluates a condition on a row. A null condition is true.
-  bool holds(Term condition, ValueRow row);
-
-  llvm::ArrayRef<DataValue> inputs; ///< The inputs of the step being evaluated. They fit into 32 bits.
-
-private:
-  struct Instruction {
-    TermOp op;
-    Sort sort;
-    int64_t constant = 0;
-    size_t place = 0; ///< Variable, Select from a variable: in the row, or the id of an input.
-    llvm::SmallVector<uint32_t, 3> operands;
-  };
-  struct Compiled {
-    bool fits = true; ///< No operator that only evaluate() knows.
-    std::vector<Instruction> instructions;
-  };
-
-  DataValue slowly(Term term, ValueRow row);
-  const Compiled &compile(Term term);
-  bool compileNode(Term node, const llvm::DenseMap<Term, uint32_t> &numberOf, Instruction &instruction);
-  std::optional<int64_t> run(const Compiled &compiled, ValueRow row);
-  std::optional<int64_t> step(const Instruction &instruction, ValueRow row);
-
-  const RowLayout &layout;
-  llvm::DenseMap<Term, Compiled> compiledTerms;
-  std::vector<int64_t> registers;
-};
 
 } // namespace tenon
 

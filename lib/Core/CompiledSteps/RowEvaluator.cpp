@@ -1,0 +1,67 @@
+//===- RowEvaluator.cpp - Single terms over rows --------------------------===//
+
+#include "tenon/Core/CompiledSteps/RowEvaluator.h"
+
+#include "PackedCode.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+struct RowEvaluator::Machinery {
+  explicit Machinery(ArrayRef<ProgramVariable> variables) : layout(variables), code(layout), machine(layout) {}
+
+  PackedLayout layout;
+  PackedCode code;
+  PackedMachine machine;
+};
+
+RowEvaluator::RowEvaluator(ArrayRef<ProgramVariable> variables) : machinery(std::make_unique<Machinery>(variables)) {}
+RowEvaluator::~RowEvaluator() = default;
+
+void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
+  inputs = values;
+  inputNumbers.clear();
+  areInputsSmall = true;
+  // The machine does not look at fractions and arrays, which it knows by their sorts.
+  for (const DataValue &value : values) {
+    const DynamicAPInt &number = value.elements.front().numerator;
+    areInputsSmall &= number >= INT64_MIN && number <= INT64_MAX;
+    inputNumbers.push_back(areInputsSmall ? static_cast<int64_t>(number) : 0);
+  }
+}
+
+std::optional<int64_t> RowEvaluator::quickly(Term term, ValueRow row) {
+  if (!areInputsSmall)
+    return std::nullopt;
+  PackedCode::Root root = machinery->code.add(term);
+  machinery->machine.load(machinery->code, reinterpret_cast<const uint64_t *>(row.data()), inputNumbers.data());
+  return machinery->machine.quickly(root);
+}
+
+DataValue RowEvaluator::slowly(Term term, ValueRow row) const {
+  return tenon::evaluate(term, [&](VariableId id) {
+    return id < FirstInput ? machinery->layout.rows.valueOf(id, row) : inputs[id - FirstInput];
+  });
+}
+
+DataValue RowEvaluator::evaluate(Term term, ValueRow row) {
+  if (term->sort().kind == SortKind::Array)
+    return slowly(term, row);
+  return {term->sort(), {scalar(term, row)}};
+}
+
+Rational RowEvaluator::scalar(Term term, ValueRow row) {
+  if (std::optional<int64_t> number = quickly(term, row))
+    return DynamicAPInt(*number);
+  return slowly(term, row).scalar();
+}
+
+bool RowEvaluator::holds(Term condition, ValueRow row) {
+  if (!condition)
+    return true;
+  std::optional<int64_t> number = quickly(condition, row);
+  return number ? *number != 0 : slowly(condition, row).scalar().numerator != 0;
+}
+
+} // namespace tenon
