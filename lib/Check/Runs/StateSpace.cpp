@@ -4,6 +4,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -11,27 +12,11 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
-#include <deque>
-#include <map>
-#include <random>
 #include <set>
-#include <unordered_map>
 
 using namespace llvm;
 
 namespace tenon {
-
-ArrayRef<StateSpace::Edge> StateSpace::edges(StateId state) {
-  if (state >= known.size())
-    known.resize(state + size_t(1));
-  if (!known[state]) {
-    scratch.clear();
-    expand(state, scratch);
-    known[state] = ArrayRef(scratch).copy(arena);
-    work += scratch.size() + 1;
-  }
-  return *known[state];
-}
 
 namespace {
 
@@ -62,27 +47,20 @@ public:
 
 private:
   StateId numberOf(const Configuration &c) {
-    if (isInError(c))
-      return ErrorState;
-    auto [entry, isNew] =
-        numbers.try_emplace({reinterpret_cast<const char *>(c.data()), c.size() * sizeof(StateId)}, keys.size());
-    if (isNew)
-      keys.push_back(entry->getKeyData());
-    return entry->second;
+    return isInError(c) ? ErrorState : numbers.numberOf(StateKey(c.begin(), c.end()));
   }
 
   Configuration configurationOf(StateId state) const {
-    Configuration c(network.components.size() + 1);
-    std::memcpy(c.data(), keys[state], c.size() * sizeof(StateId));
-    return c;
+    StateKey key = numbers.keyOf(state);
+    return {key.begin(), key.end()};
   }
 
-  void expand(StateId state, std::vector<Edge> &found) override {
+  Extent expand(StateId state, std::vector<Edge> &found) override {
     Configuration c = configurationOf(state);
     StateId watcher = c.back();
     c.pop_back();
     std::vector<Interpreter::Move> moves = interpreter.moves(c);
-    work += (moves.size() + 1) * (c.size() / 6);
+    work += (moves.size() + 1) * (1 + c.size() / 6);
     // The numbers of labels differ between versions of a model, so the edges go by components and their alphabets.
     SmallVector<std::tuple<uint32_t, Action, size_t>, 32> order;
     for (auto [i, move] : enumerate(moves)) {
@@ -100,9 +78,10 @@ private:
       LabelId label = showsHidden ? network.labelOf(move.visibleLabel) : move.label;
       found.push_back({label, label, numberOf(move.target)});
     }
+    return Extent::Whole;
   }
 
-  bool mayRest(StateId state) override {
+  bool isAtRest(StateId state) override {
     return interpreter.outcome(ArrayRef(configurationOf(state)).drop_back()) != ReplayOutcome::Deadlock;
   }
 
@@ -110,8 +89,7 @@ private:
   Interpreter interpreter{network};
   LtsRef property;
   bool showsHidden;
-  StringMap<StateId, BumpPtrAllocator> numbers;
-  std::vector<const char *> keys;
+  StateNumbers numbers;
 };
 
 /// State 0 chooses the initial values.
@@ -121,12 +99,6 @@ public:
       : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores) {
     labels = system.labels;
     findRoles();
-    for (const Rational &number : options.numbers)
-      for (int64_t step : {-1, 0, 1}) {
-        samples.emplace(number.numerator / number.denominator + step);
-        // Terms hold `x - 4` as a sum with -4, and its sign changes at 4.
-        samples.emplace(abs(number.numerator) / number.denominator + step);
-      }
     for (bool isAllowed : {false, true})
       for (const ProgramTransition &t :
            system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
@@ -148,12 +120,7 @@ public:
     if (isClosed && packed.emplace(system).initialCount() <= FewValues * FewValues)
       return;
     packed.reset();
-    for (const Program &component : system.components)
-      live.push_back(liveVariables(component, system.variables.size()));
-    for (const ProgramTransition &t :
-         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
-      for (VariableId id : t.action.variablesRead())
-        watched.insert(id);
+    concrete.emplace(system, ValueSampler(options.numbers, FewValues), /*first=*/1);
   }
 
   uint64_t resting(StateId state) const override {
@@ -203,10 +170,9 @@ public:
 
 private:
   static constexpr uint64_t FewValues = 32, EdgeWork = 4;
-  using Values = std::vector<DataValue>;
 
   Place placeOf(StateId state) const {
-    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : states[state - 1].place;
+    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : (*concrete)[state].place;
   }
 
   void findRoles() {
@@ -320,21 +286,23 @@ private:
   }
 
   /// Where the environment has few choices, all are taken, on packed states.
-  void expandPacked(StateId state, std::vector<Edge> &found) {
+  Extent expandPacked(StateId state, std::vector<Edge> &found) {
     auto numbered = [&](uint32_t own) { return isViolation(system, packed->place(own)) ? ErrorState : own + 1; };
-    if (state == 0)
-      return packed->initialStates([&](uint32_t first) {
+    if (state == 0) {
+      packed->initialStates([&](uint32_t first) {
         found.emplace_back().target = numbered(first);
         return true;
       });
+      return Extent::Whole;
+    }
     std::vector<int64_t> row = packed->row(state - 1);
     if (firstRow.empty())
       hasVaried.resize((firstRow = row).size());
     for (size_t i = 0; i < row.size(); ++i)
       if (row[i] != firstRow[i])
         hasVaried.set(i);
-    if (isSampled)
-      return;
+    if (isSampled())
+      return Extent::Cut;
     uint64_t unlimited = UINT64_MAX;
     packed->successors(state - 1, unlimited, [&](const FiniteStates::Successor &next) {
       SmallVector<DataValue, 4> message;
@@ -344,109 +312,38 @@ private:
       if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(next.action.label))
         edge.label = edge.action = storesOf(edge, row);
     });
-    isSampled |= packed->hasOverflowed();
+    return packed->hasOverflowed() ? Extent::Sampled : Extent::Whole;
   }
 
-  /// Some rows of values of these types: all combinations of the samples while those are few. Of the types after the
-  /// first `important` ones, it is enough that each sample occurs.
-  std::vector<Values> samplesOf(ArrayRef<ProgramVariable> types, size_t important = SIZE_MAX) {
-    std::vector<Values> rows(1);
-    for (const ProgramVariable &type : types) {
-      Sort sort = type.sort.kind == SortKind::Array ? type.sort.elementSort() : type.sort;
-      std::set<Rational> own;
-      for (const Rational &number : samples)
-        own.insert(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
-                   : type.low                  ? std::max(*type.low, std::min(number, *type.high))
-                                               : system.terms->number(sort, number)->constant());
-      bool isMany = rows.size() > FewValues || (rows.front().size() >= important && rows.size() > 1);
-      for (auto [r, row] : enumerate(std::exchange(rows, {})))
-        for (auto [i, number] : enumerate(own))
-          if (!isMany || i == r % own.size())
-            rows.emplace_back(row).push_back({type.sort, std::vector(std::max<size_t>(type.sort.length, 1), number)});
-      isSampled = true;
+  Extent expandConcrete(StateId state, std::vector<Edge> &found) {
+    if (state == 0) {
+      std::vector<ConcreteState> initial;
+      Extent tried = concrete->initialStates(initial);
+      for (ConcreteState &first : initial)
+        found.emplace_back().target =
+            isViolation(system, first.place) ? ErrorState : concrete->numberOf(std::move(first));
+      return tried;
     }
-    return rows;
+    for (const ConcreteStates::Choice &choice : concrete->choicesAt(state))
+      found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action,
+                             messageOf((*concrete)[state], *choice.step, choice.inputs),
+                             concrete->follow(state, choice)));
+    return concrete->extent(state);
   }
 
-  bool isLive(const Place &place, VariableId id) const {
-    uint32_t owner = system.variables[id].component;
-    return place[owner] != ErrorLocation && live[owner][place[owner]][id];
-  }
-  bool matters(const Place &place, VariableId id) const { return watched.contains(id) || isLive(place, id); }
-
-  StateId numberOf(ConcreteState state) {
-    if (isViolation(system, state.place))
-      return ErrorState;
-    std::vector<Rational> key;
-    for (VariableId id = 0; id < state.values.size(); ++id)
-      if (matters(state.place, id))
-        append_range(key, state.values[id].elements);
-    auto [entry, isNew] = places[state.place].states.try_emplace(std::move(key), states.size() + 1);
-    if (isNew)
-      states.push_back(std::move(state));
-    return entry->second;
-  }
-
-  void addInitialStates(std::vector<Edge> &found) {
-    ConcreteState first = leastInitialState(system);
-    std::vector<ProgramVariable> types;
-    std::vector<VariableId> open;
-    // What only the property looks at is nearly always stored first.
-    size_t important = 0;
-    for (bool isRead : {true, false}) {
-      important = open.size();
-      for (auto [id, variable] : enumerate(system.variables))
-        if (!variable.initial && matters(first.place, id) && isLive(first.place, id) == isRead)
-          types.push_back(system.variables[open.emplace_back(id)]);
-    }
-    for (const Values &row : samplesOf(types, important)) {
-      for (auto [id, value] : zip(open, row))
-        first.values[id] = value;
-      found.emplace_back().target = numberOf(first);
-    }
-  }
-
-  void expand(StateId state, std::vector<Edge> &found) override {
+  Extent expand(StateId state, std::vector<Edge> &found) override {
     if (state != 0)
       for (Place place = placeOf(state); auto [own, location] : zip(visited, place))
         own.set(location);
-    if (packed)
-      return expandPacked(state, found);
-    if (state == 0)
-      return addInitialStates(found);
-    const ConcreteState &now = states[state - 1];
-    auto &steps = places[now.place].steps;
-    for (const SystemStep &step : steps.empty() ? stepsFrom(system, now.place) : std::vector<SystemStep>())
-      steps.emplace_back(step, samplesOf(to_vector<1>(map_range(step.inputs, std::mem_fn(&StepInput::type)))));
-    for (const auto &[step, rows] : steps)
-      for (const Values &inputs : rows)
-        if (std::optional<ConcreteState> next = successorOf(now, step, inputs))
-          found.push_back(edgeOf(transitionAt(system, step.movers.front()).action, messageOf(now, step, inputs),
-                                 numberOf(std::move(*next))));
+    Extent tried = packed ? expandPacked(state, found) : expandConcrete(state, found);
+    work += found.size() + 1;
+    return tried;
   }
 
-  /// A state may only seem stuck, because no sample gets through a guard.
-  bool mayRest(StateId state) override {
-    if (packed)
-      return isSampled || rest.contains(packed->place(state - 1));
-    const Place &place = states[state - 1].place;
-    return rest.contains(place) ||
-           any_of(places[place].steps, [](const auto &step) { return mentionsInputs(step.first.guard); });
+  bool isAtRest(StateId state) override {
+    return state == 0 || (packed ? isSampled() : concrete->mayMissStep(state)) || rest.contains(placeOf(state));
   }
 
-  /// To order large fractions takes two products, so they are hashed.
-  struct HashOfNumbers {
-    size_t operator()(const std::vector<Rational> &numbers) const {
-      hash_code hash = 0;
-      for (const Rational &number : numbers)
-        hash = hash_combine(hash, number.numerator);
-      return hash;
-    }
-  };
-  struct AtPlace {
-    std::vector<std::pair<SystemStep, std::vector<Values>>> steps;
-    std::unordered_map<std::vector<Rational>, StateId, HashOfNumbers> states;
-  };
   ProgramSystem system;
   PlacesOfRest rest{system};
   RowLayout layout{system.variables};
@@ -457,15 +354,10 @@ private:
   DenseMap<LabelId, uint64_t> sharers; ///< These threads have an action that is not quiet.
   DenseSet<LabelId> accesses;          ///< These rules only use shared variables.
   std::optional<FiniteStates> packed;
+  std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
-  std::set<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
-  std::vector<std::vector<BitVector>> live;
-  DenseSet<VariableId> watched;
   std::vector<BitVector> visited; ///< It has the locations of each component.
-
-  std::map<Place, AtPlace> places;
-  std::deque<ConcreteState> states;
 };
 
 std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
@@ -533,7 +425,7 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
     for (const StateSpace::Edge &edge : space.edges(visits[next].state)) {
       if (edge.target == ErrorState ? isDeadlock : edge.target < isSeen.size() && isSeen[edge.target])
         continue;
-      visits.push_back({edge.target, next, space.isSampled ? edge.label : edge.action});
+      visits.push_back({edge.target, next, space.isSampled() ? edge.label : edge.action});
       if (edge.target == ErrorState)
         return runTo(visits.size() - 1);
       isSeen.resize(std::max<size_t>(isSeen.size(), edge.target + size_t(1)));
@@ -548,21 +440,19 @@ std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t ma
   uint64_t start = space.work;
   if (auto run = nearestBadRun(space, isDeadlock, maxWork / 3); run || space.work <= start + maxWork / 3)
     return run;
-  for (std::minstd_rand random; ++space.work < start + maxWork;) {
-    BadRun run{isDeadlock, {}};
-    StateId state = 0;
-    for (unsigned step = 0;
-         step < MaxSteps && state != ErrorState && !space.edges(state).empty() && ++space.work < start + maxWork;
-         ++step) {
-      const StateSpace::Edge &edge = space.edges(state)[random() % space.edges(state).size()];
-      if (edge.label != LabelTable::Tau)
-        run.steps.push_back(edge.label);
-      state = edge.target;
-    }
-    if (state == ErrorState ? !isDeadlock : isDeadlock && space.isDeadlock(state))
-      return run;
-  }
-  return std::nullopt;
+  std::optional<BadRun> bad;
+  auto isAllowed = [](const StateSpace::Edge &) { return true; };
+  uint64_t left = maxWork - std::min(maxWork, space.work - start);
+  space.sampleRuns(left, MaxSteps, isAllowed, [&](StateSpace::Walk run, StateId last) {
+    if (last == ErrorState ? isDeadlock : !isDeadlock || !space.isDeadlock(last))
+      return true;
+    bad = BadRun{isDeadlock, {}};
+    for (const StateSpace::Edge *edge : run)
+      if (edge->label != LabelTable::Tau)
+        bad->steps.push_back(edge->label);
+    return false;
+  });
+  return bad;
 }
 
 void closeSilently(StateSpace &space, std::vector<StateId> &states) {

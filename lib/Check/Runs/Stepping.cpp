@@ -5,6 +5,8 @@
 #include "Recorder.h"
 
 #include "tenon/Check/Runs/Exchange.h"
+#include "tenon/Check/Runs/LazyGraph.h"
+#include "tenon/Check/Runs/StateNumbers.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -72,12 +74,20 @@ json::Value steppingOf(const Network &network) {
 
 namespace {
 
-class SteppingTable {
+struct TableStep {
+  uint32_t label; ///< Its position among the `labels` of the table.
+  StateId target;
+};
+
+/// A violation is a state like any other here, because the page shows its values. The first states are all initial.
+/// Work is counted in steps.
+class SteppingTable final : public LazyGraph<TableStep> {
 public:
   SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
       : system(keepingWatched(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
         states(system), layout(system.variables), columns(width + system.variables.size()), broken(watchers.size()),
         textsOfValues(system.variables.size()) {
+    maxWork = MaxSteps - 1;
     for (const ProgramTransition &keeping :
          watchers.empty() ? ArrayRef<ProgramTransition>() : ArrayRef(system.monitor->program.transitions))
       for (VariableId id : keeping.action.variablesRead())
@@ -91,33 +101,36 @@ public:
       Node first{state, {}};
       for (const Watcher &watcher : watchers)
         first.second.push_back(watcher.begin(concreteOf(unpacked(state))));
-      numberOf(std::move(first));
+      numberOf(first.first, first.second);
       return true;
     });
-    size_t beginnings = nodes.size();
-    bool isInTime = true;
-    for (uint32_t node = 0; node < nodes.size(); ++node) {
-      Unpacked state = unpacked(nodes[node]->first);
+    size_t beginnings = numbers.size();
+    std::vector<uint32_t> rows, actions, targets, open, ends, violations;
+    for (StateId number = 0; number < numbers.size(); ++number) {
+      Node node = nodeOf(number);
+      Unpacked state = unpacked(node.first);
       addColumns(state);
-      for (auto [watcher, standing, where] : zip(watchers, nodes[node]->second, broken))
+      for (auto [watcher, standing, where] : zip(watchers, node.second, broken))
         if (watcher.isViolated(standing, {Place(ArrayRef(state.place).take_front(width)), {}}))
-          where.push_back(node);
-      size_t before = actions.size();
-      if (node % PollInterval == 0)
+          where.push_back(number);
+      if (number % PollInterval == 0)
         isInTime = budget.exceeded() == Budget::Limit::None;
-      bool hasRoom = nodes.size() < MaxStates && before < 10 * MaxStates && isInTime;
       if (isViolation(system, state.place)) {
-        violations.push_back(node);
-      } else if (!hasRoom || !addSteps(*nodes[node], state)) {
-        if (node == 0)
-          return nullptr;
-        open.push_back(node);
-        actions.resize(before);
-        targets.resize(before);
-      } else if (actions.size() == before && rest.contains(state.place)) {
-        ends.push_back(node);
+        violations.push_back(number);
+        rows.push_back(0);
+        continue;
       }
-      rows.push_back(static_cast<uint32_t>(actions.size() - before));
+      if (extent(number) == Extent::Cut && number == 0)
+        return nullptr;
+      if (extent(number) == Extent::Cut)
+        open.push_back(number);
+      else if (edges(number).empty() && mayRest(number))
+        ends.push_back(number);
+      rows.push_back(static_cast<uint32_t>(edges(number).size()));
+      for (const TableStep &step : edges(number)) {
+        actions.push_back(step.label);
+        targets.push_back(step.target);
+      }
     }
     json::Array variables, breaches;
     for (auto [watcher, where] : zip(watchers, broken))
@@ -140,7 +153,7 @@ public:
   }
 
 private:
-  static constexpr uint64_t MaxStates = 5000, MaxChoices = 1000, PollInterval = 128;
+  static constexpr uint64_t MaxStates = 5000, MaxSteps = 10 * MaxStates, MaxChoices = 1000, PollInterval = 128;
 
   /// A state of the table is one of the system, and where each watcher is.
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
@@ -166,11 +179,25 @@ private:
     return system;
   }
 
-  uint32_t numberOf(Node node) {
-    auto [entry, isNew] = numbers.try_emplace(std::move(node), nodes.size());
-    if (isNew)
-      nodes.push_back(&entry->first);
-    return entry->second;
+  static void appendStandings(ArrayRef<Watcher::Standing> standings, SmallVectorImpl<int64_t> &key) {
+    for (const Watcher::Standing &standing : standings) {
+      key.push_back(std::ssize(standing));
+      append_range(key, standing);
+    }
+  }
+
+  StateId numberOf(uint32_t state, ArrayRef<Watcher::Standing> standings) {
+    StateKey key{state};
+    appendStandings(standings, key);
+    return numbers.numberOf(key);
+  }
+
+  Node nodeOf(StateId number) const {
+    StateKey key = numbers.keyOf(number);
+    Node node{static_cast<uint32_t>(key.front()), {}};
+    for (const int64_t *size = key.begin() + 1; size != key.end(); size += 1 + *size)
+      node.second.emplace_back(size + 1, size + 1 + *size);
+    return node;
   }
 
   Unpacked unpacked(uint32_t state) const { return {states.place(state), states.row(state)}; }
@@ -258,10 +285,7 @@ private:
       append_range(key, numbersOf(id, state));
       append_range(key, numbersOf(id, next));
     }
-    for (const Watcher::Standing &standing : node.second) {
-      key.push_back(std::ssize(standing));
-      append_range(key, standing);
-    }
+    appendStandings(node.second, key);
     auto [known, isNew] = standingsAfter.try_emplace(std::move(key));
     if (isNew) {
       Run::Step taken;
@@ -273,7 +297,11 @@ private:
     return known->second;
   }
 
-  bool addSteps(const Node &node, const Unpacked &state) {
+  Extent expand(StateId number, std::vector<TableStep> &found) override {
+    if (numbers.size() >= MaxStates || !isInTime)
+      return Extent::Cut;
+    Node node = nodeOf(number);
+    Unpacked state = unpacked(node.first);
     auto [known, isNew] = stepsAt.try_emplace(state.place);
     if (isNew)
       known->second = stepsFrom(system, state.place);
@@ -281,11 +309,18 @@ private:
     uint64_t most = MaxChoices;
     bool isWhole = states.successors(node.first, most, [&](const FiniteStates::Successor &successor) {
       const SystemStep &step = possible[successor.position];
-      actions.push_back(labelOf(step, successor, state));
-      targets.push_back(numberOf({successor.state, follow(node, state, actions.back(), step, successor)}));
+      uint32_t label = labelOf(step, successor, state);
+      found.push_back({label, numberOf(successor.state, follow(node, state, label, step, successor))});
     });
-    return isWhole && !states.hasOverflowed();
+    if (!isWhole || states.hasOverflowed()) {
+      found.clear(); // The page lists all steps of a state or none.
+      return Extent::Cut;
+    }
+    work += found.size();
+    return Extent::Whole;
   }
+
+  bool isAtRest(StateId number) override { return rest.contains(states.place(nodeOf(number).first)); }
 
   const ProgramSystem system;
   size_t width; ///< How many of its programs the page knows.
@@ -296,10 +331,9 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
   json::Array labels;
   std::vector<std::string> texts;
-  std::vector<uint32_t> rows, actions, targets, open, ends, violations;
   std::vector<std::vector<uint32_t>> columns, broken;
-  std::map<Node, uint32_t> numbers;
-  std::vector<const Node *> nodes;
+  StateNumbers numbers;
+  bool isInTime = true;
   std::set<VariableId> watched;
   StringMap<uint32_t> textNumbers;
   std::vector<std::map<Numbers, uint32_t>> textsOfValues;

@@ -6,7 +6,6 @@
 #include "llvm/ADT/StringExtras.h"
 
 #include <deque>
-#include <random>
 
 using namespace llvm;
 
@@ -53,7 +52,7 @@ public:
     if (!result.isComplete)
       walk(std::min(maxWork, ThoroughWork / 100));
     findCycles();
-    if (result.isComplete && !space.isSampled) {
+    if (result.isComplete && !space.isSampled()) {
       for (std::string &variable : space.varying())
         result.varying.insert(std::move(variable));
       result.unvisited = space.unvisited();
@@ -62,7 +61,7 @@ public:
       findUnaided();
     }
     result.partners = space.partners;
-    result.isSampled = space.isSampled;
+    result.isSampled = space.isSampled();
     return std::move(result);
   }
 
@@ -71,10 +70,10 @@ private:
     return edge.target != ErrorState && !avoided.contains(edge.label) && !avoided.contains(edge.action);
   }
 
-  const SeenState &visit(StateId number) {
+  void visit(StateId number) {
     SeenState &state = states[number];
     if (std::exchange(state.isExpanded, true))
-      return state;
+      return;
     state.number = number;
     state.edges = space.edges(number);
     state.next = {arena.Allocate<SeenState *>(state.edges.size()), state.edges.size()};
@@ -92,28 +91,24 @@ private:
       if (!next->isExpanded && !std::exchange(next->isQueued, true))
         queue.push_back(edge.target);
     }
-    return state;
   }
 
   /// Long runs reach what lies deep, and show what recurs although a counter grows.
   void walk(uint64_t maxWork) {
     constexpr unsigned MaxSteps = 2000, Repeatedly = 8;
-    std::minstd_rand random;
-    for (uint64_t end = space.work + maxWork; space.work < end;) {
+    auto isAllowed = [&](const StateSpace::Edge &edge) { return counts(edge); };
+    space.sampleRuns(maxWork, MaxSteps, isAllowed, [&](StateSpace::Walk edges, StateId last) {
       BadRun run{true, {}};
       DenseMap<LabelId, unsigned> seen;
-      StateId state = 0;
-      for (unsigned step = 0; step < MaxSteps && ++space.work < end && !visit(state).edges.empty(); ++step) {
-        const StateSpace::Edge &edge = states[state].edges[random() % states[state].edges.size()];
-        if (!counts(edge))
-          break;
-        state = edge.target;
-        if (edge.action != LabelTable::Tau && ++seen[run.steps.emplace_back(edge.action)] >= Repeatedly)
-          ++result.recurring[edge.action];
+      for (const StateSpace::Edge *edge : edges) {
+        visit(edge->target);
+        if (edge->action != LabelTable::Tau && ++seen[run.steps.emplace_back(edge->action)] >= Repeatedly)
+          ++result.recurring[edge->action];
       }
-      if (!result.deadlock && space.isDeadlock(state))
+      if (!result.deadlock && space.isDeadlock(last))
         result.deadlock = run;
-    }
+      return true;
+    });
   }
 
   void findCycles() {

@@ -9,6 +9,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 
+#include <deque>
 #include <set>
 
 using namespace llvm;
@@ -237,9 +238,9 @@ public:
   bool isOver() const { return work() > maxWork || budget.exceeded() != Budget::Limit::None; }
 
 private:
-  using Kind = GameArena::Kind;
+  using Kind = GameMove::Kind;
   using Use = ConditionSite::Use;
-  using Decisions = std::vector<GameArena::Decision>;
+  using Decisions = std::vector<GameMove::Decision>;
   /// A standstill is a Stall if the written condition would let the system go on.
   static constexpr Kind Deadlock = ~0U, Stall = Deadlock - 1;
   static constexpr uint64_t StepsPerWork = 16;
@@ -260,18 +261,18 @@ private:
     return isNew;
   }
 
-  bool agrees(const GameStrategy &strategy, GameArena::Decision decision) {
+  bool agrees(const GameStrategy &strategy, GameMove::Decision decision) {
     ++steps;
     return strategy.holds(arena.valuations[decision / 2]) == bool(decision % 2);
   }
 
   bool agrees(const GameStrategy &strategy, const Decisions &decisions) {
-    return all_of(decisions, [&](GameArena::Decision decision) { return agrees(strategy, decision); });
+    return all_of(decisions, [&](GameMove::Decision decision) { return agrees(strategy, decision); });
   }
 
   /// The strategy's own decision that keeps a move from being made, if there is one.
-  std::optional<GameArena::Decision> obstacle(const GameStrategy &strategy, const GameArena::Move &move) {
-    for (GameArena::Decision decision : move.needs)
+  std::optional<GameMove::Decision> obstacle(const GameStrategy &strategy, const GameMove &move) {
+    for (GameMove::Decision decision : move.needs)
       if (!agrees(strategy, decision))
         return decision ^ 1;
     return std::nullopt;
@@ -280,16 +281,16 @@ private:
   struct Visit {
     StateId state;
     uint32_t parent;
-    const GameArena::Move *move;
+    const GameMove *move;
   };
 
   /// What a run relies on: that its moves are allowed, and that those are not which would take precedence or go on.
   Decisions causeOf(const GameStrategy &strategy, ArrayRef<Visit> visits, Visit last) {
-    std::set<GameArena::Decision> cause;
+    std::set<GameMove::Decision> cause;
     for (;; last = visits[last.parent]) {
       if (last.move)
         cause.insert(last.move->needs.begin(), last.move->needs.end());
-      for (const GameArena::Move &other : arena.at(visits[last.parent].state).moves)
+      for (const GameMove &other : arena.edges(visits[last.parent].state))
         if (auto decision = !last.move || (last.move->isLow && !other.isLow) ? obstacle(strategy, other) : std::nullopt)
           cause.insert(*decision);
       if (last.parent == 0)
@@ -317,12 +318,12 @@ private:
       uint32_t next = *chosen;
       open.erase(chosen);
       Visit visit = visits[next];
-      const GameArena::Position &position = arena.at(visit.state);
-      steps += 2 + 2 * position.moves.size();
+      ArrayRef<GameMove> moves = arena.edges(visit.state);
+      steps += 2 + 2 * moves.size();
       bool hasMoved = false, hasHigh = false, wasOpen = false;
-      for (const GameArena::Move &move : position.moves)
+      for (const GameMove &move : moves)
         hasHigh = hasHigh || (!move.isLow && !obstacle(strategy, move));
-      for (const GameArena::Move &move : position.moves) {
+      for (const GameMove &move : moves) {
         bool wasAllowed = !obstacle({}, move);
         wasOpen |= wasAllowed;
         if (auto decision = obstacle(strategy, move); decision || (move.isLow && hasHigh)) {
@@ -331,10 +332,10 @@ private:
           continue;
         }
         hasMoved = true;
-        for (GameArena::Decision decision : move.needs)
+        for (GameMove::Decision decision : move.needs)
           mark(result.decided, decision);
         if (move.target == ErrorState) {
-          if (endsWith(move.kind == GameArena::Verdict && visit.move ? visit.move->kind : move.kind, {0, next, &move}))
+          if (endsWith(move.kind == GameMove::Verdict && visit.move ? visit.move->kind : move.kind, {0, next, &move}))
             return result;
           continue;
         }
@@ -346,7 +347,7 @@ private:
           visits.push_back({move.target, next, &move});
         }
       }
-      if (!hasMoved && !position.mayRest && endsWith(wasOpen ? Stall : Deadlock, {0, next, nullptr}))
+      if (!hasMoved && !arena.mayRest(visit.state) && endsWith(wasOpen ? Stall : Deadlock, {0, next, nullptr}))
         break;
     }
     return result;
@@ -374,7 +375,7 @@ private:
     if (result.failure)
       return;
     std::array<bool, 2> hasBeen{};
-    for (GameArena::Decision decision : result.decided.set_bits()) {
+    for (GameMove::Decision decision : result.decided.set_bits()) {
       hasBeen[decision % 2] = true;
       if (!agrees({}, decision))
         learned.push_back(decision);
@@ -536,8 +537,8 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
     result.work += game.work();
     if (arena->isUnbounded)
       return {{}, {}, false, result.work};
-    result.isComplete &= isOptional || (arena->isExact && game.hasSeenFailure && !game.isOver());
-    if (!arena->isExact && !game.hasSeenFailure)
+    result.isComplete &= isOptional || (arena->isExact() && game.hasSeenFailure && !game.isOver());
+    if (!arena->isExact() && !game.hasSeenFailure)
       break; // The system is too large, and it is no smaller for the other sites.
   }
   std::ranges::stable_sort(

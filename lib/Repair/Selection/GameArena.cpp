@@ -7,7 +7,6 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/LEB128.h"
 
 using namespace llvm;
 
@@ -167,52 +166,51 @@ GameArena::Decision GameArena::decisionIn(StringRef label) {
 // Moves
 //===----------------------------------------------------------------------===//
 
-const GameArena::Position &GameArena::at(StateId state) {
-  Position &position = positions[state];
-  if (position.isExpanded || work > maxWork) {
-    isExact &= position.isExpanded;
-    return position;
-  }
+FiniteStates::Loose GameArena::stateOf(StateId state) const {
+  StateKey key = numbers.keyOf(state);
+  auto *values = key.begin() + system.components.size() + size_t(system.monitor.has_value());
+  return {Place(key.begin(), values), {values, key.end()}};
+}
+
+bool GameArena::isAtRest(StateId state) {
+  // What an observer blocks is still possible, so that a standstill says nothing.
+  return state == 0 || (system.monitor && system.monitor->partial && !system.monitor->program.events.empty()) ||
+         rest.contains(stateOf(state).place);
+}
+
+Extent GameArena::expand(StateId state, std::vector<GameMove> &moves) {
+  Extent tried = Extent::Whole;
   if (state == 0) {
-    start();
+    tried = start();
   } else {
-    Partial from;
-    const uint8_t *byte = position.key.bytes_begin();
-    for (size_t i = 0; i < system.components.size() + size_t(system.monitor.has_value()); ++i)
-      from.state.place.push_back(static_cast<Location>(decodeSLEB128AndInc(byte, position.key.bytes_end())));
-    while (byte != position.key.bytes_end())
-      from.state.row.push_back(decodeSLEB128AndInc(byte, position.key.bytes_end()));
-    // What an observer blocks is still possible, so that a standstill says nothing.
-    position.mayRest = rest.contains(from.state.place) ||
-                       (system.monitor && system.monitor->partial && !system.monitor->program.events.empty());
+    Partial from{stateOf(state)};
     advance(from);
   }
-  while (!pending.empty() && (work <= maxWork || (isExact = false))) {
+  while (!pending.empty() && work <= maxWork) {
     Partial next = std::move(pending.back());
     pending.pop_back();
     if (!advance(next) && next.revealed.empty())
       finish(next);
   }
   pending.clear();
-  if (auto verdict = find_if(found, [](const Move &move) { return move.kind == Verdict && move.target == ErrorState; });
-      verdict != found.end())
+  auto isViolated = [](const GameMove &move) { return move.kind == GameMove::Verdict && move.target == ErrorState; };
+  if (auto verdict = find_if(found, isViolated); verdict != found.end())
     found = {*verdict};
-  isExact &= !states.hasOverflowed();
-  position.mayRest |= work > maxWork || states.hasOverflowed();
-  position.moves = std::exchange(found, {});
-  position.isExpanded = true;
-  return position;
+  moves.swap(found);
+  return work > maxWork || states.hasOverflowed() ? Extent::Cut : tried;
 }
 
-void GameArena::start() {
-  if (states.initialCount() <= MaxArenaChoices)
-    return states.initialStates([&](uint32_t first) {
+Extent GameArena::start() {
+  if (states.initialCount() <= MaxArenaChoices) {
+    states.initialStates([&](uint32_t first) {
       settle({{states.place(first), states.row(first)}});
       return true;
     });
-  isExact = false;
+    return Extent::Whole;
+  }
   if (Partial first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
     settle(std::move(first));
+  return Extent::Sampled;
 }
 
 /// Takes each step that can go on with a move. Returns false if there is none.
@@ -346,16 +344,9 @@ void GameArena::settle(Partial next) {
 void GameArena::finish(Partial &next) {
   for (VariableId id : choices)
     next.state.row[layout.offset(id)] = 0;
-  SmallString<256> key;
-  uint8_t bytes[16];
-  for (Location location : next.state.place)
-    key.append(bytes, bytes + encodeSLEB128(location, bytes));
-  for (int64_t number : next.state.row)
-    key.append(bytes, bytes + encodeSLEB128(number, bytes));
-  auto [entry, isNew] = numbers.try_emplace(key, positions.size());
-  if (isNew)
-    positions.emplace_back().key = entry->getKey();
-  found.emplace_back(std::move(next.move)).target = entry->second;
+  StateKey key(next.state.place.begin(), next.state.place.end());
+  append_range(key, next.state.row);
+  found.emplace_back(std::move(next.move)).target = numbers.numberOf(key);
 }
 
 } // namespace tenon

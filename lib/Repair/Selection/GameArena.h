@@ -3,19 +3,34 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_GAMEARENA_H
 #define TENON_LIB_REPAIR_SELECTION_GAMEARENA_H
 
+#include "tenon/Check/Runs/LazyGraph.h"
+#include "tenon/Check/Runs/StateNumbers.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Repair/Edits/ConditionSites.h"
 #include "tenon/Repair/Selection/RepairGoals.h"
 
-#include <deque>
 #include <map>
 
 namespace tenon {
 
+struct GameMove {
+  /// Twice the number of a valuation, plus one if the condition holds there.
+  using Decision = uint32_t;
+  /// Moves are of one kind if they have the same label, or if they are the same silent step of a component.
+  using Kind = uint32_t;
+  static constexpr Kind Verdict = 0; ///< The monitor finds that the move before has led to a violation.
+
+  StateId target = 0;
+  Kind kind = Verdict;
+  bool isLow = false; ///< It yields to the moves that are not.
+  llvm::SmallVector<Decision, 2> needs = {};
+};
+
 /// The states of a system with the probe of a site, built on demand. The steps of a probe are not seen. Instead, each
 /// move says what the site has to decide for it. A component's steps that nobody else can notice are part of the move
-/// before them, which leaves out most interleavings and no failure.
-class GameArena {
+/// before them, which leaves out most interleavings and no failure. State 0 chooses the initial state, and work is
+/// counted as in a StateSpace.
+class GameArena final : public LazyGraph<GameMove> {
 public:
   /// The arena of the first aim's system. The properties of the other aims watch it too, if they can. Returns null if
   /// the model has an error, the probe does not show, or the first aim or the data is beyond a finite safety game.
@@ -23,35 +38,13 @@ public:
                                        llvm::ArrayRef<RepairQuestion> aims, ConstraintReading reading);
   GameArena(const ConditionSite &site, ProgramSystem source, std::optional<Network> origin);
 
-  /// Twice the number of a valuation, plus one if the condition holds there.
-  using Decision = uint32_t;
-  /// Moves are of one kind if they have the same label, or if they are the same silent step of a component.
-  using Kind = uint32_t;
-  static constexpr Kind Verdict = 0; ///< The monitor finds that the move before has led to a violation.
-
-  struct Move {
-    StateId target = 0; ///< ErrorState for a violation.
-    Kind kind = Verdict;
-    bool isLow = false; ///< It yields to the moves that are not.
-    llvm::SmallVector<Decision, 2> needs = {};
-  };
-  struct Position {
-    std::vector<Move> moves;
-    bool mayRest = true;
-    bool isExpanded = false;
-    llvm::StringRef key = {};
-  };
-  /// State 0 chooses the initial state. After `maxWork`, a new state has no moves and may rest.
-  const Position &at(StateId state);
-
   /// Whether the written condition holds, and then the value of each term.
   using Valuation = std::vector<int64_t>;
   std::vector<Valuation> valuations;
-  uint64_t work = 0, maxWork = UINT64_MAX; ///< As StateSpace::work.
-  bool isExact = true;                     ///< No state has been left out.
-  bool isUnbounded = false;                ///< The environment has too many values to choose from.
+  bool isUnbounded = false; ///< The environment has too many values to choose from.
 
 private:
+  using Decision = GameMove::Decision;
   static constexpr uint32_t Nobody = ~0U;
   /// What a location of a component is for.
   struct Station {
@@ -62,7 +55,7 @@ private:
   /// A move that is under way.
   struct Partial {
     FiniteStates::Loose state;
-    Move move = {};
+    GameMove move = {};
     uint32_t mover = Nobody; ///< Only this component goes on.
     Valuation revealed = {}; ///< Not empty while the mover is within a probe.
     uint64_t passedHash = 0; ///< A bit for each private location that the move has passed, to end loops.
@@ -72,7 +65,10 @@ private:
   Decision decisionFor(const Valuation &valuation, bool holds);
   Decision decisionIn(llvm::StringRef label);
   bool decides(std::pair<uint32_t, uint32_t> mover) const { return deciding.contains(&transitionAt(system, mover)); }
-  void start();
+  Extent expand(StateId state, std::vector<GameMove> &moves) override;
+  bool isAtRest(StateId state) override;
+  FiniteStates::Loose stateOf(StateId state) const;
+  Extent start();
   bool advance(Partial &from);
   void take(const Partial &from, const FiniteStates::Offer &offer, llvm::ArrayRef<DataValue> inputs, bool choice);
   void reveal(const FiniteStates::Offer &offer, size_t who, llvm::ArrayRef<DataValue> inputs, ValueRow row,
@@ -92,12 +88,11 @@ private:
   std::vector<VariableId> choices;
   llvm::DenseSet<const ProgramTransition *> deciding;
 
-  std::deque<Position> positions{1};
-  llvm::StringMap<StateId, llvm::BumpPtrAllocator> numbers;
+  StateNumbers numbers{/*first=*/1};
   std::map<Valuation, uint32_t> valuationNumbers;
-  llvm::DenseMap<std::pair<uint32_t, uint32_t>, Kind> kinds;
+  llvm::DenseMap<std::pair<uint32_t, uint32_t>, GameMove::Kind> kinds;
   std::vector<Partial> pending;
-  std::vector<Move> found;
+  std::vector<GameMove> found;
   std::vector<FiniteStates::Offer> offers;
 };
 

@@ -96,7 +96,7 @@ bool Regret::findRace(const RepairQuestion &violated) {
   for (std::vector<Turn> pending{{0, 0}}; !pending.empty();) {
     Turn turn = pending.back();
     pending.pop_back();
-    if (turn.first == ErrorState || space->isSampled || space->work > ThoroughWork / 20)
+    if (turn.first == ErrorState || space->isSampled() || space->work > ThoroughWork / 20)
       return false;
     ArrayRef<StateSpace::Edge> edges = space->edges(turn.first);
     bool goesOn = any_of(edges, [&](const StateSpace::Edge &edge) { return edge.movers & turn.second; });

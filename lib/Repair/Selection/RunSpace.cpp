@@ -2,12 +2,9 @@
 
 #include "RunSpace.h"
 
-#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Core/Search/Interpreter.h"
 #include "tenon/Lower/StateNames.h"
-
-#include <map>
-#include <unordered_map>
 
 using namespace llvm;
 
@@ -35,7 +32,7 @@ public:
     const ComponentOrigin *origin = network.components.front().origin.get();
     if (run.network || !origin || !origin->meaningOf(0).isChoosing)
       return follow(run, {});
-    for (uint32_t choice = 0; choice < at(0).moves.size(); ++choice)
+    for (uint32_t choice = 0; choice < edges(0).size(); ++choice)
       if (std::optional<Path> path = follow(run, {choice}))
         return path;
     return std::nullopt;
@@ -44,10 +41,18 @@ public:
   Run runAlong(const Path &path) override {
     std::vector<Step> steps;
     for (StateId state = 0; uint32_t move : path) {
-      steps.push_back(stepOf(interpreter.moves(*configurations[state])[move]));
-      state = at(state).moves[move].target;
+      steps.push_back(stepOf(interpreter.moves(configurationOf(state))[move]));
+      state = edges(state)[move].target;
     }
     return runOf(written, steps);
+  }
+
+  SmallBitVector resting(StateId state) const override {
+    Configuration c = configurationOf(state);
+    SmallBitVector bits(threadCount);
+    for (uint32_t thread = 0; thread < threadCount; ++thread)
+      bits[thread] = threads.mayRest(thread, c);
+    return bits;
   }
 
 private:
@@ -64,28 +69,28 @@ private:
   }
 
   StateId numberOf(const Configuration &c) {
-    if (isInError(c))
-      return ErrorState;
-    auto [entry, isNew] = numbers.try_emplace(c, configurations.size());
-    if (isNew)
-      configurations.push_back(&entry->first);
-    return entry->second;
+    return isInError(c) ? ErrorState : numbers.numberOf(StateKey(c.begin(), c.end()));
   }
 
-  State expand(StateId id) override {
+  Configuration configurationOf(StateId state) const {
+    StateKey key = numbers.keyOf(state);
+    return {key.begin(), key.end()};
+  }
+
+  Extent expand(StateId state, std::vector<ThreadMove> &found) override {
     constexpr Work MoveWork = 1000, ComponentWork = 50;
-    const Configuration &c = *configurations[id];
-    State state;
-    for (const Interpreter::Move &move : interpreter.moves(c)) {
+    for (const Interpreter::Move &move : interpreter.moves(configurationOf(state))) {
       ThreadRoles::Role role = threads.byRule.lookup(move.visibleLabel);
-      state.moves.push_back({numberOf(move.target), move.label, bitsOf(role.moves), bitsOf(role.acts), role.isCrash});
+      found.push_back({numberOf(move.target), move.label, bitsOf(role.moves), bitsOf(role.acts), role.isCrash});
     }
-    state.mayRest = rest.mayRest(
+    work += (found.size() + 1) * (MoveWork + ComponentWork * threadCount);
+    return Extent::Whole;
+  }
+
+  bool isAtRest(StateId state) override {
+    Configuration c = configurationOf(state);
+    return rest.mayRest(
         [&](size_t leaf) { return rest.standing(leaf, *network.components[watchers + leaf].lts, c[watchers + leaf]); });
-    for (uint32_t thread = 0; thread < threadCount; ++thread)
-      state.resting.push_back(threads.mayRest(thread, c));
-    work += (state.moves.size() + 1) * (MoveWork + ComponentWork * threadCount);
-    return state;
   }
 
   Step stepOf(const Interpreter::Move &move) const {
@@ -97,19 +102,19 @@ private:
   }
 
   std::optional<Path> follow(const Run &run, Path path) {
-    StateId state = path.empty() ? 0 : at(0).moves[path.front()].target;
+    StateId state = path.empty() ? 0 : edges(0)[path.front()].target;
     for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
       const Step &wanted = step.inNetwork;
       if (wanted.movers.empty() || state == ErrorState)
         continue;
-      std::vector<Interpreter::Move> moves = interpreter.moves(*configurations[state]);
+      std::vector<Interpreter::Move> moves = interpreter.moves(configurationOf(state));
       auto found = find_if(moves, [&](const Interpreter::Move &move) {
         Step own = stepOf(move);
         return own.visibleLabel == wanted.visibleLabel && own.movers == wanted.movers && own.targets == wanted.targets;
       });
       if (found == moves.end())
         return std::nullopt;
-      state = at(state).moves[path.emplace_back(found - moves.begin())].target;
+      state = edges(state)[path.emplace_back(found - moves.begin())].target;
     }
     return path;
   }
@@ -120,8 +125,7 @@ private:
   ThreadRoles threads;
   size_t watchers;
   RestRule rest;
-  std::map<Configuration, StateId> numbers;
-  std::vector<const Configuration *> configurations;
+  StateNumbers numbers;
 };
 
 //===----------------------------------------------------------------------===//
@@ -131,28 +135,11 @@ private:
 class ProgramRunSpace final : public RunSpace {
 public:
   ProgramRunSpace(ProgramSystem programs, const SystemModel &source, const Run &run, ArrayRef<Rational> constants)
-      : system(std::move(programs)), leaves(source.leaves), watched(system.variables.size()) {
+      : system(std::move(programs)), leaves(source.leaves), states(system, samplerOf(constants), 0, movesOf(run)) {
     threadCount = system.components.size() + 1;
-    for (const Rational &number : constants)
-      for (int64_t offset : {-1, 0, 1})
-        for (int64_t sign : {-1, 1}) // Terms hold `x - 4` as a sum with -4.
-          samples.emplace_back(number.numerator / number.denominator * sign + offset);
-    // The first value that succeeds is shown, and people expect small ones.
-    llvm::sort(samples, [](const Rational &a, const Rational &b) {
-      return abs(a.numerator) == abs(b.numerator) ? b < a : abs(a.numerator) < abs(b.numerator);
-    });
-    samples.erase(llvm::unique(samples), samples.end());
-    for (const Run::Step &step : run.trace)
-      sent.push_back(step.inPrograms);
-    for (const Program &component : system.components)
-      live.push_back(liveVariables(component, system.variables.size()));
-    for (const ProgramTransition &t :
-         system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
-      for (VariableId id : t.action.variablesRead())
-        watched.set(id);
     for (const Valuation &valuation : run.initialValues)
       initial.push_back(valuation.value);
-    numberOf({initialPlace(system), initial});
+    states.numberOf({initialPlace(system), initial});
   }
 
   std::optional<Path> pathOf(const Run &run) override {
@@ -160,7 +147,7 @@ public:
     for (StateId state = 0; const Run::Step &step : run.trace) {
       if (step.inPrograms.movers.empty() || state == ErrorState)
         continue;
-      std::vector<Choice> choices = choicesAt(*concrete[state]);
+      std::vector<Choice> choices = choicesAt(state);
       // The run may have been found without this monitor.
       auto found = find_if(choices, [&](const Choice &choice) {
         ConcreteMove move = moveOf(system, *choice.step, choice.inputs);
@@ -170,7 +157,7 @@ public:
       });
       if (found == choices.end())
         return std::nullopt;
-      state = at(state).moves[path.emplace_back(found - choices.begin())].target;
+      state = edges(state)[path.emplace_back(found - choices.begin())].target;
     }
     return path;
   }
@@ -178,109 +165,48 @@ public:
   Run runAlong(const Path &path) override {
     ProgramRun run{{}, initial, {}, {}};
     for (StateId state = 0; uint32_t move : path) {
-      Choice choice = choicesAt(*concrete[state])[move];
+      Choice choice = choicesAt(state)[move];
       run.steps.push_back(*choice.step);
       run.moves.push_back(moveOf(system, *choice.step, choice.inputs));
-      state = at(state).moves[move].target;
+      state = edges(state)[move].target;
     }
     run.replay = replayRun(system, initial, run.moves);
     return runOf(system, run);
   }
 
 private:
-  static constexpr uint64_t FewInputs = 64;
-  static constexpr Work TermWork = 1000, VariableWork = 600;
+  using Choice = ConcreteStates::Choice;
 
-  /// A step whose guard holds with these inputs.
-  struct Choice {
-    const SystemStep *step;
-    std::vector<DataValue> inputs;
-  };
-  struct StateHash {
-    size_t operator()(const ConcreteState &state) const {
-      hash_code hash = hash_combine_range(state.place.begin(), state.place.end());
-      for (const DataValue &value : state.values)
-        for (const Rational &number : value.elements)
-          hash = hash_combine(hash, number.numerator);
-      return hash;
-    }
-  };
-
-  DataValue valueAt(const ConcreteState &state, ArrayRef<DataValue> inputs, Term term) {
-    work += TermWork;
-    return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
+  /// One system is searched once, and its failure is then called certain. That is worth more values than a comparison
+  /// of many versions can afford.
+  static ValueSampler samplerOf(ArrayRef<Rational> constants) {
+    constexpr uint64_t FewInputs = 64;
+    std::vector<Rational> numbers = constants.vec();
+    for (const Rational &constant : constants)
+      numbers.push_back(-constant);
+    return {numbers, FewInputs};
   }
 
-  StateId numberOf(ConcreteState state) {
-    if (!concrete.empty() && isViolation(system, state.place))
-      return ErrorState;
-    for (auto [id, variable] : enumerate(system.variables))
-      if (Location own = state.place[variable.component];
-          !watched[id] && own != ErrorLocation && !live[variable.component][own][id])
-        state.values[id] = initial[id];
-    work += VariableWork * (system.variables.size() + threadCount);
-    auto [entry, isNew] = numbers.try_emplace(std::move(state), concrete.size());
-    if (isNew)
-      concrete.push_back(&entry->first);
-    return entry->second;
+  static std::vector<ConcreteMove> movesOf(const Run &run) {
+    std::vector<ConcreteMove> moves;
+    for (const Run::Step &step : run.trace)
+      if (!step.inPrograms.movers.empty())
+        moves.push_back(step.inPrograms);
+    return moves;
   }
 
-  std::vector<std::vector<DataValue>> inputsOf(const SystemStep &step) const {
-    std::vector<std::vector<DataValue>> rows;
-    auto add = [&](ArrayRef<DataValue> row) {
-      if (!is_contained(rows, row.vec()))
-        rows.push_back(row.vec());
-    };
-    if (countValues(step.inputs) <= FewInputs) {
-      forEachValue(step.inputs, add);
-      return rows;
-    }
-    for (const Rational &number : samples) {
-      std::vector<DataValue> row;
-      for (const StepInput &input : step.inputs) {
-        Sort whole = input.type().sort, sort = whole.kind == SortKind::Array ? whole.elementSort() : whole;
-        Rational value = sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
-                         : input.low                 ? std::clamp(number, *input.low, *input.high)
-                                                     : system.terms->number(sort, number)->constant();
-        row.push_back({whole, std::vector(std::max<size_t>(whole.length, 1), value)});
-      }
-      add(row);
-    }
-    for (const ConcreteMove &move : sent)
-      if (move.inputs.size() == step.inputs.size() && move.movers.front() == step.movers.front())
-        add(move.inputs);
-    return rows;
-  }
-
-  std::vector<Choice> choicesAt(const ConcreteState &state) {
-    auto [known, isNew] = stepsAt.try_emplace(state.place);
-    if (isNew && !isViolation(system, state.place))
-      for (const SystemStep &step : stepsFrom(system, state.place)) {
-        known->second.emplace_back(step, inputsOf(step));
-        work += 8 * TermWork;
-      }
-    std::vector<Choice> choices;
-    for (const auto &[step, rows] : known->second)
-      for (const std::vector<DataValue> &inputs : rows) {
-        if (step.guard && valueAt(state, inputs, step.guard).scalar() == Rational())
-          continue;
-        // An invariant is violated as soon as its monitor can move.
-        if (step.movers.front().first == system.components.size() && system.monitor->role == Monitor::Role::Invariant)
-          return {{&step, inputs}};
-        choices.push_back({&step, inputs});
-      }
+  std::vector<Choice> choicesAt(StateId state) {
+    std::vector<Choice> choices = states.choicesAt(state);
+    // An invariant is violated as soon as its monitor can move.
+    for (const Choice &choice : choices)
+      if (choice.step->movers.front().first == system.components.size() &&
+          system.monitor->role == Monitor::Role::Invariant)
+        return {choice};
     return choices;
   }
 
-  Move moveBy(const Choice &choice, const ConcreteState &before) {
-    static const DynamicAPInt Huge = powerOfTwo(1024);
-    constexpr Work HugeWork = 200 * WorkPerMillisecond;
-    ConcreteState after{choice.step->target, before.values};
-    for (const SystemStep::Update &update : choice.step->updates)
-      for (const Rational &number :
-           (after.values[update.variable] = valueAt(before, choice.inputs, update.value)).elements)
-        work += abs(number.numerator) > Huge || number.denominator > Huge ? HugeWork : 0; // Such numbers only grow.
-    Move move{numberOf(std::move(after)), LabelTable::Tau, SmallBitVector(threadCount), {}};
+  ThreadMove moveBy(const Choice &choice, StateId from) {
+    ThreadMove move{states.follow(from, choice), LabelTable::Tau, SmallBitVector(threadCount), {}};
     for (auto mover : choice.step->movers) {
       const ProgramTransition &transition = transitionAt(system, mover);
       const ComponentModel *source = mover.first < leaves.size() ? leaves[mover.first].component : nullptr;
@@ -293,28 +219,23 @@ private:
     return move;
   }
 
-  State expand(StateId id) override {
-    const ConcreteState &now = *concrete[id];
-    State state;
-    for (const Choice &choice : choicesAt(now))
-      state.moves.push_back(moveBy(choice, now));
-    state.mayRest = !isViolation(system, now.place) && rest.contains(now.place);
-    state.isSampled =
-        any_of(stepsAt[now.place], [](const auto &entry) { return countValues(entry.first.inputs) > FewInputs; });
-    return state;
+  Extent expand(StateId state, std::vector<ThreadMove> &found) override {
+    Work before = states.work;
+    for (const Choice &choice : choicesAt(state))
+      found.push_back(moveBy(choice, state));
+    work += states.work - before;
+    return states.extent(state);
+  }
+
+  bool isAtRest(StateId state) override {
+    return !isViolation(system, states[state].place) && rest.contains(states[state].place);
   }
 
   ProgramSystem system;
   PlacesOfRest rest{system};
   ArrayRef<SystemLeaf> leaves;
-  std::vector<Rational> samples{Rational(), Rational(DynamicAPInt(1))};
-  std::vector<ConcreteMove> sent;
+  ConcreteStates states;
   std::vector<DataValue> initial;
-  std::vector<std::vector<BitVector>> live;
-  BitVector watched;
-  std::map<Place, std::vector<std::pair<SystemStep, std::vector<std::vector<DataValue>>>>> stepsAt;
-  std::unordered_map<ConcreteState, StateId, StateHash> numbers;
-  std::vector<const ConcreteState *> concrete;
 };
 
 } // namespace

@@ -3,43 +3,29 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_RUNSPACE_H
 #define TENON_LIB_REPAIR_SELECTION_RUNSPACE_H
 
+#include "tenon/Check/Runs/LazyGraph.h"
 #include "tenon/Check/Runs/Run.h"
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/Lower/SystemGraph.h"
 
 #include "llvm/ADT/SmallBitVector.h"
 
-#include <deque>
-
 namespace tenon {
 
-/// The states of the system that a run is one of, built on demand. Unlike a StateSpace it knows who moves, and it turns
-/// its paths into runs. State 0 is the initial one, and ErrorState stands for ERROR and for a violation.
-class RunSpace {
-public:
-  virtual ~RunSpace() = default;
+struct ThreadMove {
+  StateId target = 0;
+  LabelId label = LabelTable::Tau; ///< What formulas and progress tests see. Only networks have it.
+  llvm::SmallBitVector threads;    ///< It is a move of these,
+  llvm::SmallBitVector acting;     ///< and these do more than compute and read. Only networks know that.
+  bool isCrash = false;
+};
 
-  struct Move {
-    StateId target = 0;
-    LabelId label = LabelTable::Tau; ///< What formulas and progress tests see. Only networks have it.
-    llvm::SmallBitVector threads;    ///< It is a move of these,
-    llvm::SmallBitVector acting;     ///< and these do more than compute and read. Only networks know that.
-    bool isCrash = false;
-  };
-  struct State {
-    std::vector<Move> moves;
-    bool mayRest = false;         ///< Standing still here is no deadlock.
-    llvm::SmallBitVector resting; ///< These threads need not get on. Only networks know that.
-    bool isSampled = false;       ///< Only some of the values that the environment can send have a move.
-  };
-  /// The result stays valid as long as the graph lives.
-  const State &at(StateId state) {
-    if (state >= states.size())
-      states.resize(state + size_t(1));
-    if (!states[state])
-      states[state] = expand(state);
-    return *states[state];
-  }
+/// The states of the system that a run is one of. Unlike a StateSpace it has the threads that fairness is about, and it
+/// turns its paths into runs. Its work is counted in the unit of a Budget.
+class RunSpace : public LazyGraph<ThreadMove> {
+public:
+  /// The threads that need not get on in a state. Only networks know them.
+  virtual llvm::SmallBitVector resting(StateId) const { return {}; }
 
   /// A path from state 0 has the position of each of its moves among those of the state that it leaves.
   using Path = std::vector<uint32_t>;
@@ -50,12 +36,6 @@ public:
   virtual Run runAlong(const Path &path) = 0;
 
   size_t threadCount = 0;
-  Work work = 0;
-
-private:
-  virtual State expand(StateId state) = 0;
-
-  std::deque<std::optional<State>> states;
 };
 
 /// The graph of a network of processes or components. A first component with the name `property` only watches.

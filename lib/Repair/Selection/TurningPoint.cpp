@@ -7,6 +7,7 @@
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
 
+#include <deque>
 #include <random>
 
 using namespace llvm;
@@ -76,8 +77,8 @@ private:
     return entry->second;
   }
 
-  void addLinks(Node &node, const RunSpace::State &state, const RunSpace::Move &move, uint32_t position) {
-    SmallBitVector serves = success.needsAllThreads ? move.acting | state.resting : move.threads;
+  void addLinks(Node &node, const SmallBitVector &resting, const ThreadMove &move, uint32_t position) {
+    SmallBitVector serves = success.needsAllThreads ? move.acting | resting : move.threads;
     serves.push_back(success.formula ? success.formula->accepting[node.automaton]
                                      : success.recurring.empty() || success.recurring.contains(move.label));
     graph.work += LinkWork;
@@ -93,23 +94,22 @@ private:
     if (node.links)
       return *node.links;
     node.links.emplace();
-    const RunSpace::State &state = graph.at(node.state);
+    SmallBitVector resting = success.needsAllThreads ? graph.resting(node.state) : SmallBitVector();
     node.demands.resize(graph.threadCount, success.needsAllThreads);
-    for (auto [position, move] : enumerate(state.moves)) {
+    for (auto [position, move] : enumerate(graph.edges(node.state))) {
       if (!move.isCrash)
         node.demands |= move.threads;
       if (move.target != ErrorState)
-        addLinks(node, state, move, position);
+        addLinks(node, resting, move, position);
     }
     node.demands.push_back(true);
-    if (SmallBitVector nobody(graph.threadCount); standsStill(state) && (state.mayRest || success.mayDeadlock))
-      addLinks(node, state, {node.state, LabelTable::Tau, nobody, nobody}, NoMove);
+    if (SmallBitVector nobody(graph.threadCount);
+        standsStill(node.state) && (success.mayDeadlock || graph.mayRest(node.state)))
+      addLinks(node, resting, {node.state, LabelTable::Tau, nobody, nobody}, NoMove);
     return *node.links;
   }
 
-  static bool standsStill(const RunSpace::State &state) {
-    return all_of(state.moves, std::mem_fn(&RunSpace::Move::isCrash));
-  }
+  bool standsStill(StateId state) { return all_of(graph.edges(state), std::mem_fn(&ThreadMove::isCrash)); }
   bool isOpen(const Link &link) const { return !link.isCrash && !nodes[link.target].isDoomed; }
   bool hasWorkLeft() const { return graph.work - start < MaxWork; }
 
@@ -167,10 +167,9 @@ private:
 
   void doom(Node &node) {
     node.isDoomed = true;
-    const RunSpace::State &state = graph.at(node.state);
-    result.isSampled |= state.isSampled;
-    result.byDeadlock |= standsStill(state) && !state.mayRest && !success.mayDeadlock;
-    for (const RunSpace::Move &move : state.moves) {
+    result.isSampled |= graph.extent(node.state) != Extent::Whole;
+    result.byDeadlock |= standsStill(node.state) && !graph.mayRest(node.state) && !success.mayDeadlock;
+    for (const ThreadMove &move : graph.edges(node.state)) {
       result.byError |= move.target == ErrorState;
       result.byCrash |= move.isCrash;
     }
@@ -252,7 +251,7 @@ private:
         !take(shortestWay(arcs, roots, [&](uint32_t target, const Link &) { return !fair[target].empty(); })))
       return std::nullopt;
     rescue.cycleStart = rescue.path.size();
-    rescue.deadlocks = !graph.at(nodes[region[at]].state).mayRest;
+    rescue.deadlocks = !graph.mayRest(nodes[region[at]].state);
 
     // The cycle goes to the nearest link that serves an open demand, again and again, and home when there is none.
     uint32_t home = at;

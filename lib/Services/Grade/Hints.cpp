@@ -21,13 +21,15 @@ public:
   explicit ComposedSpace(const Lts &lts) : lts(lts) { labels = lts.alphabet().table(); }
 
 private:
-  void expand(StateId state, std::vector<Edge> &found) override {
+  Extent expand(StateId state, std::vector<Edge> &found) override {
     for (const Transition &transition : lts.successors(state)) {
       LabelId label = lts.alphabet().label(transition.action);
       found.push_back({label, label, transition.target});
     }
+    work += found.size() + 1;
+    return Extent::Whole;
   }
-  bool mayRest(StateId state) override { return lts.mayRest(state); }
+  bool isAtRest(StateId state) override { return lts.mayRest(state); }
 
   const Lts &lts;
 };

@@ -8,28 +8,23 @@
 #ifndef TENON_CHECK_RUNS_STATESPACE_H
 #define TENON_CHECK_RUNS_STATESPACE_H
 
+#include "tenon/Check/Runs/LazyGraph.h"
 #include "tenon/Lower/Lower.h"
-
-#include "llvm/Support/Allocator.h"
 
 namespace tenon {
 
-/// A graph that is built on demand. State 0 is the initial one, and ErrorState stands for a violation.
-class StateSpace {
+struct SpaceEdge {
+  LabelId label = LabelTable::Tau;  ///< With the values of a message.
+  LabelId action = LabelTable::Tau; ///< Without them.
+  StateId target = 0;
+  bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
+  uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
+};
+
+/// A system as those see it who watch its actions. One unit of its work takes about as long as one edge between
+/// processes.
+class StateSpace : public LazyGraph<SpaceEdge> {
 public:
-  virtual ~StateSpace() = default;
-
-  struct Edge {
-    LabelId label = LabelTable::Tau;  ///< With the values of a message.
-    LabelId action = LabelTable::Tau; ///< Without them.
-    StateId target = 0;
-    bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
-    uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
-  };
-  /// Returns the edges that leave a state. They stay valid as long as the space lives.
-  llvm::ArrayRef<Edge> edges(StateId state);
-  bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
-
   /// The threads that have ended or are idle in a state, a bit for each.
   virtual uint64_t resting(StateId) const { return 0; }
   /// Whether no thread is in the middle of its work: each rests, or stands where it began.
@@ -51,16 +46,6 @@ public:
   std::vector<std::string> providers;         ///< These are the first 64 that provide operations or shared variables.
   uint64_t quietThreads = 0;                  ///< These have no end and no action, so that their calls are their work.
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
-  bool isSampled = false;          ///< Only some values of unbounded data were tried.
-  uint64_t work = 0; ///< The work done so far. One unit takes about as long as one edge between processes.
-
-private:
-  virtual void expand(StateId state, std::vector<Edge> &found) = 0;
-  virtual bool mayRest(StateId state) = 0;
-
-  std::vector<std::optional<llvm::ArrayRef<Edge>>> known;
-  std::vector<Edge> scratch;
-  llvm::BumpPtrAllocator arena;
 };
 
 struct SpaceOptions {

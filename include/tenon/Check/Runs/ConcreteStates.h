@@ -1,0 +1,87 @@
+//===- tenon/Check/Runs/ConcreteStates.h - States with any data -----------===//
+//
+// What a LazyGraph needs of programs whose data may be unbounded. FiniteStates does the same far more quickly where
+// the data fits into words and every input is tried.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_RUNS_CONCRETESTATES_H
+#define TENON_CHECK_RUNS_CONCRETESTATES_H
+
+#include "tenon/Check/Runs/LazyGraph.h"
+#include "tenon/Check/Runs/StateNumbers.h"
+#include "tenon/Check/Runs/ValueSampler.h"
+#include "tenon/Core/Program/Replay.h"
+#include "tenon/Support/Budget.h"
+
+#include "llvm/ADT/BitVector.h"
+
+#include <deque>
+#include <map>
+#include <unordered_map>
+
+namespace tenon {
+
+/// Numbers the states of a system in the order in which they are found, and takes steps with exact arithmetic. A
+/// variable that is not read before it is written does not distinguish states, unless the monitor reads it.
+class ConcreteStates {
+public:
+  /// The system must outlive this. Numbers begin at `first`. Beside the values of the sampler, a step is tried with
+  /// those that it receives in one of the `known` moves.
+  ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first = 0,
+                 std::vector<ConcreteMove> known = {});
+
+  /// A violation gets a number too, and has no steps.
+  StateId numberOf(ConcreteState state);
+  /// Returns the first state that got this number. It stays valid as long as this object lives.
+  const ConcreteState &operator[](StateId state) const { return states[state - first]; }
+
+  /// Appends the states that the system can begin in, or a sample of them.
+  Extent initialStates(std::vector<ConcreteState> &found) const;
+
+  /// A step whose guard holds with these inputs. It stays valid as long as this object lives.
+  struct Choice {
+    const SystemStep *step;
+    llvm::ArrayRef<DataValue> inputs;
+  };
+  /// Lists the choices of a state in the order of stepsFrom(), and then by their inputs.
+  std::vector<Choice> choicesAt(StateId state);
+  /// Returns the state that a choice leads to, which is ErrorState for a violation.
+  StateId follow(StateId state, const Choice &choice);
+
+  /// Tells whether all inputs are tried in a state.
+  Extent extent(StateId state);
+  /// Whether a step may only seem impossible in a state, because its guard holds for no sample.
+  bool mayMissStep(StateId state);
+
+  Work work = 0; ///< The work of numbering states, listing choices and following them.
+
+private:
+  struct Offer {
+    SystemStep step;
+    ValueSampler::Choices inputs;
+  };
+  /// To order large fractions takes two products, so they are hashed.
+  struct HashOfNumber {
+    size_t operator()(const Rational &number) const;
+  };
+
+  llvm::ArrayRef<Offer> offersAt(StateId state);
+  bool isLive(const Place &place, VariableId id) const;
+  int64_t codeOf(const Rational &number);
+
+  const ProgramSystem &system;
+  ValueSampler sampler;
+  StateId first;
+  std::vector<ConcreteMove> known;
+  std::vector<std::vector<llvm::BitVector>> live; ///< By component and location.
+  llvm::BitVector watched;                        ///< The monitor reads these variables.
+  std::map<Place, std::vector<Offer>> offers;
+  StateNumbers numbers;
+  std::deque<ConcreteState> states;
+  std::unordered_map<Rational, int64_t, HashOfNumber> largeNumbers;
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_CONCRETESTATES_H

@@ -1,0 +1,37 @@
+//===- tenon/Check/Runs/StateNumbers.h - Numbers for the states of a graph -===//
+
+#ifndef TENON_CHECK_RUNS_STATENUMBERS_H
+#define TENON_CHECK_RUNS_STATENUMBERS_H
+
+#include "tenon/Core/Lts/Lts.h"
+
+#include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Support/Allocator.h"
+
+namespace tenon {
+
+/// What tells a state from all others, such as its locations and then its values.
+using StateKey = llvm::SmallVector<int64_t, 32>;
+
+/// Numbers keys in the order in which they are met. Both directions take time linear in the length of the key, and a
+/// key is kept with one byte for each small number in it.
+class StateNumbers {
+public:
+  /// The numbers below `first` are left for states without a key, such as one that chooses the initial values.
+  explicit StateNumbers(StateId first = 0) : keys(first) {}
+
+  StateId numberOf(llvm::ArrayRef<int64_t> key);
+  StateKey keyOf(StateId state) const;
+  /// The number that the next new key gets.
+  size_t size() const { return keys.size(); }
+
+private:
+  using Numbers = llvm::StringMap<StateId, llvm::BumpPtrAllocator>;
+  Numbers numbers;
+  std::vector<const Numbers::value_type *> keys;
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_STATENUMBERS_H

@@ -1,0 +1,63 @@
+//===- ValueSampler.cpp - The values that are tried -----------------------===//
+
+#include "tenon/Check/Runs/ValueSampler.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void sortFromZero(std::vector<Rational> &integers) {
+  llvm::sort(integers, [](const Rational &a, const Rational &b) {
+    return abs(a.numerator) == abs(b.numerator) ? b < a : abs(a.numerator) < abs(b.numerator);
+  });
+  integers.erase(llvm::unique(integers), integers.end());
+}
+
+ValueSampler::ValueSampler(ArrayRef<Rational> numbers, uint64_t maxWhole)
+    : samples{Rational(), Rational(DynamicAPInt(1))}, maxWhole(maxWhole) {
+  for (const Rational &number : numbers)
+    for (int64_t offset : {-1, 0, 1}) {
+      samples.emplace_back(number.numerator / number.denominator + offset);
+      // Terms hold `x - 4` as a sum with -4, and its sign changes at 4.
+      samples.emplace_back(abs(number.numerator) / number.denominator + offset);
+    }
+  sortFromZero(samples);
+}
+
+std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermContext &terms) const {
+  Sort whole = input.name->sort(), sort = whole.kind == SortKind::Array ? whole.elementSort() : whole;
+  std::vector<Rational> fitting;
+  fitting.reserve(samples.size());
+  for (const Rational &number : samples)
+    fitting.push_back(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
+                      : input.low                 ? std::clamp(number, *input.low, *input.high)
+                                                  : terms.number(sort, number)->constant());
+  sortFromZero(fitting);
+  std::vector<DataValue> values;
+  values.reserve(fitting.size());
+  for (const Rational &number : fitting)
+    values.push_back({whole, std::vector(std::max<size_t>(whole.length, 1), number)});
+  return values;
+}
+
+ValueSampler::Choices ValueSampler::choicesFor(ArrayRef<StepInput> inputs, TermContext &terms, size_t important) const {
+  constexpr size_t MaxCombined = 32;
+  std::vector<Row> rows;
+  if (countValues(inputs) <= maxWhole) {
+    forEachValue(inputs, [&](ArrayRef<DataValue> row) { rows.push_back(row.vec()); });
+    return {std::move(rows), /*isSampled=*/false};
+  }
+  rows.emplace_back();
+  for (auto [position, input] : enumerate(inputs)) {
+    std::vector<DataValue> values = samplesFor(input, terms);
+    bool combinesAll = rows.size() <= (position < important ? MaxCombined : 1);
+    for (auto [number, row] : enumerate(std::exchange(rows, {})))
+      for (const DataValue &value : combinesAll ? ArrayRef(values) : ArrayRef(values[number % values.size()]))
+        rows.emplace_back(row).push_back(value);
+  }
+  return {std::move(rows), /*isSampled=*/true};
+}
+
+} // namespace tenon
