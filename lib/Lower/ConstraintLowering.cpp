@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments) {
+LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments) {
   std::string name = instanceName(constraint.name.text, arguments, *model.labels);
   // An assertion comes here from the `safety` of a spec.
   bool isProperty = constraint.property || !constraint.constraint;
@@ -36,10 +36,8 @@ LtsRef Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> ar
     return nullptr;
   }
   std::optional<Lts> lts = constraintProcess(model, instance, budget);
-  if (!lts) {
-    limitReached = budget.causeOfFailure();
-    return nullptr;
-  }
+  if (!lts)
+    return LoweringFailure::outOf(budget);
   return processCache[name] = std::make_shared<const Lts>(isProperty ? completedProperty(*lts) : std::move(*lts));
 }
 

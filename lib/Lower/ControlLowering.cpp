@@ -23,7 +23,7 @@ public:
       : lowering(lowering), model(lowering.theModel()), diagnostics(lowering.theDiagnostics()), task(task),
         spec(task.spec), problem(task.problem) {}
 
-  bool run();
+  LoweredInPlace run();
 
 private:
   using Op = TemporalFormula::Op;
@@ -40,7 +40,7 @@ private:
     return {name.str(), [formula](function_ref<bool(uint32_t)> fluent) { return holds(*formula, fluent); }};
   }
 
-  bool addSafety(const Name &name);
+  LoweredInPlace addSafety(const Name &name);
   void addRecurrence();
   TemporalFormulaRef track(PlantFluent fluent);
   TemporalFormulaRef translate(const TemporalFormula &formula, SMRange use);
@@ -127,29 +127,29 @@ TemporalFormulaRef SpecLowering::formulaOf(const Name &name) {
   return translate(*assertion->formula, name.range);
 }
 
-bool SpecLowering::addSafety(const Name &name) {
+LoweredInPlace SpecLowering::addSafety(const Name &name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name.text);
-  std::vector<Component> parts;
+  std::optional<std::vector<Component>> parts;
   if (definition && definition->kind == DefinitionKind::Composite &&
       !isComposedFirst(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
-    std::optional<Network> network = lowering.network(*definition);
+    Lowered<Network> network = lowering.network(*definition);
     if (!network)
-      return false;
+      return network.failure();
     if (network->seenAs.empty())
       parts = std::move(network->components);
-    else
-      parts.push_back({"", lowering.lts(*definition)});
-  } else {
-    parts.push_back(
-        {"", definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {})});
   }
-  for (const Component &part : parts) {
-    if (!part.lts)
-      return false;
+  if (!parts) {
+    LoweredLts whole =
+        definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {});
+    if (!whole)
+      return whole.failure();
+    parts.emplace().push_back({"", whole});
+  }
+  for (const Component &part : *parts) {
     warnOfAbsent(part.lts->alphabet().labels(), name.range, ", which can happen because of '" + name.text + "' alone");
     problem.safety.push_back({name.text.str(), part.lts});
   }
-  return true;
+  return IsLowered;
 }
 
 void SpecLowering::addRecurrence() {
@@ -175,16 +175,17 @@ void SpecLowering::addRecurrence() {
     problem.buchi = recurring(name, nullptr, task.goal);
 }
 
-bool SpecLowering::run() {
+LoweredInPlace SpecLowering::run() {
   ControlKind kind = task.composite.control;
   problem.controllable.insert(spec.controllable.labels.begin(), spec.controllable.labels.end());
   if (kind == ControlKind::Determinized)
-    return true;
+    return IsLowered;
   for (const Component &component : problem.plant.components)
     for (LabelId label : component.lts->alphabet().labels())
       known.insert(label);
-  if (!all_of(spec.safety, [&](const Name &name) { return addSafety(name); }))
-    return false;
+  for (const Name &name : spec.safety)
+    if (LoweredInPlace added = addSafety(name); !added)
+      return added;
 
   bool hasMarking = spec.marking.range.isValid(), hasLiveness = !spec.liveness.empty() || !spec.buchi.empty();
   bool isDirector = kind == ControlKind::Director;
@@ -193,7 +194,7 @@ bool SpecLowering::run() {
         .error(task.composite.spec.range, isDirector ? "`monolithicDirector` needs a spec with `marking`"
                                                      : "`heuristic` takes `liveness` or `marking`, but not both")
         .note(spec.name.range, "the spec is defined here");
-    return false;
+    return std::nullopt;
   }
   if (hasMarking && hasLiveness && task.composite.isController())
     diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
@@ -212,7 +213,9 @@ bool SpecLowering::run() {
   else if (spec.disturbances.range.isValid() && task.composite.isController())
     diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
                         "only `monolithicDirector` reads `disturbances`");
-  return !hasErrors;
+  if (hasErrors)
+    return std::nullopt;
+  return IsLowered;
 }
 
 const Synthesis &ControlTask::solve(Lowering &lowering) {
@@ -236,44 +239,47 @@ static Network networkOfOne(Lts lts, const Network &like) {
   return {like.name, like.table, {{like.name, std::make_shared<const Lts>(std::move(lts))}}, {}, {}, like.ltsaEndRule};
 }
 
-ControlTask *Lowering::controlTask(const CompositeModel &composite, ArrayRef<Value> arguments) {
+OrFailure<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel &composite,
+                                                              ArrayRef<Value> arguments) {
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
   for (const std::shared_ptr<ControlTask> &task : tasks)
     if (task->problem.plant.name == name)
-      return task.get();
+      return task;
   if (!tasksInProgress.insert(name).second) {
     diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
     return nullptr;
   }
   ScopeExit leave([&] { tasksInProgress.erase(name); });
-  std::optional<Network> plant;
-  if (std::optional<DividedNetwork> body = bodyNetwork(&composite, arguments))
-    plant = std::move(body->network);
+  Lowered<DividedNetwork> body = bodyNetwork(&composite, arguments);
   auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
-  if (spec == model.specs.end() || reportDeferred(spec->deferredErrors) || !plant)
+  if (spec == model.specs.end() || reportDeferred(spec->deferredErrors))
     return nullptr;
-  if (plant->hiding || plant->priority || !plant->seenAs.empty() || composite.control == ControlKind::Determinized) {
-    Expected<Lts> whole = compose(*plant, budget);
+  if (!body)
+    return body.failure();
+  Network &plant = body->network;
+  if (plant.hiding || plant.priority || !plant.seenAs.empty() || composite.control == ControlKind::Determinized) {
+    Expected<Lts> whole = compose(plant, budget);
     if (!whole)
-      return outOfBudget(whole.takeError());
-    plant = networkOfOne(std::move(*whole), *plant);
+      return LoweringFailure::of(whole.takeError(), budget);
+    plant = networkOfOne(std::move(*whole), plant);
   }
   auto task = std::make_shared<ControlTask>(ControlTask{composite, *spec});
-  task->problem.plant = std::move(*plant);
-  return SpecLowering(*this, *task).run() ? tasks.emplace_back(task).get() : nullptr;
+  task->problem.plant = std::move(plant);
+  if (LoweredInPlace lowered = SpecLowering(*this, *task).run(); !lowered)
+    return lowered.failure();
+  return tasks.emplace_back(task);
 }
 
-std::optional<Network> Lowering::controlledNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  ControlTask *task = controlTask(composite, arguments);
+Lowered<Network> Lowering::controlledNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
+  OrFailure<std::shared_ptr<ControlTask>> task = controlTask(composite, arguments);
   if (!task)
-    return std::nullopt;
+    return task.failure();
   const Network &plant = task->problem.plant;
   if (composite.control == ControlKind::Determinized) {
     if (std::optional<Lts> lts =
             determinizedForControl(*plant.components.front().lts, task->problem.controllable, budget))
       return networkOfOne(std::move(*lts), plant);
-    limitReached = budget.causeOfFailure();
-    return std::nullopt;
+    return LoweringFailure::outOf(budget);
   }
   if (!composite.isController())
     return gameNetwork(task->problem);
@@ -281,14 +287,11 @@ std::optional<Network> Lowering::controlledNetwork(const CompositeModel &composi
   if (solution.controller)
     return networkOfOne(*solution.controller, plant);
   std::string missing = "there is no controller '" + plant.name + "'";
-  if (!solution.play) {
-    limitReached = solution.limit;
-  } else if (toleratesMissing) {
-    limitReached = Budget::Limit::States;
-    statesLimit = missing;
-  } else {
-    diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");
-  }
+  if (!solution.play)
+    return LoweringFailure::at(solution.limit, budget);
+  if (toleratesMissing)
+    return LoweringFailure{Budget::Limit::States, missing};
+  diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");
   return std::nullopt;
 }
 

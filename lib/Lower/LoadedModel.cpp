@@ -41,10 +41,10 @@ const ast::Definition *LoadedModel::definitionOf(StringRef name) const {
   return nullptr;
 }
 
-Error LoadedModel::failure() const {
+Error LoadedModel::failure(const LoweringFailure &cause) const {
   const DiagnosticEngine &diagnostics = const_cast<Frontend &>(front).diagnosticEngine();
-  if (!diagnostics.hasErrors() && lowerer && lowerer->limit() != Budget::Limit::None)
-    return createStringError(make_error_code(std::errc::operation_canceled), lowerer->describeLimit());
+  if (!diagnostics.hasErrors() && cause.isLimit())
+    return createStringError(make_error_code(std::errc::operation_canceled), cause.reason);
   return make_error<PrintedDiagnostics>(diagnostics);
 }
 

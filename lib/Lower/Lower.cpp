@@ -78,40 +78,11 @@ LtsRef Lowering::bystander(const std::string &name) const {
   return std::make_shared<const Lts>(builder.build(name));
 }
 
-std::nullptr_t Lowering::outOfBudget(Error error) {
-  bool isTooLarge = false;
-  handleAllErrors(
-      std::move(error),
-      [&](const StringError &reason) {
-        isTooLarge = reason.convertToErrorCode() == std::errc::value_too_large;
-        if (isTooLarge)
-          statesLimit = reason.getMessage();
-      },
-      [](const ErrorInfoBase &) {});
-  limitReached = isTooLarge ? Budget::Limit::States : budget.causeOfFailure();
-  return nullptr;
-}
-
-std::string Lowering::describeLimit() const {
-  return limitReached == Budget::Limit::States ? statesLimit : budget.describe(limitReached);
-}
-
-bool Lowering::withinBudget(uint64_t progress) {
+Budget::Limit Lowering::pollBudget(uint64_t progress) {
   if (++budgetCalls % 1024 != 0)
-    return true;
+    return Budget::Limit::None;
   budget.progress({progress, 0, 0});
-  Budget::Limit limit = budget.exceeded();
-  if (limit == Budget::Limit::None)
-    return true;
-  limitReached = limit;
-  return false;
-}
-
-bool Lowering::mayAllocate(size_t bytes) {
-  if (budget.allows(bytes))
-    return true;
-  limitReached = Budget::Limit::Memory;
-  return false;
+  return budget.exceeded();
 }
 
 bool Lowering::reportDeferred(const std::vector<Diagnostic> &deferred) {
@@ -152,14 +123,16 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 // Definitions
 //===----------------------------------------------------------------------===//
 
-static LtsRef composedWhole(const std::optional<Network> &network, Lowering &lowering) {
+static LoweredLts composedWhole(const Lowered<Network> &network, Lowering &lowering) {
   if (!network)
-    return nullptr;
+    return network.failure();
   Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
-  return lts ? std::make_shared<const Lts>(std::move(*lts)) : lowering.outOfBudget(lts.takeError());
+  if (!lts)
+    return LoweringFailure::of(lts.takeError(), lowering.theBudget());
+  return std::make_shared<const Lts>(std::move(*lts));
 }
 
-LtsRef Lowering::lts(const DefinitionRef &definition) {
+LoweredLts Lowering::lts(const DefinitionRef &definition) {
   switch (definition.kind) {
   case DefinitionKind::Process:
     return process(model.processes[definition.index], {});
@@ -175,23 +148,27 @@ LtsRef Lowering::lts(const DefinitionRef &definition) {
   llvm_unreachable("all kinds of definition are covered");
 }
 
-LtsRef Lowering::property(const DefinitionRef &definition, const Alphabet &occurring) {
-  LtsRef whole = lts(definition);
+LoweredLts Lowering::property(const DefinitionRef &definition, const Alphabet &occurring) {
+  LoweredLts whole = lts(definition);
   if (!whole || channelValues.empty())
     return whole;
   return std::make_shared<const Lts>(tenon::overValues(*whole, channelValues, occurring));
 }
 
-LtsRef Lowering::property(const DefinitionRef &definition, const Network &network) {
-  LtsRef whole = property(definition, network.alphabet());
-  return whole ? network.overRules(whole) : nullptr;
+LoweredLts Lowering::property(const DefinitionRef &definition, const Network &network) {
+  LoweredLts whole = property(definition, network.alphabet());
+  if (!whole)
+    return whole;
+  return network.overRules(whole);
 }
 
-static std::optional<Network> undivided(auto divided) {
-  return divided ? std::optional(std::move(divided->network)) : std::nullopt;
+static Lowered<Network> undivided(auto divided) {
+  if (!divided)
+    return divided.failure();
+  return std::move(divided->network);
 }
 
-std::optional<Network> Lowering::network(const DefinitionRef &definition) {
+Lowered<Network> Lowering::network(const DefinitionRef &definition) {
   if (definition.kind == DefinitionKind::Composite)
     return compositeNetwork(model.composites[definition.index], {});
   if (definition.kind == DefinitionKind::Component)
@@ -203,39 +180,39 @@ std::optional<Network> Lowering::network(const DefinitionRef &definition) {
   } else if (other && !options.ltsa) { // As LTSA does, the checks would look behind its hiding.
     return other->system;
   }
-  LtsRef only = lts(definition);
+  LoweredLts only = lts(definition);
   if (!only)
-    return std::nullopt;
+    return only.failure();
   Network network = networkOfOne(only);
   network.ltsaEndRule = options.ltsa;
   return network;
 }
 
-std::optional<Network> Lowering::defaultNetwork() {
+Lowered<Network> Lowering::defaultNetwork() {
   return undivided(bodyNetwork(nullptr, {}));
 }
 
-LtsRef Lowering::ltsNamed(StringRef name) {
+LoweredLts Lowering::ltsNamed(StringRef name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name);
   return definition ? lts(*definition) : composedWhole(defaultNetwork(), *this);
 }
 
-std::optional<Network> Lowering::networkNamed(StringRef name) {
+Lowered<Network> Lowering::networkNamed(StringRef name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name);
   return definition ? network(*definition) : defaultNetwork();
 }
 
-LtsRef Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
+LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
   std::string name = instanceName(process.name.text, arguments, *model.labels);
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;
   if (auto other = substitutes.find(name); other != substitutes.end()) {
     auto itself = [](LabelId label, SmallVectorImpl<LabelId> &images) { images.push_back(label); };
-    LtsRef whole = composedWhole(other->second.system, *this);
-    return whole
-               ? processCache[name] =
-                     std::make_shared<const Lts>(mapLabels(*whole, itself, other->second.outline->alphabet().labels()))
-               : nullptr;
+    LoweredLts whole = composedWhole(other->second.system, *this);
+    if (!whole)
+      return whole;
+    return processCache[name] =
+               std::make_shared<const Lts>(mapLabels(*whole, itself, other->second.outline->alphabet().labels()));
   }
   if (ignoresProperties && process.modifiers.property)
     return bystander(name);
@@ -246,7 +223,7 @@ LtsRef Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments)
     diagnostics.error(process.name.range, "'" + process.name.text + "' runs itself in sequence (by ';') without end");
     return nullptr;
   }
-  LtsRef lts = ProcessLowering(*this, process, arguments, name).run();
+  LoweredLts lts = ProcessLowering(*this, process, arguments, name).run();
   if (lts)
     processCache[name] = lts;
   return lts;
@@ -256,13 +233,13 @@ bool isWatcher(const SystemLeaf &leaf, const Model &model) {
   return leaf.kind == DefinitionKind::Constraint ? model.findAssertion(leaf.definition)->property : leaf.isProperty;
 }
 
-LtsRef Lowering::process(const SystemLeaf &leaf) {
+LoweredLts Lowering::process(const SystemLeaf &leaf) {
   assert(!leaf.component && "components are programs");
   StringRef name = leaf.definition;
-  LtsRef lts = leaf.kind == DefinitionKind::Process      ? process(*model.findProcess(name), leaf.arguments)
-               : leaf.kind == DefinitionKind::Import     ? import(*model.findImport(name))
-               : leaf.kind == DefinitionKind::Constraint ? constraint(*model.findAssertion(name), leaf.arguments)
-                                                         : composite(*model.findComposite(name), leaf.arguments);
+  LoweredLts lts = leaf.kind == DefinitionKind::Process      ? process(*model.findProcess(name), leaf.arguments)
+                   : leaf.kind == DefinitionKind::Import     ? LoweredLts(import(*model.findImport(name)))
+                   : leaf.kind == DefinitionKind::Constraint ? constraint(*model.findAssertion(name), leaf.arguments)
+                                                             : composite(*model.findComposite(name), leaf.arguments);
   auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
   if (!lts || !isWatcher(leaf, model) || (!model.hasIdle && none_of(model.imports, importsIdle)))
     return lts;
@@ -290,7 +267,7 @@ LtsRef Lowering::import(const ImportModel &import) {
   return lts ? processCache[import.name.text] = std::make_shared<const Lts>(std::move(*lts)) : nullptr;
 }
 
-LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
+LoweredLts Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
   if (const ProcessModel *callee = model.findProcess(call.name.text))
     return process(*callee, arguments);
   if (const ImportModel *callee = model.findImport(call.name.text))
@@ -302,20 +279,19 @@ LtsRef Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
 // Composites
 //===----------------------------------------------------------------------===//
 
-std::optional<Network> Lowering::compositeNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
+Lowered<Network> Lowering::compositeNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
   if (composite.control != ControlKind::None)
     return controlledNetwork(composite, arguments);
   LastNetwork &last = memo<LastNetwork>();
   if (arguments.empty() && last.composite == &composite && last.isLikeLtsa == composesLikeLtsa)
     return last.network;
-  std::optional<Network> network = undivided(bodyNetwork(&composite, arguments));
+  Lowered<Network> network = undivided(bodyNetwork(&composite, arguments));
   if (network && arguments.empty())
     last = {&composite, composesLikeLtsa, *network};
   return network;
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite,
-                                                              ArrayRef<Value> arguments) {
+Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite, ArrayRef<Value> arguments) {
   if (composite && reportDeferred(composite->deferredErrors))
     return std::nullopt;
   if (const SystemModel *data = !arguments.empty() ? nullptr
@@ -334,9 +310,9 @@ std::optional<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeMod
     reportEndless(*composite, name, compositesInProgress, diagnostics);
     return std::nullopt;
   }
-  std::optional<DividedNetwork> body = processNetwork(composite, arguments, {});
+  Lowered<DividedNetwork> body = processNetwork(composite, arguments, {});
   if (!body)
-    return std::nullopt;
+    return body;
   Network &network = body->network;
   Environment env = environmentFor(composite->parameters, arguments, composite->slotCount);
   if (std::vector<LabelId> listed; composite->prioritySet) {
@@ -354,15 +330,15 @@ std::optional<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeMod
   return body;
 }
 
-LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments) {
+LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments) {
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
   if (auto cached = compositeCache.find(name); cached != compositeCache.end())
     return cached->second;
   if (ignoresProperties && composite.modifiers.property)
     return bystander(name);
-  std::optional<Network> network = compositeNetwork(composite, arguments);
+  Lowered<Network> network = compositeNetwork(composite, arguments);
   if (!network)
-    return nullptr;
+    return network.failure();
   if (network->components.empty()) {
     diagnostics.error(composite.name.range, "'" + name + "' is composed of nothing");
     return nullptr;
@@ -371,13 +347,13 @@ LtsRef Lowering::composite(const CompositeModel &composite, ArrayRef<Value> argu
   bool isProduct = !modifiers.deterministic && !modifiers.property && !modifiers.minimal;
   Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
   if (!lts)
-    return outOfBudget(lts.takeError());
+    return LoweringFailure::of(lts.takeError(), budget);
   if (composite.modifiers.deterministic || composite.modifiers.property)
     lts = determinized(*lts, budget);
   else if (composite.modifiers.minimal)
     lts = minimized(*lts, Equivalence::Weak, budget);
   if (!lts)
-    return outOfBudget(lts.takeError());
+    return LoweringFailure::of(lts.takeError(), budget);
   if (composite.modifiers.property)
     lts = completedProperty(*lts);
   LtsRef composed = compositeCache[name] = std::make_shared<const Lts>(lts->renamed(name));

@@ -68,14 +68,16 @@ static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const
   return result;
 }
 
-std::optional<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
-  std::optional<DividedNetwork> body;
+Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
+  Lowered<DividedNetwork> body;
   if (definition.kind == DefinitionKind::Composite && model.composites[definition.index].control == ControlKind::None)
     body = bodyNetwork(&model.composites[definition.index], {});
-  else if (std::optional<Network> whole = network(definition))
-    body = {std::move(*whole), {}};
+  else if (Lowered<Network> whole = network(definition))
+    body = DividedNetwork{std::move(*whole), {}};
+  else
+    return whole.failure();
   if (!body)
-    return std::nullopt;
+    return body.failure();
   std::vector<Operand> byUnit, byLeaf;
   for (const Component &component : body->network.components) {
     std::string unit = unitOf(body->network, component.name);
@@ -136,16 +138,19 @@ static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> proces
   return network;
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel *composite,
-                                                                 ArrayRef<Value> arguments,
-                                                                 DenseSet<const CompositeModel *> whole) {
+Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
+                                                           DenseSet<const CompositeModel *> whole) {
   auto staysWhole = [&](const CompositeModel &inner) {
     return isComposedFirst(inner) || whole.contains(&inner) || (composesLikeLtsa && inner.hiding);
   };
-  std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator,
-                                              {staysWhole, [&](size_t leaves) { return withinBudget(leaves); }});
+  Budget::Limit limit = Budget::Limit::None;
+  auto isWithinBudget = [&](size_t leaves) {
+    limit = pollBudget(leaves);
+    return limit == Budget::Limit::None;
+  };
+  std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator, {staysWhole, isWithinBudget});
   if (!system)
-    return std::nullopt;
+    return LoweringFailure::at(limit, budget);
   std::vector<LtsRef> processes;
   std::vector<LeafAction> actions;
   std::vector<std::pair<uint32_t, const Substitute *>> outlined;
@@ -158,17 +163,19 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
                       !(restMatters(other) && system->leaves.size() > 1 && any_of(other->system.components, hasMarks));
     if (isOutlined)
       outlined.emplace_back(number, other);
-    if (!withinBudget(number) || !processes.emplace_back(isOutlined ? other->outline : process(system->leaves[number])))
-      return std::nullopt;
+    if (!isWithinBudget(number))
+      return LoweringFailure::at(limit, budget);
+    LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
+    if (!lts)
+      return lts.failure();
+    processes.push_back(std::move(lts));
     for (LabelId label : processes.back()->alphabet().labels())
       actions.push_back({number, label});
   }
   std::optional<SyncRules> rules = resolveRules(
       *system, actions, *model.labels, [](LabelId label) { return label; }, budget);
-  if (!rules) {
-    setLimit(budget.causeOfFailure());
-    return std::nullopt;
-  }
+  if (!rules)
+    return LoweringFailure::outOf(budget);
   if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {
     whole.insert(rules->merged.begin(), rules->merged.end());
     return processNetwork(composite, arguments, std::move(whole));
@@ -188,8 +195,11 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
   std::vector<Operand> operands = outlined.empty() ? operandsOf(*system, network) : std::vector<Operand>();
   // Whether a part of a server serves depends on its state, which is that of the product.
   for (auto [number, other] : outlined)
-    if (restMatters(other) && network.components[number].rest && network.restRule().isPossible())
-      return process(system->leaves[number]) ? processNetwork(composite, arguments, std::move(whole)) : std::nullopt;
+    if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
+      if (LoweredLts composed = process(system->leaves[number]); !composed)
+        return composed.failure();
+      return processNetwork(composite, arguments, std::move(whole));
+    }
   for (auto [number, other] : reverse(outlined))
     splice(network, number, other->system);
   return DividedNetwork{std::move(network), std::move(operands)};
@@ -199,7 +209,7 @@ std::optional<Lowering::DividedNetwork> Lowering::processNetwork(const Composite
 // Finite data
 //===----------------------------------------------------------------------===//
 
-std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system) {
+Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system) {
   if (auto cached = dataCache.find(system.name); cached != dataCache.end())
     return cached->second;
   if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
@@ -210,6 +220,7 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
   // the parts and the whole are tried in turn, with a limit of transitions that grows.
   // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
   bool isPartTooLarge = false;
+  LoweringFailure failureOfParts;
   for (uint64_t most = 500'000; !isPartTooLarge && budget.exceeded() == Budget::Limit::None; most *= 16)
     for (bool inParts : {true, false}) {
       Budget limits;
@@ -220,12 +231,12 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
           limits.cancel();
       };
       if (inParts) {
-        std::optional<DividedNetwork> parts = lowerApart(system, limits);
+        Lowered<DividedNetwork> parts = lowerApart(system, limits);
         isPartTooLarge =
-            !parts && limit() == Budget::Limit::States && (!model.progressTests.empty() || !model.assertions.empty());
+            parts.failure().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
         if ((limits.exceeded() != Budget::Limit::Cancelled && !isPartTooLarge) || parts)
           return parts;
-        setLimit(Budget::Limit::None);
+        failureOfParts = parts.failure();
       } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
         auto origin = std::make_shared<ComponentOrigin>();
         origin->system = std::make_shared<const ProgramSystem>(std::move(*whole));
@@ -238,8 +249,7 @@ std::optional<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel 
         return dataCache[system.name] = {only, {{system.name, only.components}}};
       }
     }
-  setLimit(budget.exceeded() != Budget::Limit::None ? budget.exceeded() : Budget::Limit::States);
-  return std::nullopt;
+  return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts : LoweringFailure::outOf(budget);
 }
 
 bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
@@ -251,18 +261,16 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
     if (progress.transitions > maxTransitions)
       limits.cancel();
   };
-  Budget::Limit before = limit();
   bool isSmall = lowerApart(system, limits).has_value();
-  setLimit(before);
   if (!isSmall)
     largeSystems[system.name] = maxTransitions;
   return isSmall;
 }
 
-std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, const GraphView &view) {
-  std::optional<ProgramSystem> programs = lowerSystem(system, *this);
+OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
+  Lowered<ProgramSystem> programs = lowerSystem(system, *this);
   if (!programs)
-    return nullptr;
+    return programs.failure();
   // A graph keeps its steps, and is searched once more with a formula, so it stops earlier than a search does.
   constexpr uint64_t DefaultGraphStates = 20'000'000;
   GraphView limited = view;
@@ -272,25 +280,30 @@ std::shared_ptr<const SystemGraph> Lowering::graph(const SystemModel &system, co
       std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, channelValues, budget));
   if (result->limit == Budget::Limit::None)
     return result;
-  setLimit(result->limit);
-  statesLimit = "'" + system.name + "' has too many states for a graph, or too many steps in one state; " +
-                "--max-states raises the limit";
-  return nullptr;
+  if (result->limit != Budget::Limit::States)
+    return LoweringFailure::at(result->limit, budget);
+  return LoweringFailure{
+      Budget::Limit::States,
+      "'" + system.name +
+          "' has too many states for a graph, or too many steps in one state; --max-states raises the limit"};
 }
 
-std::optional<Network> Lowering::extendedNetwork(const SystemModel &system,
-                                                 function_ref<void(ProgramSystem &)> extend) {
-  std::optional<DividedNetwork> divided = lowerApart(system, budget, extend);
-  return divided ? std::optional(std::move(divided->network)) : std::nullopt;
+Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
+  Lowered<DividedNetwork> divided = lowerApart(system, budget, extend);
+  if (!divided)
+    return divided.failure();
+  return std::move(divided->network);
 }
 
-std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
-                                                             function_ref<void(ProgramSystem &)> extend) {
-  std::optional<SystemParts> parts = lowerParts(system, *this);
+Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
+                                                       function_ref<void(ProgramSystem &)> extend) {
+  Lowered<SystemParts> parts = lowerParts(system, *this);
+  if (!parts)
+    return parts.failure();
   SystemChannels channels(system, model);
-  std::optional<ProgramSystem> programs = parts ? channels.connect(std::move(*parts), *this, false) : std::nullopt;
+  Lowered<ProgramSystem> programs = channels.connect(std::move(*parts), *this, false);
   if (!programs)
-    return std::nullopt;
+    return programs.failure();
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
@@ -308,10 +321,8 @@ std::optional<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &
         leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
   }
   Expected<Network> network = lowerToNetwork(*programs, channelValues, limits, maxStates, values, following);
-  if (!network) {
-    outOfBudget(network.takeError());
-    return std::nullopt;
-  }
+  if (!network)
+    return LoweringFailure::of(network.takeError(), budget);
   network->name = system.name;
   for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
     component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);

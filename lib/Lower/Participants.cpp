@@ -88,7 +88,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
       return {};
     for (Participant::Part part : *written)
       for (LabelId image : labelsInSystem(part.written, participant.leaf, *model.labels)) {
-        if (!lowering.withinBudget(participants.size()))
+        if (lowering.pollBudget(participants.size()) != Budget::Limit::None)
           return {};
         if (part.isChannel)
           image = known.channelOf(image);

@@ -130,18 +130,18 @@ private:
 
 } // namespace
 
-Expected<LtsRef> addProbes(Network &network, MutableArrayRef<Operand> operands, const BoundObserver &observer,
-                           const SystemModel &system, Lowering &lowering) {
+Expected<LoweredLts> addProbes(Network &network, MutableArrayRef<Operand> operands, const BoundObserver &observer,
+                               const SystemModel &system, Lowering &lowering) {
   LtsRef property;
   std::string obstacle;
-  std::optional<Network> probed = lowering.extendedNetwork(system, [&](ProgramSystem &programs) {
+  Lowered<Network> probed = lowering.extendedNetwork(system, [&](ProgramSystem &programs) {
     if (Error error = ProbeBuilder(programs, observer, system).run(observer.name).moveInto(property))
       obstacle = toString(std::move(error));
   });
   if (!obstacle.empty())
     return problem(obstacle);
   if (!probed)
-    return nullptr;
+    return probed.failure();
   if (probed->components.size() != network.components.size())
     return problem("the components are too large by themselves");
   for (Operand &operand : operands)

@@ -21,8 +21,10 @@ ProcessLowering::ProcessLowering(Lowering &lowering, const ProcessModel &process
     parameters[i] = arguments.empty() ? process.parameters[i].defaultValue : arguments[i];
 }
 
-LtsRef ProcessLowering::run() {
-  return expand() ? build() : nullptr;
+LoweredLts ProcessLowering::run() {
+  if (LtsRef lts = expand() ? build() : nullptr)
+    return lts;
+  return failure;
 }
 
 bool ProcessLowering::expand() {
@@ -31,12 +33,22 @@ bool ProcessLowering::expand() {
 }
 
 bool ProcessLowering::withinBudget() {
-  return lowering.withinBudget(states);
+  Budget::Limit limit = lowering.pollBudget(states);
+  if (limit != Budget::Limit::None)
+    failure = LoweringFailure::at(limit, lowering.theBudget());
+  return limit == Budget::Limit::None;
+}
+
+bool ProcessLowering::mayAllocate(size_t bytes) {
+  if (lowering.theBudget().allows(bytes))
+    return true;
+  failure = LoweringFailure::at(Budget::Limit::Memory, lowering.theBudget());
+  return false;
 }
 
 bool ProcessLowering::addEdge(Edge edge) {
   // While the list moves, the old one is still there.
-  if (edges.size() == edges.capacity() && !lowering.mayAllocate(2 * edges.capacity() * sizeof(Edge)))
+  if (edges.size() == edges.capacity() && !mayAllocate(2 * edges.capacity() * sizeof(Edge)))
     return false;
   edges.push_back(edge);
   return withinBudget();
@@ -365,9 +377,11 @@ std::optional<StateId> ProcessLowering::insert(const CallModel &call, const Envi
       return std::nullopt;
     arguments.push_back(*value);
   }
-  LtsRef callee = lowering.callee(call, arguments);
-  if (!callee)
+  LoweredLts callee = lowering.callee(call, arguments);
+  if (!callee) {
+    failure = callee.failure();
     return std::nullopt;
+  }
   if (!callee->end()) {
     diagnostics.error(call.name.range, "'" + call.name.text +
                                            "' is not sequential: it never reaches END, so nothing can "
@@ -485,7 +499,7 @@ void ProcessLowering::warnOfUndefined() {
 LtsRef ProcessLowering::build() {
   warnOfUndefined();
   // The builder's list grows while this one is still there.
-  if (!lowering.mayAllocate(3 * edges.size() * sizeof(Edge)))
+  if (!mayAllocate(3 * edges.size() * sizeof(Edge)))
     return nullptr;
   LtsBuilder builder(lowering.theModel().labels);
   builder.reserveStates(states);
@@ -543,14 +557,18 @@ LtsRef ProcessLowering::finish(Lts lts) {
   }
   if (process.modifiers.minimal) {
     Expected<Lts> minimal = minimized(lts, Equivalence::Weak, lowering.theBudget());
-    if (!minimal)
-      return lowering.outOfBudget(minimal.takeError());
+    if (!minimal) {
+      failure = LoweringFailure::of(minimal.takeError(), lowering.theBudget());
+      return nullptr;
+    }
     lts = std::move(*minimal);
   }
   if (process.modifiers.deterministic) {
     Expected<Lts> deterministic = determinized(lts, lowering.theBudget());
-    if (!deterministic)
-      return lowering.outOfBudget(deterministic.takeError());
+    if (!deterministic) {
+      failure = LoweringFailure::of(deterministic.takeError(), lowering.theBudget());
+      return nullptr;
+    }
     lts = std::move(*deterministic);
   }
   return std::make_shared<const Lts>(lts.renamed(name));

@@ -17,7 +17,7 @@ namespace tenon {
 class ProcessLowering {
 public:
   ProcessLowering(Lowering &lowering, const ProcessModel &process, llvm::ArrayRef<Value> arguments, std::string name);
-  LtsRef run();
+  LoweredLts run();
   /// Instead of run(): the names of its states (StateNames.h).
   std::vector<WrittenState> written();
 
@@ -74,6 +74,7 @@ private:
   bool checkDeterministic(const Lts &lts);
   StateId newState() { return states++; }
   bool withinBudget();
+  bool mayAllocate(size_t bytes);
   /// False at a limit.
   bool addEdge(Edge edge);
   StateId resolved(StateId s) const {
@@ -88,6 +89,7 @@ private:
   const ProcessModel &process;
   std::string name;
   Environment parameters;
+  LoweringFailure failure; ///< Why a member has given up. run() returns it.
 
   std::vector<Block> blocks;            ///< In the order of ProcessModel::locals.
   llvm::StringMap<StateId> namedStates; ///< States of blocks with label indices, by `group.text`.

@@ -67,17 +67,20 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 // Systems
 //===----------------------------------------------------------------------===//
 
-std::optional<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering,
-                                             const ProgramOptions &options) {
+Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
   SystemParts result{std::make_shared<TermContext>(), {}};
   for (const SystemLeaf &leaf : system.leaves) {
     std::optional<Program> program;
     if (leaf.component)
       program = lowering.program(*leaf.component, *result.terms, options);
-    else if (LtsRef lts = lowering.process(leaf))
+    else if (LoweredLts lts = lowering.process(leaf))
       program = programOf(*lts, leaf.name);
-    if (!program || !lowering.withinBudget(result.programs.size()))
+    else
+      return lts.failure();
+    if (!program)
       return std::nullopt;
+    if (Budget::Limit limit = lowering.pollBudget(result.programs.size()); limit != Budget::Limit::None)
+      return LoweringFailure::at(limit, lowering.theBudget());
     result.programs.push_back(std::move(*program));
   }
   return result;
@@ -108,18 +111,18 @@ std::string tenon::printPart(Program part, const Model &model) {
   return printProgram(part, part.variables, 0, *model.labels);
 }
 
-std::optional<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
-                                                const ProgramOptions &options) {
-  std::optional<SystemParts> parts = lowerParts(system, lowering, options);
-  return parts ? joinParts(system, std::move(*parts), lowering, options) : std::nullopt;
+Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
+                                          const ProgramOptions &options) {
+  Lowered<SystemParts> parts = lowerParts(system, lowering, options);
+  return parts ? joinParts(system, std::move(*parts), lowering, options) : parts.failure();
 }
 
-std::optional<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
-                                              const ProgramOptions &options) {
+Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                        const ProgramOptions &options) {
   SystemChannels channels(system, lowering.theModel());
-  std::optional<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
+  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
   if (!result)
-    return std::nullopt;
+    return result;
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
     if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
       return std::nullopt;
@@ -155,12 +158,7 @@ bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const D
     if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf))
       for (LabelId label : lts->alphabet().labels())
         namesValues |= llvm::any_of(labelsInSystem(label, leaf, *model.labels), isValue);
-  if (!namesValues)
-    return false;
-  if (lowering.networkNamed(system.name) || lowering.limit() != Budget::Limit::States)
-    return true;
-  lowering.setLimit(Budget::Limit::None);
-  return false;
+  return namesValues && !lowering.networkNamed(system.name).failure().hasTooManyStates();
 }
 
 /// Of the variables of a component, and of what it receives, the first that has too many values.
@@ -293,20 +291,20 @@ static void failAtOwnLocation(Program &observer, TermContext &terms) {
   }
 }
 
-bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
-                       std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
+LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
+                                 std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (const ObserverModel *unbound = bound ? nullptr : model.findObserver(property)) {
     bound = bindObserver(*unbound, system, model, lowering.theDiagnostics());
     if (!bound)
-      return false;
+      return std::nullopt;
   }
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
-  else if (LtsRef process = lowering.lts(*model.findDefinition(property)))
+  else if (LoweredLts process = lowering.lts(*model.findDefinition(property)))
     lowered.monitor = monitorOf(*process, *lowered.terms);
   else
-    return false;
+    return process.failure();
   SystemChannels channels(system, model);
   const ProcessModel *process = model.findProcess(property);
   if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/true,
@@ -314,7 +312,7 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
                             : process ? process->name.range
                                       : system.range,
                             lowering.theDiagnostics()))
-    return false;
+    return std::nullopt;
   auto namesValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
   auto mayReject = [](const Program &part) {
     return !llvm::all_of(part.locations, std::mem_fn(&ProgramLocation::accepting));
@@ -327,7 +325,7 @@ bool tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
     suitToMonitor(lowered);
   }
-  return true;
+  return IsLowered;
 }
 
 /// A property that starts in ERROR has a silent step to it, and a monitor moves alone only by constraints.

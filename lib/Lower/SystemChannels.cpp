@@ -341,7 +341,7 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
-std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen) {
+Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen) {
   ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
   std::vector<LtsRef> processes;
   DenseSet<std::pair<uint32_t, LabelId>> used;
@@ -363,14 +363,14 @@ std::optional<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering
   std::optional<SyncRules> rules = resolveRules(
       system, connected, labels, [&](LabelId label) { return channelOf(label); }, lowering.theBudget());
   if (!rules)
-    lowering.setLimit(lowering.theBudget().causeOfFailure());
-  else if (rules->tooManyWays)
+    return LoweringFailure::outOf(lowering.theBudget());
+  if (rules->tooManyWays)
     lowering.theDiagnostics()
         .error(system.range, "in '" + system.name + "' the merged action '" +
                                  nameOfRule(labels.text(*rules->tooManyWays)) + "' can happen in more than " +
                                  Twine(SyncRules::MaxWays) + " ways")
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
-  if (!rules || rules->tooManyWays ||
+  if (rules->tooManyWays ||
       !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
     return std::nullopt;
   llvm::sort(result.hidden);

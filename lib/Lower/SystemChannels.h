@@ -18,7 +18,7 @@ public:
 
   /// Gives the parts the labels of the system's rules. They keep their own variables, and events still name values.
   /// There is nothing after an error or at a limit. With `isOpen`, the environment calls what nobody else does.
-  std::optional<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen);
+  Lowered<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen);
   /// The actions that connect() has found rules for.
   llvm::ArrayRef<LeafAction> leafActions() const { return connected; }
 

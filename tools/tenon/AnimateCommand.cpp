@@ -552,12 +552,11 @@ ExitCode runAnimate(Session &session) {
   std::string name = chosenSystem(options, model);
   if (Error unknown = checkSystemName(model, name))
     return session.fail(std::move(unknown));
-  Lowering &lowering = workspace->lowering();
-  std::unique_ptr<Animation> animation = workspace->animate(name);
+  OrFailure<std::unique_ptr<Animation>> animation = workspace->animate(name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!animation)
-    return session.undecided(lowering, name);
+    return session.undecided(animation.failure().reason, name);
   noteInput("-");
   session.outcome().beginDialog();
   bool isGood = Console(session, *workspace, name, std::move(animation), outs()).run();

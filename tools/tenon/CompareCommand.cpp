@@ -205,10 +205,11 @@ ExitCode runCompare(Session &session) {
       session.warn(Warning::ChangedBehavior, cost);
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
-    Lowering &lowering = side->file->workspace->lowering();
-    systems.push_back(lowering.ltsNamed(side->name));
-    if (!systems.back())
-      return printDiagnostics(session, files) ? ExitCode::BadInput : session.undecided(lowering, side->title);
+    LoweredLts lts = side->file->workspace->lowering().ltsNamed(side->name);
+    if (!lts)
+      return printDiagnostics(session, files) ? ExitCode::BadInput
+                                              : session.undecided(lts.failure().reason, side->title);
+    systems.push_back(lts);
   }
   printDiagnostics(session, files);
   auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {

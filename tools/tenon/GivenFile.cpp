@@ -52,10 +52,9 @@ LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &p
     session.fail(definition.takeError());
     return nullptr;
   }
-  Lowering &lowering = workspace->lowering();
-  LtsRef lts = lowering.lts(*definition);
+  LoweredLts lts = workspace->lowering().lts(*definition);
   if (!session.printDiagnostics(*workspace) && !lts)
-    problem = session.undecided(lowering, file);
+    problem = session.undecided(lts.failure().reason, file);
   return lts;
 }
 

@@ -21,7 +21,7 @@ namespace tenon::driver {
 //===----------------------------------------------------------------------===//
 
 /// The network of a definition that is a plain product, and that may have so many states that composing it takes long.
-static std::optional<Network> largeProduct(Lowering &lowering, const DefinitionRef &definition) {
+static Lowered<Network> largeProduct(Lowering &lowering, const DefinitionRef &definition) {
   if (definition.kind == DefinitionKind::Composite) {
     const CompositeModel &composite = lowering.theModel().composites[definition.index];
     const ModifierSet &modifiers = composite.modifiers;
@@ -30,8 +30,10 @@ static std::optional<Network> largeProduct(Lowering &lowering, const DefinitionR
   } else if (definition.kind != DefinitionKind::Component) {
     return std::nullopt;
   }
-  std::optional<Network> network = lowering.network(definition);
-  if (!network || network->components.size() > MaxSaturatedComponents)
+  Lowered<Network> network = lowering.network(definition);
+  if (!network)
+    return network;
+  if (network->components.size() > MaxSaturatedComponents)
     return std::nullopt;
   double most = 1;
   for (const Component &component : network->components)
@@ -69,15 +71,14 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, const DefinitionRef
   DefinitionStatistics row;
   row.name = lowering.theModel().definitionName(definition).str();
   row.kind = definitionKindName(definition.kind).str();
-  lowering.setLimit(Budget::Limit::None);
-  std::optional<Network> large = largeProduct(lowering, definition);
+  Lowered<Network> large = largeProduct(lowering, definition);
   if (large && countBySaturation(row, *large, /*isLastResort=*/false, lowering.theBudget()))
     return row;
-  LtsRef lts = lowering.limit() == Budget::Limit::None ? lowering.lts(definition) : nullptr;
+  LoweredLts lts = large.failure().isLimit() ? large.failure() : lowering.lts(definition);
   if (!lts) {
-    row.reason = lowering.limit() == Budget::Limit::None ? "it has errors" : lowering.describeLimit();
+    row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
     if (!large || !countBySaturation(row, *large, /*isLastResort=*/true, lowering.theBudget()))
-      undecided |= lowering.limit() != Budget::Limit::None;
+      undecided |= lts.failure().isLimit();
     return row;
   }
   row.known = true;
@@ -143,12 +144,12 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
 
 static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef name) {
   Lowering &lowering = workspace.lowering();
-  std::optional<Network> network = lowering.networkNamed(name);
+  Lowered<Network> network = lowering.networkNamed(name);
   warnOfDroppedAcceptance(lowering, name);
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   if (!network)
-    return session.undecided(lowering, name);
+    return session.undecided(network.failure().reason, name);
   return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(*network, os); }));
 }
 
@@ -192,12 +193,12 @@ ExitCode runLts(Session &session) {
   if (!options.json && options.emit == EmitFormat::Promela)
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
-  LtsRef lts = lowering.ltsNamed(name);
+  LoweredLts lts = lowering.ltsNamed(name);
   warnOfDroppedAcceptance(lowering, name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!lts)
-    return session.undecided(lowering, name);
+    return session.undecided(lts.failure().reason, name);
   std::vector<std::string> states;
   if (options.minimize) {
     Expected<Lts> minimal = minimized(*lts, *options.minimize, session.budget());

@@ -233,10 +233,6 @@ ExitCode Session::fail(Error error, ExitCode code) const {
   return code;
 }
 
-ExitCode Session::undecided(const Lowering &lowering, StringRef what) const {
-  return undecided(lowering.describeLimit(), what);
-}
-
 ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   clearProgressLine();
   messages << "tenon: " << what << (what.empty() ? "" : " is ") << "undecided: " << reason << '\n';

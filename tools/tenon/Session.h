@@ -55,7 +55,6 @@ public:
     return written ? fail(std::move(written)) : code;
   }
   /// The end of a run whose only answer did not fit the budget.
-  ExitCode undecided(const Lowering &lowering, llvm::StringRef what) const;
   ExitCode undecided(const std::string &reason, llvm::StringRef what = "") const;
   /// Writes what is known, if the command has written nothing, and ends the process. Any thread may call it.
   [[noreturn]] void exit(ExitCode code) const;

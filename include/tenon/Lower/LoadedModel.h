@@ -29,7 +29,7 @@ public:
   /// there is none.
   const ast::Definition *definitionOf(llvm::StringRef name) const;
   /// What the diagnostics say, or which limit was reached.
-  llvm::Error failure() const;
+  llvm::Error failure(const LoweringFailure &cause = {}) const;
 
 private:
   Frontend front;

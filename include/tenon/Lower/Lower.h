@@ -14,6 +14,7 @@
 #include "tenon/Front/Sema/Evaluator.h"
 #include "tenon/Front/Sema/Model.h"
 #include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Lowered.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/Diagnostics.h"
 
@@ -40,78 +41,79 @@ struct Operand {
   std::vector<Component> components;
 };
 
-/// Lowers the definitions of one model on demand and keeps what it made. A function that answers null or nullopt has
-/// reported errors to the diagnostics, or reached a limit of the budget, which limit() then tells.
+/// Lowers the definitions of one model on demand and keeps what it made. A function that gives no value has reported
+/// errors to the diagnostics, or returns the limit that it has reached (Lowered.h).
 class Lowering {
 public:
   Lowering(const Model &model, DiagnosticEngine &diagnostics, const Budget &budget, const LanguageOptions &options);
 
   /// A definition as one LTS: a process as compiled, a composite composed (hiding, priority and modifiers applied),
   /// with default parameters.
-  LtsRef lts(const DefinitionRef &definition);
+  LoweredLts lts(const DefinitionRef &definition);
   /// A definition as a network to explore, with a component for each leaf (docs/processes.md, Compositions).
   /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
-  std::optional<Network> network(const DefinitionRef &definition);
+  Lowered<Network> network(const DefinitionRef &definition);
   /// The components of network(), grouped by the operands of the composite that they come from. Where that is a single
   /// one, they are grouped by their units. Components that compete for a channel stay together. The groups are finer
   /// where there would be only one.
-  std::optional<std::vector<Operand>> operands(const DefinitionRef &definition);
+  Lowered<std::vector<Operand>> operands(const DefinitionRef &definition);
   /// The unit of a component of a network is the outermost nested composite around it that hides or whose labels are
   /// merged, or else the component itself. The result of a default check is named after it.
   std::string unitOf(const Network &network, llvm::StringRef component) const;
   /// The network of a system with finite data, whose programs `extend` may change while they have their own variables.
-  std::optional<Network> extendedNetwork(const SystemModel &system, llvm::function_ref<void(ProgramSystem &)> extend);
+  Lowered<Network> extendedNetwork(const SystemModel &system, llvm::function_ref<void(ProgramSystem &)> extend);
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
-  std::optional<Network> defaultNetwork();
+  Lowered<Network> defaultNetwork();
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
-  LtsRef ltsNamed(llvm::StringRef name);
-  std::optional<Network> networkNamed(llvm::StringRef name);
+  LoweredLts ltsNamed(llvm::StringRef name);
+  Lowered<Network> networkNamed(llvm::StringRef name);
 
   /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
   /// each.
   bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
   /// Runs lowerToGraph() on a system with finite data.
-  std::shared_ptr<const SystemGraph> graph(const SystemModel &system, const GraphView &view);
+  OrFailure<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphView &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.
-  LtsRef process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
+  LoweredLts process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
   LtsRef import(const ImportModel &import);
   /// Runs lowerComponent() and reports its problem, if any. Returns nullopt after an error.
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
   /// The LTS of a leaf that is no component. A property only watches, so it is idle everywhere in a model with idle
   /// states.
-  LtsRef process(const SystemLeaf &leaf);
+  LoweredLts process(const SystemLeaf &leaf);
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
-  LtsRef constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments);
+  LoweredLts constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments);
   /// Builds the LTS of a composite with actual parameters (empty: the defaults).
-  LtsRef composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  LoweredLts composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
-  std::optional<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  Lowered<Network> compositeNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   /// Whether the composite has been lowered without errors and with its default parameters, as a part of another.
   bool hasLowered(const CompositeModel &composite) const { return nestedComposites.contains(&composite); }
   /// From now on, nested composites of processes are composed first if they hide or if their labels are merged, as
   /// LTSA does. That can mask a deadlock.
   void composeLikeLtsa() { composesLikeLtsa = true; }
   /// Returns the control problem of a composite with a `controllerSpec` (ControlTask.h), without solving it.
-  ControlTask *controlTask(const CompositeModel &composite, llvm::ArrayRef<Value> arguments = {});
+  OrFailure<std::shared_ptr<ControlTask>> controlTask(const CompositeModel &composite,
+                                                      llvm::ArrayRef<Value> arguments = {});
   /// Returns the tasks that have been requested so far, in the order of the requests.
   llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
-  /// From now on a controller that does not exist is no error but a limit(), so that what needs it is unknown.
+  /// From now on a controller that does not exist is no error but a limit, so that what needs it is unknown.
   void tolerateMissingControllers() { toleratesMissing = true; }
   /// Reports errors that Sema has deferred, each only once, and returns whether there are any.
   bool reportDeferred(const std::vector<Diagnostic> &deferred);
   /// In a model with a `controllerSpec`, reports the deferred errors of unused definitions as warnings.
   void warnOfDeferred();
   /// The global process that a sequential composition names.
-  LtsRef callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
+  LoweredLts callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
   /// Lowers a definition that watches a system. The result is that of lts(), with each label that names a channel
   /// replaced by those of its values that the system has. For a network, it has the rules of these labels.
-  LtsRef property(const DefinitionRef &definition, const Network &network);
-  LtsRef property(const DefinitionRef &definition, const Alphabet &occurring);
+  LoweredLts property(const DefinitionRef &definition, const Network &network);
+  LoweredLts property(const DefinitionRef &definition, const Alphabet &occurring);
   /// Replaces each label that names a channel by those of its values that are in `occurring`.
   std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> labels, const Alphabet &occurring) const {
     return tenon::overValues(labels, channelValues, occurring);
@@ -132,20 +134,14 @@ public:
   void substitute(llvm::StringRef process, Network system, std::vector<LabelId> blocked, const Lowering &origin,
                   bool restMatters);
 
-  Budget::Limit limit() const { return limitReached; }
-  /// A sentence about limit().
-  std::string describeLimit() const;
   /// How many states a component with data may have; more are Budget::Limit::States.
   void setMaxStates(uint64_t states) { maxStates = states; }
   /// How many threads compose a definition; the result does not depend on it.
   void setJobs(unsigned count) { jobs = count; }
   unsigned jobCount() const { return jobs; }
-  void setLimit(Budget::Limit limit) { limitReached = limit; }
-  /// Asks the budget every few calls; `progress` is shown to the user as a number of states. False, with limit() set,
-  /// at a limit.
-  bool withinBudget(uint64_t progress);
-  /// Whether so many bytes fit the budget. False, with limit() set, if not.
-  bool mayAllocate(size_t bytes);
+  /// Asks the budget every few calls, and returns the limit that it has reached. `progress` is shown to the user as a
+  /// number of states.
+  Budget::Limit pollBudget(uint64_t progress);
 
   /// The one object of a type that lives as long as this lowering. Callers keep in it what they have found out about
   /// the whole model, so that they need not go through the model again for each goal.
@@ -172,15 +168,13 @@ public:
                    llvm::StringRef owner, bool isAlone);
   /// Returns true only on the first call for a place, so that instances of one definition do not repeat a warning.
   bool isFirstWarningAt(llvm::SMRange place) { return slipsReported.insert(place.Start.getPointer()).second; }
-  /// Turns a failure of an algorithm that ran out of budget into limit(); null for a convenient return.
-  std::nullptr_t outOfBudget(llvm::Error error);
 
 private:
   /// Marks an instance as being lowered and finds cycles.
   class InProgress;
   /// A process without actions.
   LtsRef bystander(const std::string &name) const;
-  std::optional<Network> controlledNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  Lowered<Network> controlledNetwork(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
 
   struct Substitute {
     Network system;
@@ -195,13 +189,13 @@ private:
     std::vector<Operand> operands;
   };
   /// The body of a composite with its priority and hiding, or DEFAULT if it is null.
-  std::optional<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments);
+  Lowered<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments);
   /// The composites in `whole` are composed first, beside those that always are.
-  std::optional<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
-                                               llvm::DenseSet<const CompositeModel *> whole);
-  std::optional<DividedNetwork> dataNetwork(const SystemModel &system);
-  std::optional<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
-                                           llvm::function_ref<void(ProgramSystem &)> extend = {});
+  Lowered<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
+                                         llvm::DenseSet<const CompositeModel *> whole);
+  Lowered<DividedNetwork> dataNetwork(const SystemModel &system);
+  Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
+                                     llvm::function_ref<void(ProgramSystem &)> extend = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
   bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.
@@ -212,8 +206,6 @@ private:
   const Budget &budget;
   LanguageOptions options;
   Evaluator evaluator;
-  Budget::Limit limitReached = Budget::Limit::None;
-  std::string statesLimit; ///< Which component has too many states.
   uint64_t maxStates = DefaultMaxStates;
   unsigned jobs = 1;
   bool ignoresProperties = false, toleratesMissing = false, composesLikeLtsa = options.ltsa;

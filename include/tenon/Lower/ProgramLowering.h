@@ -35,10 +35,8 @@ Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms
 /// Lowers a composite, or a component by itself, with the labels and variables that the system knows them by. Hidden
 /// labels get names that nothing else has, so that they synchronize with nothing outside of what hides them.
 ///
-/// Returns nullopt if a part cannot be lowered, or if a process names values of a channel that has too many. In that
-/// case errors have been reported, or limit() of `lowering` is set.
-std::optional<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering,
-                                         const ProgramOptions &options = {});
+/// It fails if a part cannot be lowered, or if a process names values of a channel that has too many.
+Lowered<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
 
 /// Whether the system is better searched as transition systems: a process in it, or `property` that is to watch it, has
 /// `ch.v` for a channel, and the components are small enough, without operations and buffers. Lowers the processes.
@@ -64,10 +62,10 @@ Program programOf(const Lts &lts, const std::string &name);
 Monitor lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered);
 
 /// Makes the property, observer or process of that name watch what lowerSystem has made of `system`. `bound` is the
-/// observer already bound to this system, if the caller has it. Returns false, with errors in the diagnostics or
-/// limit() of `lowering` set, if it cannot.
-bool addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
-                std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
+/// observer already bound to this system, if the caller has it. It fails if the property cannot be lowered
+/// or does not fit the system.
+LoweredInPlace addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
+                          std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
 
 /// A property of FSP as a monitor. `property` is completed: what it lacks goes to ERROR.
 Monitor monitorOf(const Lts &property, TermContext &terms);

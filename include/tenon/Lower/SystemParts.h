@@ -17,10 +17,9 @@ struct SystemParts {
   std::vector<Program> programs;
 };
 
-std::optional<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering,
-                                      const ProgramOptions &options = {});
-std::optional<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
-                                       const ProgramOptions &options = {});
+Lowered<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
+Lowered<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                 const ProgramOptions &options = {});
 
 /// Makes the variables of the programs those of the system, with qualified names. This ends joinParts().
 void gatherVariables(ProgramSystem &system);

@@ -111,41 +111,43 @@ bool Checker::compileEverything() {
   return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
 
-std::optional<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
+Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
   if (!definition)
     return lowering.defaultNetwork();
   // LTSA looks at the components of a property that is itself the target, and finds nothing.
   if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
       lowering.theModel().composites[definition->index].modifiers.property) {
-    LtsRef whole = lowering.lts(*definition);
-    return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
+    LoweredLts whole = lowering.lts(*definition);
+    if (!whole)
+      return whole.failure();
+    return networkOfOne(whole);
   }
   return lowering.network(*definition);
 }
 
 /// The property runs beside the system and first in order, so that a violation is its own where several fail at once.
 /// Those of its labels that the system hides, or does not have, never occur.
-std::optional<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
-  std::optional<Network> network = networkOf(definition);
-  if (question.property.empty())
+Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+  Lowered<Network> network = networkOf(definition);
+  if (!network || question.property.empty())
     return network;
   // A step to ERROR keeps those of lower priority from happening, so it is taken out only of the product.
-  if (network && network->priority && isTarget(question.property) &&
+  if (network->priority && isTarget(question.property) &&
       any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
     Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
     if (!whole)
-      return lowering.outOfBudget(whole.takeError()), std::nullopt;
+      return LoweringFailure::of(whole.takeError(), lowering.theBudget());
     network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
   }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
-  LtsRef monitor = network ? lowering.property(property, *network) : nullptr;
+  LoweredLts monitor = lowering.property(property, *network);
   // A deterministic property blocks nothing and does nothing by itself. Any other could change what priority allows.
   if (monitor && network->priority && !monitor->isDeterministic()) {
-    LtsRef whole = lowering.lts(*definition);
-    monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : nullptr;
+    LoweredLts whole = lowering.lts(*definition);
+    monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : whole;
   }
   if (!monitor)
-    return std::nullopt;
+    return monitor.failure();
   if (isTarget(question.property))
     blockFailures(*network, *monitor);
   network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
@@ -157,8 +159,6 @@ std::optional<Network> Checker::divisibleNetwork(const Question &question, std::
   if (lowering.theModel().findObserver(question.property) || (data && !whyNotExplicit(*data).empty()))
     return std::nullopt;
   std::optional<Network> network = watchedNetwork(question, definition);
-  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
-    lowering.setLimit(Budget::Limit::None);
   return network && !network->priority && network->components.size() > 2 ? network : std::nullopt;
 }
 
@@ -314,9 +314,15 @@ void Checker::addUnknown(const Question &question, CheckKind kind, StringRef pro
   add(question, std::move(result));
 }
 
-void Checker::addLimit(const Question &question) {
-  if (lowering.limit() != Budget::Limit::None)
-    addUnknown(question, kindOf(question), "", lowering.describeLimit());
+void Checker::addLimit(const Question &question, const LoweringFailure &failure) {
+  addLimit(question, kindOf(question), "", failure);
+}
+
+void Checker::addLimit(const Question &question, CheckKind kind, StringRef property, const LoweringFailure &failure) {
+  if (!failure.isLimit())
+    return;
+  addUnknown(question, kind, property, failure.reason);
+  results.back().isUnlowered = true;
 }
 
 //===----------------------------------------------------------------------===//
@@ -465,7 +471,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
       return fallBack(question, definition, engine->refusal(finding.takeError()));
     auto *result = std::get_if<Answer>(&finding->found);
     if (!result)
-      return addLimit(question);
+      return addLimit(question, std::get<LoweringFailure>(finding->found));
     result->answeredBy = finding->engine;
     return add(question, std::move(*result));
   }
@@ -486,8 +492,8 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
-  std::optional<ProgramSystem> programs;
-  std::optional<Network> network;
+  Lowered<ProgramSystem> programs;
+  Lowered<Network> network;
   unsigned errors = lowering.theDiagnostics().errorCount();
   if (question.method.mayDivide && !isDeadlock)
     network = divisibleNetwork(question, definition);
@@ -498,28 +504,26 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     programs = lowerPrograms(question, lowering);
   else if (!network)
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
-  // A goal is written once, and must still be answered when its components have grown.
-  if (!network && !programs && question.goal && question.method.isBinding &&
-      lowering.limit() == Budget::Limit::States) {
-    std::string why = question.method.engine->refusal(createStringError(lowering.describeLimit()));
-    lowering.setLimit(Budget::Limit::None);
-    return fallBack(question, definition, std::move(why));
+  if (!network && !programs) {
+    const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
+    // A goal is written once, and must still be answered when its components have grown.
+    if (question.goal && question.method.isBinding && failure.hasTooManyStates())
+      return fallBack(question, definition, question.method.engine->refusal(createStringError(failure.reason)));
+    return addLimit(question, failure);
   }
-  if (!network && !programs)
-    return addLimit(question);
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
   if (Finding finding = programs ? decidePrograms(task, definition) : decide(task);
-      !std::holds_alternative<std::monostate>(finding.found))
+      !std::holds_alternative<LoweringFailure>(finding.found))
     add(question, safetyResult(task, finding, isDeadlock));
 }
 
 void Checker::checkRefines(const Question &question) {
   const Model &model = lowering.theModel();
-  LtsRef left = lowering.lts(*model.findDefinition(question.system));
-  LtsRef right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : nullptr;
+  LoweredLts left = lowering.lts(*model.findDefinition(question.system));
+  LoweredLts right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : left;
   if (!right)
-    return addLimit(question);
+    return addLimit(question, right.failure());
   auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
     Expected<ComparisonResult> comparison = refinesTraces(*one, *other, lowering.theBudget());
     if (!comparison)
@@ -541,10 +545,8 @@ void Checker::checkRefines(const Question &question) {
     return result;
   };
   Answer result;
-  if (Error error = compare(left, right).moveInto(result)) {
-    lowering.outOfBudget(std::move(error));
-    return addLimit(question);
-  }
+  if (Error error = compare(left, right).moveInto(result))
+    return addLimit(question, LoweringFailure::of(std::move(error), lowering.theBudget()));
   compareAmongOthers(result, {lowering, question.system}, {lowering, question.property}, compare);
   add(question, std::move(result));
 }
@@ -556,13 +558,13 @@ void Checker::checkRefines(const Question &question) {
 void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
   if (takesPrograms(question, lowering))
     return checkDataDefaults(question, definition);
-  std::optional<Network> network = networkOf(definition);
+  Lowered<Network> network = networkOf(definition);
   if (!network) {
-    if (lowering.limit() == Budget::Limit::None)
+    if (!network.failure().isLimit())
       return;
     for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
-      addUnknown(question, kind, "", lowering.describeLimit());
-    return checkLiveness(question, std::nullopt, {SafetySearch()}, lowering.describeLimit());
+      addLimit(question, kind, "", network.failure());
+    return checkLiveness(question, std::nullopt, {SafetySearch()}, network.failure().reason);
   }
   if (network->components.empty()) {
     SMRange where = definition && definition->kind == DefinitionKind::Composite
@@ -593,13 +595,13 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
 
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  std::optional<ProgramSystem> programs = lowerPrograms(question, lowering);
-  if (!programs && lowering.limit() == Budget::Limit::None)
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering);
+  if (!programs && !programs.failure().isLimit())
     return;
   bool isUnsafe = false;
   for (bool isDeadlock : {false, true}) {
     if (!programs) {
-      addUnknown(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", lowering.describeLimit());
+      addLimit(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", programs.failure());
       continue;
     }
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});

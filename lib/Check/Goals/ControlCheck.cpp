@@ -197,13 +197,13 @@ Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64
 
 std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
                                    uint64_t maxWrittenStates) {
-  lowering.setLimit(Budget::Limit::None);
-  if (ControlTask *task = lowering.controlTask(composite))
+  OrFailure<std::shared_ptr<ControlTask>> task = lowering.controlTask(composite);
+  if (task)
     return checkControl(*task, lowering, jobs, maxWrittenStates);
-  if (lowering.limit() == Budget::Limit::None)
+  if (!task.failure().isLimit())
     return std::nullopt;
   Answer result = openControlQuestion(composite);
-  result.reason = lowering.describeLimit();
+  result.reason = task.failure().reason;
   return result;
 }
 

@@ -72,7 +72,6 @@ std::vector<Monitor> Checker::laterMonitors(const Question &question, const Prog
       names.push_back(other.property);
       monitors.push_back(std::move(*watched.monitor));
     }
-    lowering.setLimit(Budget::Limit::None);
   }
   return monitors;
 }
@@ -103,7 +102,6 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
       finding.network = std::move(parts);
       return finding;
     }
-    lowering.setLimit(Budget::Limit::None);
   }
   if (hasEqualNetwork(question, system, model))
     task.lowerParts = [&](Work work) -> std::optional<Network> {

@@ -49,24 +49,31 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
          lowering.hasSmallParts(*data, TransitionsOfState * options.engines->schedule().openingStates);
 }
 
-std::optional<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering,
-                                   const CheckOptions &options, function_ref<bool(const LiveSystem &)> isEnough) {
-  auto build = [&](StepPasses passes, uint64_t maxStates) {
+Lowered<LiveSystem> liveSystemOf(Lowered<Network> network) {
+  if (!network)
+    return network.failure();
+  return LiveSystem(std::move(*network));
+}
+
+Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+                             function_ref<bool(const LiveSystem &)> isEnough) {
+  auto build = [&](StepPasses passes, uint64_t maxStates) -> Lowered<LiveSystem> {
     GraphView own = view;
     own.passes = passes;
     own.maxStates = std::min(maxStates, view.maxStates);
     own.jobs = options.jobs;
-    lowering.setLimit(Budget::Limit::None);
-    std::shared_ptr<const SystemGraph> graph = lowering.graph(*lowering.theModel().findSystem(question.system), own);
-    return graph ? std::optional<LiveSystem>(std::move(graph)) : std::nullopt;
+    auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), own);
+    if (!graph)
+      return graph.failure();
+    return LiveSystem(std::move(graph));
   };
   if (options.certify || (question.method.engine && !asksForReduction(question)))
     return build({}, UINT64_MAX);
   if (!question.method.engine)
-    if (std::optional<LiveSystem> small = build({}, options.engines->schedule().openingStates);
-        small || lowering.limit() != Budget::Limit::States)
+    if (Lowered<LiveSystem> small = build({}, options.engines->schedule().openingStates);
+        !small.failure().hasTooManyStates())
       return small;
-  if (std::optional<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
+  if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
       !large || !large->isReduced() ||
       (!large->network.components.front().lts->hasError() && (!isEnough || isEnough(*large))))
     return large;

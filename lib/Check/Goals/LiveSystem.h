@@ -32,16 +32,18 @@ private:
   std::optional<Network> written; ///< This is the network before separate().
 };
 
+/// The system of a network, if there is one.
+Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
+
 /// Whether a question about labels alone is to be answered on the transition systems of the components. That is so for
 /// processes, for a method that needs them, and where they are small.
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
 /// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
 /// or whose question names a method other than `reduced`. Otherwise the passes are used, unless the graph then has
-/// ERROR or is not `enough`. Without a graph, limit() of the lowering is set, or there has been an error.
-std::optional<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering,
-                                   const CheckOptions &options,
-                                   llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
+/// ERROR or is not `enough`.
+Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+                             llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
 
 /// Whether the question names the method `reduced`.
 bool asksForReduction(const Question &question);

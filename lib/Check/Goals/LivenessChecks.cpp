@@ -420,7 +420,7 @@ static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormul
 }
 
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
-                           function_ref<std::optional<Network>()> parts) {
+                           function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
   StringRef system = asked.system;
   // The default checks ask every assertion of every system, also of those that it was not written for.
@@ -430,7 +430,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
   if (!conditions)
     return;
-  std::optional<LiveSystem> live;
+  Lowered<LiveSystem> live;
   if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
     GraphView view{isWeak ? GraphView::Threads::Fair : GraphView::Threads::Ignored, {}, *conditions};
     collectLabels(model, *assertion.formula, view.labels);
@@ -438,16 +438,15 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
       FormulaOverValues over(*assertion.formula, reduced.network, reduced.graph.get(), lowering);
       return noticesOthers({over.model, *over.formula}, over.occurring, lowering.theBudget()) == false;
     });
-  } else if (std::optional<Network> network = parts()) {
+  } else if (Lowered<Network> network = parts()) {
     live = watched(LiveSystem(std::move(*network)), lowering.language());
     if (isWeak)
       live->separate(model);
+  } else {
+    live = network.failure();
   }
-  if (!live) {
-    if (lowering.limit() != Budget::Limit::None)
-      addUnknown(asked, CheckKind::Ltl, assertion.name.text, lowering.describeLimit());
-    return;
-  }
+  if (!live)
+    return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.failure());
   const Network &network = live->network;
   std::optional<FormulaOverValues> expanded;
   if (lowering.hasChannels() || live->graph)
@@ -542,10 +541,9 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
   if (!tests.empty() && !isAboutTerminalSets(question))
     return checkFormula(question, assertionOf(tests, question.property), parts);
-  std::optional<LiveSystem> system = takesParts(question, lowering, options)
-                                         ? std::optional<LiveSystem>(parts())
-                                         : graphFor(question, {}, lowering, options);
-  system ? checkProgress(question, *system, tests) : addLimit(question);
+  Lowered<LiveSystem> system =
+      takesParts(question, lowering, options) ? liveSystemOf(parts()) : graphFor(question, {}, lowering, options);
+  system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
 }
 
 void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
@@ -560,7 +558,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
-  std::optional<LiveSystem> system, graph;
+  Lowered<LiveSystem> graph;
   if (wantsWarning || (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty()))) {
     GraphView view{GraphView::Threads::Stuck};
     if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
@@ -575,9 +573,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
     warnOfStuckThreads(data, *graph);
   else if (wantsWarning)
     results[0].notes.emplace_back("stuck threads were not looked for; `check stuckfree " + data.name + ";` does that");
-  if (hasParts)
-    lowering.setLimit(Budget::Limit::None);
-  system = hasParts ? std::optional<LiveSystem>(networkOf(definition)) : std::move(graph);
+  Lowered<LiveSystem> system = hasParts ? liveSystemOf(networkOf(definition)) : std::move(graph);
 
   Finding explored{SafetySearch()};
   explored.engine = &options.engines->direct();
@@ -587,10 +583,8 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
     std::get<SafetySearch>(explored.found).error.emplace();
   else if (system && (hasParts || deadlock != Verdict::Holds))
     explored = decide(taskOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}));
-  if (!system && isFinite) {
-    obstacle = isUnsafe ? SettledByError : lowering.limit() == Budget::Limit::None ? "" : lowering.describeLimit();
-    lowering.setLimit(Budget::Limit::None);
-  }
+  if (!system && isFinite)
+    obstacle = isUnsafe ? SettledByError : system.failure().reason;
   if (!system && model.progressTests.empty())
     results[1].notes.push_back(
         "progress of every action was not checked: " +

@@ -285,17 +285,19 @@ static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVaria
                                   ChannelValues &values) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
-  std::optional<ProgramSystem> system;
+  Lowered<ProgramSystem> system;
   if (data) {
     system = lowerSystem(*data, lowering);
-  } else if (LtsRef alone = lowering.ltsNamed(side.name)) {
+  } else if (LoweredLts alone = lowering.ltsNamed(side.name)) {
     system.emplace();
     system->terms = std::make_shared<TermContext>();
     system->labels = lowering.theModel().labels;
     system->components.push_back(programOf(*alone, side.name.str()));
+  } else {
+    system = alone.failure();
   }
   if (!system)
-    return problem(lowering.describeLimit());
+    return problem(system.failure().isLimit() ? system.failure().reason : "the model has errors");
   if (Error error = addOutsideSteps(*system, open, steps))
     return error;
   return lowerToLts(*system, lowering.theBudget(), &values);

@@ -68,14 +68,15 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
   return !prefersLabels(*data, lowering) && !(property && prefersLabels(*data, lowering, &*property));
 }
 
-std::optional<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
+Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
-  if (system)
-    system->reading = question.meaning.reading;
-  if (system && !question.property.empty() &&
-      !addMonitor(*system, data, question.property, question.observer(), lowering))
-    return std::nullopt;
+  Lowered<ProgramSystem> system = lowerSystem(data, lowering);
+  if (!system)
+    return system;
+  system->reading = question.meaning.reading;
+  if (!question.property.empty())
+    if (LoweredInPlace watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
+      return watched.failure();
   return system;
 }
 

@@ -17,9 +17,8 @@ bool takesPrograms(const Question &question, Lowering &lowering);
 /// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
 bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
 
-/// The system of a question as programs, with the property as their monitor. Returns nullopt at a limit, or after an
-/// error.
-std::optional<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
+/// The system of a question as programs, with the property as their monitor.
+Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
 
 } // namespace tenon
 

@@ -79,11 +79,10 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
   StringRef system = question.system;
   Subject &subject = subjectOf(system);
   // A property by itself reaches ERROR by design.
-  if (!std::exchange(subject.isSearched, true) && lowering.limit() == Budget::Limit::None &&
+  if (!std::exchange(subject.isSearched, true) &&
       !all_of(subject.actions.participants, std::mem_fn(&Participant::isProperty))) {
     warnOfMaskedFaults(system, result, lowering, options);
     subject.hasUncheckedError = question.goal && warnOfUncheckedError(system, result, lowering, options);
-    lowering.setLimit(Budget::Limit::None); // Later goals are not to suffer from a limit that was met here.
   }
   if (subject.hasUncheckedError && result && result->kind == CheckKind::Deadlock && result->verdict == Verdict::Holds &&
       result->reason.empty())
@@ -329,6 +328,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
         results.push_back(std::move(*hidden)); // It comes last, so that the others keep their places in the JSON.
       }
     }
+  // The searches for other faults would only run into the same limit again.
+  subject.isSearched |= any_of(results, std::mem_fn(&Answer::isUnlowered));
   warnOfUnasked(question, &results.front());
   for (Answer &result : results) {
     annotate(result, subject);

@@ -59,7 +59,7 @@ void reportTree(const SpelledTree &tree, Answer &result) {
 }
 
 /// What is to be explored. `property` and `deterministic` change a composite's behavior, so that it has to be composed.
-static std::optional<Network> networkOf(const SimulationSide &side) {
+static Lowered<Network> networkOf(const SimulationSide &side) {
   Lowering &lowering = side.lowering;
   const Model &model = lowering.theModel();
   std::optional<DefinitionRef> definition = model.findDefinition(side.name);
@@ -68,8 +68,10 @@ static std::optional<Network> networkOf(const SimulationSide &side) {
                                    composite->modifiers.property || composite->modifiers.deterministic);
   if (!isComposed)
     return lowering.networkNamed(side.name);
-  LtsRef whole = lowering.lts(*definition);
-  return whole ? std::optional(networkOfOne(whole)) : std::nullopt;
+  LoweredLts whole = lowering.lts(*definition);
+  if (!whole)
+    return whole.failure();
+  return networkOfOne(whole);
 }
 
 static void certifyResult(const LtsRef &composed, const Lts &right, const SimulationOptions &options,
@@ -94,13 +96,12 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
   result.kind = CheckKind::Simulation;
   result.system = left.title;
   result.property = right.title;
-  std::optional<Network> network = networkOf(left);
-  LtsRef specification = network ? right.lowering.ltsNamed(right.name) : nullptr;
+  Lowered<Network> network = networkOf(left);
+  LoweredLts specification = network ? right.lowering.ltsNamed(right.name) : network.failure();
   if (!specification) {
-    const Lowering &failed = network ? right.lowering : left.lowering;
-    if (failed.limit() == Budget::Limit::None)
+    if (!specification.failure().isLimit())
       return std::nullopt;
-    result.reason = failed.describeLimit();
+    result.reason = specification.failure().reason;
     return result;
   }
   auto compare = [&, result](const Network &system, const Lts &follower, function_ref<LtsRef()> composed) {

@@ -18,13 +18,12 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
     return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
-  std::optional<LiveSystem> system;
-  if (data)
-    system = graphFor(question, {GraphView::Threads::Stuck}, lowering, options);
-  else if (std::optional<Network> network = networkOf(definition))
-    system.emplace(std::move(*network)).separate(lowering.theModel());
+  Lowered<LiveSystem> system =
+      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options) : liveSystemOf(networkOf(definition));
   if (!system)
-    return addLimit(question);
+    return addLimit(question, system.failure());
+  if (!data)
+    system->separate(lowering.theModel());
   StuckSearch search = searchStuck(system->network, system->threads, lowering.theBudget(), {.jobs = options.jobs});
   Answer result;
   result.kind = CheckKind::Stuck;

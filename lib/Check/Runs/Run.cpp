@@ -172,7 +172,6 @@ static void markInnerVariables(Run &run, Lowering &lowering) {
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   constexpr size_t MaxNamedStates = 100'000;
   StringMap<std::vector<WrittenState>> processes;
-  Budget::Limit limit = lowering.limit();
   for (Run *run : runs) {
     for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       locate(step, lowering);
@@ -196,7 +195,6 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       locate(leaf.source, lowering);
     }
   }
-  lowering.setLimit(limit);
 }
 
 } // namespace tenon

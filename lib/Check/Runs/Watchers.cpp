@@ -134,13 +134,11 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
       names.insert(assertion.name.text);
   // A mistake in a property is for the check to report, and keeps nobody from stepping.
   size_t mark = diagnostics.all().size();
-  Budget::Limit limit = lowering.limit();
   std::vector<Watcher> watchers;
   for (StringRef name : names)
     if (std::optional<Watcher> watcher = watcherOf(name, system, lowering, reading))
       watchers.push_back(std::move(*watcher));
   diagnostics.takeSince(mark);
-  lowering.setLimit(limit);
   return watchers;
 }
 

@@ -102,7 +102,7 @@ private:
   TraceAutomaton automaton;
 };
 
-/// Members that return false have reported an error or reached a limit.
+/// Members that return false have reported an error.
 class DataRule {
 public:
   DataRule(const Question &question, Lowering &lowering, const VerifyOptions &options)
@@ -115,11 +115,11 @@ public:
     result.system = question.system;
     result.property = question.property;
     result.method = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
-    if (lower() && (given.empty() ? learn() : check(given)))
-      return std::move(result);
-    if (lowering.limit() == Budget::Limit::None)
+    LoweredInPlace lowered = lower();
+    if (lowered.failure().isLimit())
+      leaveOpen(lowered.failure().reason);
+    else if (!lowered || !(given.empty() ? learn() : check(given)))
       return std::nullopt;
-    result.reason = lowering.describeLimit();
     return std::move(result);
   }
 
@@ -129,24 +129,29 @@ private:
     return false;
   }
 
-  bool lower() {
+  LoweredInPlace lower() {
     bool hasProperty = question.aim != Goal::Kind::ErrorFree;
-    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property))
-      return refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
-    std::optional<SystemParts> lowered = lowerParts(system, lowering);
-    std::optional<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : std::nullopt;
+    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property)) {
+      refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
+      return std::nullopt;
+    }
+    Lowered<SystemParts> lowered = lowerParts(system, lowering);
+    Lowered<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : lowered.failure();
     if (!joined)
-      return false;
+      return joined.failure();
     whole = std::move(*joined);
     whole.reading = question.meaning.reading;
-    if (hasProperty && !addMonitor(whole, system, result.property, question.observer(), lowering))
-      return false;
+    if (hasProperty)
+      if (LoweredInPlace watched = addMonitor(whole, system, result.property, question.observer(), lowering); !watched)
+        return watched;
     // The traces that an assumption has to have are those that count under this monitor.
     for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
       for (auto [location, same] : zip(part.locations, joinedPart.locations))
         location.accepting = same.accepting;
     parts = assumed = std::move(*lowered);
-    return !model.findObserver(result.property) || checkMonitorConstraints(whole, lowering.theDiagnostics(), budget);
+    if (model.findObserver(result.property) && !checkMonitorConstraints(whole, lowering.theDiagnostics(), budget))
+      return std::nullopt;
+    return IsLowered;
   }
 
   /// The positions of leaves. Buffers and shared variables belong to no side, and stay as they are.
@@ -215,9 +220,11 @@ private:
   /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
-    std::optional<ProgramSystem> joined = joinParts(system, with, lowering);
-    if (!joined)
+    Lowered<ProgramSystem> joined = joinParts(system, with, lowering);
+    if (!joined) {
+      leaveOpen(joined.failure().reason);
       return {};
+    }
     trial.components = std::move(joined->components);
     trial.hidden = joined->hidden; // The steps that use shared variables have rules of their own.
     trial.seenAs = joined->seenAs;

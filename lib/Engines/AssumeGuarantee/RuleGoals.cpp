@@ -20,8 +20,8 @@ using namespace llvm;
 namespace tenon {
 
 /// What the rules prove of systems: `DEFAULT` is the composition of all processes.
-static std::optional<std::vector<Operand>> operandsOf(Lowering &lowering, const Network &network,
-                                                      const std::optional<DefinitionRef> &definition) {
+static Lowered<std::vector<Operand>> operandsOf(Lowering &lowering, const Network &network,
+                                                const std::optional<DefinitionRef> &definition) {
   if (definition)
     return lowering.operands(*definition);
   std::vector<Operand> operands;
@@ -114,8 +114,8 @@ static bool hasConditions(const Question &question, const Model &model) {
 }
 
 /// The rules need a property. Where only ERROR is asked for, it is one without actions.
-static Expected<LtsRef> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands,
-                                   Lowering &lowering) {
+static Expected<LoweredLts> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands,
+                                       Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (hasConditions(question, model)) {
     const SystemModel &system = *model.findSystem(question.system);
@@ -129,20 +129,21 @@ static Expected<LtsRef> propertyOf(const Question &question, Network &network, M
   return std::make_shared<const Lts>(builder.build("errorfree"));
 }
 
-/// Nullopt, if there are no errors in the diagnostics, at a limit. It fails with an obstacle.
-static Expected<std::optional<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
-                                                              const VerifyOptions &options) {
+/// The error is an obstacle.
+static Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
+                                                        const VerifyOptions &options) {
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
-  std::optional<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
-  std::optional<std::vector<Operand>> operands;
-  if (network)
-    operands = operandsOf(lowering, *network, system);
-  LtsRef monitor;
-  if (Error obstacle =
-          operands ? propertyOf(question, *network, *operands, lowering).moveInto(monitor) : Error::success())
+  Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
+  if (!network)
+    return network.failure();
+  Lowered<std::vector<Operand>> operands = operandsOf(lowering, *network, system);
+  if (!operands)
+    return operands.failure();
+  LoweredLts monitor;
+  if (Error obstacle = propertyOf(question, *network, *operands, lowering).moveInto(monitor))
     return obstacle;
   if (!monitor)
-    return std::nullopt;
+    return monitor.failure();
   if (isTarget(question.property))
     blockFailures(*network, *monitor, *operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat)
@@ -199,11 +200,11 @@ public:
       std::optional<Answer> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
-    std::optional<WatchedSystem> system;
+    Lowered<WatchedSystem> system;
     if (Error obstacle = watchedSystemOf(question, lowering, own).moveInto(system))
       return obstacle;
     if (!system)
-      return Finding();
+      return Finding{system.failure()};
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
     if (question.assumption)
       own.assumption = withRules(*question.assumption, system->network);
@@ -248,8 +249,6 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
       (data && !whyNotExplicit(*data).empty()))
     return true;
   std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
-  if (lowering.limit() == Budget::Limit::States) // That is not too many to reason about sets of them.
-    lowering.setLimit(Budget::Limit::None);
   if (!system)
     return !lowering.theDiagnostics().hasErrors();
   Expected<Decomposition> parts =

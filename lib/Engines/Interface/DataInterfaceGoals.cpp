@@ -40,14 +40,14 @@ public:
 
 private:
   // The system and what is seen of it.
-  bool lower();
-  bool addProperty(const SystemModel *data);
+  LoweredInPlace lower();
+  LoweredInPlace addProperty(const SystemModel *data);
   bool checkOpenOperations();
   void addForeignActions();
-  bool chooseLabels();
+  LoweredInPlace chooseLabels();
   std::vector<LabelId> allLabels() const;
-  bool collectRest(DenseSet<LabelId> &labels);
-  bool addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels);
+  LoweredInPlace collectRest(DenseSet<LabelId> &labels);
+  LoweredInPlace addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels);
   std::optional<ProgramVariable> valueOf(LabelId label) const;
   VisibleLabel visibleLabel(LabelId label) const;
   void collectUses(const EnvironmentView &view);
@@ -85,27 +85,30 @@ std::optional<Answer> DataInterfaceTask::unknown(std::string reason) {
 // The system
 //===----------------------------------------------------------------------===//
 
-/// False if there are diagnostics, or a limit was reached.
-bool DataInterfaceTask::lower() {
+LoweredInPlace DataInterfaceTask::lower() {
   const SystemModel *data = model.findSystem(result.system);
   if (data) {
-    system = lowerSystem(*data, lowering, {.isOpen = true});
-    if (!system || !checkOpenOperations())
-      return false;
+    Lowered<ProgramSystem> open = lowerSystem(*data, lowering, {.isOpen = true});
+    if (!open)
+      return open.failure();
+    system = std::move(*open);
+    if (!checkOpenOperations())
+      return std::nullopt;
   } else {
-    LtsRef process = lowering.lts(question.component);
+    LoweredLts process = lowering.lts(question.component);
     if (!process)
-      return false;
+      return process.failure();
     system.emplace();
     system->terms = std::make_shared<TermContext>();
     system->labels = model.labels;
     system->components.push_back(programOf(*process, result.system));
   }
   system->reading = options.reading;
-  if (!result.property.empty() && !addProperty(data))
-    return false;
+  if (!result.property.empty())
+    if (LoweredInPlace watched = addProperty(data); !watched)
+      return watched;
   addForeignActions();
-  return true;
+  return IsLowered;
 }
 
 /// The environment is the partner only on what a single component has.
@@ -131,20 +134,21 @@ bool DataInterfaceTask::checkOpenOperations() {
   return true;
 }
 
-bool DataInterfaceTask::addProperty(const SystemModel *data) {
+LoweredInPlace DataInterfaceTask::addProperty(const SystemModel *data) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (!data) {
     if (!question.property) {
       diagnostics.error(SMRange(), "'" + result.system + "' has no data that '" + result.property + "' could watch");
-      return false;
+      return std::nullopt;
     }
-    LtsRef property = lowering.lts(*question.property);
-    if (property)
-      system->monitor = monitorOf(*property, *system->terms);
-    return property != nullptr;
+    LoweredLts property = lowering.lts(*question.property);
+    if (!property)
+      return property.failure();
+    system->monitor = monitorOf(*property, *system->terms);
+    return IsLowered;
   }
-  return addMonitor(*system, *data, result.property, nullptr, lowering) &&
-         checkMonitorConstraints(*system, diagnostics, budget);
+  LoweredInPlace watched = addMonitor(*system, *data, result.property, nullptr, lowering);
+  return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : std::nullopt;
 }
 
 /// What the property has beyond the system is the environment's.
@@ -190,34 +194,36 @@ std::vector<LabelId> DataInterfaceTask::allLabels() const {
   return labels;
 }
 
-/// False if something in the model is wrong.
-bool DataInterfaceTask::addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels) {
+LoweredInPlace DataInterfaceTask::addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels) {
   if (const SystemModel *data = model.findSystem(model.definitionName(definition))) {
-    std::optional<ProgramSystem> other = lowerSystem(*data, lowering);
-    for (const Program &component : other ? other->components : std::vector<Program>()) {
+    Lowered<ProgramSystem> other = lowerSystem(*data, lowering);
+    if (!other)
+      return other.failure();
+    for (const Program &component : other->components) {
       labels.insert(component.channels.begin(), component.channels.end());
       labels.insert(component.events.begin(), component.events.end());
     }
-    return other.has_value();
+    return IsLowered;
   }
-  LtsRef process = lowering.lts(definition);
-  if (process)
-    for (LabelId label : process->alphabet().labels())
-      labels.insert(label);
-  return process != nullptr;
+  LoweredLts process = lowering.lts(definition);
+  if (!process)
+    return process.failure();
+  for (LabelId label : process->alphabet().labels())
+    labels.insert(label);
+  return IsLowered;
 }
 
 /// What is beside the component in composites; if it is in none, all other definitions.
-bool DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
+LoweredInPlace DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
   bool isPart = false;
   for (const SystemModel &listed : model.systems) {
     const SystemModel &composite = listed.isPending ? *model.findSystem(listed.name) : listed;
     auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == result.system; };
     if (composite.name == result.system || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))
       continue;
-    std::optional<ProgramSystem> whole = lowerSystem(composite, lowering);
+    Lowered<ProgramSystem> whole = lowerSystem(composite, lowering);
     if (!whole)
-      return false;
+      return whole.failure();
     isPart = true;
     for (const Program &component : whole->components)
       if (component.name != result.system)
@@ -225,16 +231,17 @@ bool DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
           labels.insert(whole->seenAs.contains(rule) ? whole->visible(rule) : rule);
   }
   if (isPart)
-    return true;
+    return IsLowered;
   for (const DefinitionRef &definition : model.definitions) {
     StringRef name = model.definitionName(definition);
     const ProcessModel *process = model.findProcess(name);
     bool isProperty = process && process->modifiers.property;
     bool isItself = definition.kind == question.component.kind && definition.index == question.component.index;
-    if (definition.kind != DefinitionKind::Composite && !isProperty && !isItself && !addLabelsOf(definition, labels))
-      return false;
+    if (definition.kind != DefinitionKind::Composite && !isProperty && !isItself)
+      if (LoweredInPlace added = addLabelsOf(definition, labels); !added)
+        return added;
   }
-  return true;
+  return IsLowered;
 }
 
 /// The type of a channel of the system, and what conditions call its values: as the only variable that reads them.
@@ -280,13 +287,12 @@ VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
   return {label, valueOf(label)};
 }
 
-/// False if the alphabet that was asked for is wrong, or something in the model is.
-bool DataInterfaceTask::chooseLabels() {
+LoweredInPlace DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
   if (options.alphabet.empty()) {
     DenseSet<LabelId> rest;
-    if (!collectRest(rest))
-      return false;
+    if (LoweredInPlace collected = collectRest(rest); !collected)
+      return collected;
     std::vector<LabelId> open = openOperations(*system);
     auto isShared = [&](LabelId label) { return rest.contains(label); };
     auto isForeign = [&](LabelId label) {
@@ -313,7 +319,9 @@ bool DataInterfaceTask::chooseLabels() {
     if (isVisible)
       visible.push_back(visibleLabel(label));
   }
-  return lowering.theDiagnostics().errorCount() == 0;
+  if (lowering.theDiagnostics().errorCount() != 0)
+    return std::nullopt;
+  return IsLowered;
 }
 
 void DataInterfaceTask::collectUses(const EnvironmentView &view) {
@@ -519,11 +527,11 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
 }
 
 std::optional<Answer> DataInterfaceTask::find() {
-  if (!lower() || !chooseLabels()) {
-    if (lowering.limit() != Budget::Limit::None)
-      return unknown(lowering.describeLimit());
-    return std::nullopt;
-  }
+  LoweredInPlace prepared = lower();
+  if (prepared)
+    prepared = chooseLabels();
+  if (!prepared)
+    return prepared.failure().isLimit() ? unknown(prepared.failure().reason) : std::nullopt;
   if (!hasSolver())
     return unknown(needsSolver());
   EnvironmentView view(*system, visible, budget);

@@ -19,7 +19,7 @@ public:
       : lowering(lowering), model(lowering.theModel()), question(question), component(component), property(property) {}
 
   std::optional<std::vector<LabelId>> byPrefixes(ArrayRef<std::string> prefixes);
-  std::optional<std::vector<LabelId>> byModel();
+  Lowered<std::vector<LabelId>> byModel();
 
 private:
   std::vector<LabelId> allLabels() const;
@@ -27,16 +27,17 @@ private:
   bool isProperty(StringRef part) const;
   /// Collects the labels of what a composite has beside the component; false if it has nothing beside it.
   bool collectFrom(const Network &network);
-  bool collectRest();
+  LoweredInPlace collectRest();
 
   using Users = StringMap<std::vector<DefinitionRef>>;
+  using LoweredUsers = OrFailure<std::shared_ptr<const Users>>;
   /// All questions about one model share this.
   struct Known {
-    std::optional<Users> composites, processes;
+    std::shared_ptr<const Users> composites, processes;
   };
-  /// The composites by the names of their parts, and the processes by their actions. Null if one cannot be lowered.
-  const Users *composites();
-  const Users *processes();
+  /// The composites by the names of their parts, and the processes by their actions.
+  LoweredUsers composites();
+  LoweredUsers processes();
 
   Lowering &lowering;
   const Model &model;
@@ -104,11 +105,10 @@ bool Selection::collectFrom(const Network &network) {
   return hasOthers;
 }
 
-/// False if something in the model is wrong.
-bool Selection::collectRest() {
-  const Users *users = composites();
+LoweredInPlace Selection::collectRest() {
+  LoweredUsers users = composites();
   if (!users)
-    return false;
+    return users.failure();
   auto isComponent = [&](const DefinitionRef &d) {
     return d.kind == question.component.kind && d.index == question.component.index;
   };
@@ -117,9 +117,9 @@ bool Selection::collectRest() {
     if (std::optional<Network> network = isComponent(definition) ? std::nullopt : lowering.network(definition))
       isPart |= collectFrom(*network);
   if (isPart)
-    return true;
+    return IsLowered;
   if (users = processes(); !users)
-    return false;
+    return users.failure();
   StringSet<> own;
   if (question.component.kind == DefinitionKind::Composite)
     if (std::optional<Network> network = lowering.network(question.component))
@@ -131,48 +131,48 @@ bool Selection::collectRest() {
           return !isComponent(other) && !own.contains(model.definitionName(other));
         }))
       shared.insert(label);
-  return true;
+  return IsLowered;
 }
 
-const Selection::Users *Selection::composites() {
-  std::optional<Users> &known = lowering.memo<Known>().composites;
+Selection::LoweredUsers Selection::composites() {
+  std::shared_ptr<const Users> &known = lowering.memo<Known>().composites;
   if (known)
-    return &*known;
+    return known;
   Users users;
   for (const DefinitionRef &definition : model.definitions) {
     if (definition.kind != DefinitionKind::Composite)
       continue;
-    std::optional<Network> network = lowering.network(definition);
+    Lowered<Network> network = lowering.network(definition);
     if (!network)
-      return nullptr;
+      return network.failure();
     for (const Component &part : network->components)
       if (auto &list = users[StringRef(part.name).split('.').first];
           list.empty() || list.back().index != definition.index)
         list.push_back(definition);
   }
-  return &known.emplace(std::move(users));
+  return known = std::make_shared<const Users>(std::move(users));
 }
 
-const Selection::Users *Selection::processes() {
-  std::optional<Users> &known = lowering.memo<Known>().processes;
+Selection::LoweredUsers Selection::processes() {
+  std::shared_ptr<const Users> &known = lowering.memo<Known>().processes;
   if (known)
-    return &*known;
+    return known;
   Users users;
   for (const DefinitionRef &definition : model.definitions) {
     if (definition.kind == DefinitionKind::Composite || isProperty(model.definitionName(definition)))
       continue;
-    LtsRef lts = lowering.lts(definition);
+    LoweredLts lts = lowering.lts(definition);
     if (!lts)
-      return nullptr;
+      return lts.failure();
     for (LabelId label : lts->alphabet().labels())
       users[model.labels->text(label)].push_back(definition);
   }
-  return &known.emplace(std::move(users));
+  return known = std::make_shared<const Users>(std::move(users));
 }
 
-std::optional<std::vector<LabelId>> Selection::byModel() {
-  if (!collectRest())
-    return std::nullopt;
+Lowered<std::vector<LabelId>> Selection::byModel() {
+  if (LoweredInPlace rest = collectRest(); !rest)
+    return rest.failure();
   std::vector<LabelId> labels = allLabels();
   auto isInternal = [&](LabelId label) { return component.alphabet().contains(label) && !shared.contains(label); };
   bool isAlone =
@@ -182,11 +182,12 @@ std::optional<std::vector<LabelId>> Selection::byModel() {
   return labels;
 }
 
-std::optional<std::vector<LabelId>> visibleLabels(Lowering &lowering, const InterfaceQuestion &question,
-                                                  const Lts &component, const Lts *property,
-                                                  ArrayRef<std::string> prefixes) {
+Lowered<std::vector<LabelId>> visibleLabels(Lowering &lowering, const InterfaceQuestion &question, const Lts &component,
+                                            const Lts *property, ArrayRef<std::string> prefixes) {
   Selection selection(lowering, question, component, property);
-  return prefixes.empty() ? selection.byModel() : selection.byPrefixes(prefixes);
+  if (prefixes.empty())
+    return selection.byModel();
+  return selection.byPrefixes(prefixes);
 }
 
 } // namespace tenon

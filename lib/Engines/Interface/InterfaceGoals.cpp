@@ -35,13 +35,13 @@ public:
   std::optional<Answer> check(const Lts &given);
 
 private:
-  /// False if there is nothing to go on with; answer() then.
-  bool prepare(const Lts *given);
-  bool compose();
+  LoweredInPlace prepare(const Lts *given);
+  LoweredInPlace compose();
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
   /// The result, or nullopt if there are diagnostics instead.
-  std::optional<Answer> unknown(Budget::Limit limit);
+  std::optional<Answer> unknown(const LoweringFailure &failure);
+  std::optional<Answer> unknown(Budget::Limit limit) { return unknown(LoweringFailure::at(limit, budget)); }
 
   void describe(const FoundInterface &found);
   void write(const Lts &interface);
@@ -69,11 +69,11 @@ static std::string plural(uint64_t count, StringRef noun) {
   return (Twine(count) + " " + noun + (count == 1 ? "" : "s")).str();
 }
 
-std::optional<Answer> InterfaceTask::unknown(Budget::Limit limit) {
-  if (limit == Budget::Limit::None)
+std::optional<Answer> InterfaceTask::unknown(const LoweringFailure &failure) {
+  if (!failure.isLimit())
     return std::nullopt;
   result.verdict = Verdict::Unknown;
-  result.reason = limit == lowering.limit() ? lowering.describeLimit() : budget.describe(limit);
+  result.reason = failure.reason;
   result.evidence = {};
   return std::move(result);
 }
@@ -82,25 +82,25 @@ std::optional<Answer> InterfaceTask::unknown(Budget::Limit limit) {
 // The system and its alphabet
 //===----------------------------------------------------------------------===//
 
-bool InterfaceTask::compose() {
-  component = lowering.lts(question.component);
-  if (!component || !question.property) {
-    system = component;
-    return system != nullptr;
-  }
-  property = lowering.property(*question.property, component->alphabet());
-  if (!property)
-    return false;
+LoweredInPlace InterfaceTask::compose() {
+  LoweredLts alone = lowering.lts(question.component);
+  if (!alone)
+    return alone.failure();
+  system = component = alone;
+  if (!question.property)
+    return IsLowered;
+  LoweredLts watcher = lowering.property(*question.property, component->alphabet());
+  if (!watcher)
+    return watcher.failure();
+  property = watcher;
   warnOfForeignProperty();
   Network network{
       component->name(), model.labels, {{property->name(), property}, {component->name(), component}}, {}, {}};
   Expected<Lts> composed = tenon::compose(network, budget);
-  if (!composed) {
-    lowering.outOfBudget(composed.takeError());
-    return false;
-  }
+  if (!composed)
+    return LoweringFailure::of(composed.takeError(), budget);
   system = std::make_shared<const Lts>(std::move(*composed));
-  return true;
+  return IsLowered;
 }
 
 /// Then the interface says how the environment has to keep to the property by itself.
@@ -130,19 +130,19 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
-bool InterfaceTask::prepare(const Lts *given) {
-  if (!compose())
-    return false;
-  std::optional<std::vector<LabelId>> visible =
+LoweredInPlace InterfaceTask::prepare(const Lts *given) {
+  if (LoweredInPlace composed = compose(); !composed)
+    return composed;
+  Lowered<std::vector<LabelId>> visible =
       visibleLabels(lowering, question, *component, property.get(), options.alphabet);
   if (!visible)
-    return false;
+    return visible.failure();
   if (options.alphabet.empty()) // An operation never happens by itself.
     for (LabelId label : lowering.overValues(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
   chooseAlphabet(std::move(*visible), given);
-  return true;
+  return IsLowered;
 }
 
 //===----------------------------------------------------------------------===//
@@ -237,8 +237,8 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
 std::optional<Answer> InterfaceTask::find() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
   result.method = learns ? "learn" : "construct";
-  if (!prepare(nullptr))
-    return unknown(lowering.limit());
+  if (LoweredInPlace prepared = prepare(nullptr); !prepared)
+    return unknown(prepared.failure());
   FoundInterface found = learns ? learnInterface(*system, alphabet, options.learner, budget)
                                 : constructInterface(*system, alphabet, budget);
   if (learns) {
@@ -262,8 +262,8 @@ std::optional<Answer> InterfaceTask::find() {
 
 std::optional<Answer> InterfaceTask::check(const Lts &given) {
   result.method = "given";
-  if (!prepare(&given))
-    return unknown(lowering.limit());
+  if (LoweredInPlace prepared = prepare(&given); !prepared)
+    return unknown(prepared.failure());
   Expected<Lts> interface = asInterface(given, alphabet, budget);
   if (!interface) {
     std::string message = toString(interface.takeError());

@@ -153,7 +153,6 @@ private:
           view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
     whole = violation.method == "reduced" ? nullptr : lowering.graph(data, view);
-    lowering.setLimit(Budget::Limit::None);
     graph = whole ? runSpaceOf(*whole) : nullptr;
     return whole != nullptr;
   }

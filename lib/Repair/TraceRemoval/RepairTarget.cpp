@@ -63,10 +63,13 @@ void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definiti
 }
 
 Error TargetFinder::addComponents(const SystemModel &composite) {
-  std::optional<ProgramSystem> system = lowerSystem(composite, loaded.lowering());
-  if (!system ||
-      (!question.property.empty() && !addMonitor(*system, composite, question.property, nullptr, loaded.lowering())))
-    return loaded.failure();
+  Lowered<ProgramSystem> system = lowerSystem(composite, loaded.lowering());
+  if (!system)
+    return loaded.failure(system.failure());
+  if (!question.property.empty())
+    if (LoweredInPlace watched = addMonitor(*system, composite, question.property, nullptr, loaded.lowering());
+        !watched)
+      return loaded.failure(watched.failure());
   if (model.findObserver(question.property) &&
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
     return loaded.failure();
@@ -85,11 +88,12 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
 
 /// A system without data: its components as programs without variables.
 Error TargetFinder::addNetwork() {
-  std::optional<Network> network = loaded.lowering().networkNamed(question.system);
+  Lowered<Network> network = loaded.lowering().networkNamed(question.system);
   bool isMonitored = !question.property.empty();
-  LtsRef property = network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
+  LoweredLts property =
+      network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
   if (!network || (isMonitored && !property))
-    return loaded.failure();
+    return loaded.failure(network ? property.failure() : network.failure());
   if (network->priority)
     return problem("'" + question.system + "' has priority, which only --method=best and restriction know");
   ProgramSystem &system = target.system;

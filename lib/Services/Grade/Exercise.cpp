@@ -311,16 +311,16 @@ Error Exercise::load(StringRef file, const Budget &budget) {
   if (Error error = loadJudge(budget))
     return error;
   Lowering lowering = unwatched(written->lowering(), systems.front());
-  SystemVersions versions = lowerSystems(lowering, systems.front());
-  if (!versions.empty())
+  Lowered<SystemVersions> versions = lowerSystems(lowering, systems.front());
+  if (versions)
     chooseGoals(lowering);
   if (lowering.theDiagnostics().hasErrors())
     return written->failure();
-  if (versions.empty())
-    return undecidedReference(lowering.describeLimit());
-  if (Error error = chooseActions(versions, lowering))
+  if (!versions)
+    return undecidedReference(versions.failure().reason);
+  if (Error error = chooseActions(*versions, lowering))
     return error;
-  return checkReference(versions, lowering);
+  return checkReference(*versions, lowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -334,21 +334,19 @@ Lowering Exercise::unwatched(Lowering &lowering, const GradedSystem &system) con
   return lowering.withoutProperties(lowering.theDiagnostics(), lowering.theBudget());
 }
 
-SystemVersions Exercise::lowerSystems(Lowering &lowering, const GradedSystem &system) const {
+Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedSystem &system) const {
   SystemVersions versions;
   for (const GradedSystem &one : systems) {
     std::optional<SystemVersion> &version = versions.emplace_back();
     if (!lowering.theModel().findDefinition(one.own))
       continue;
-    if (one.isProperty == system.isProperty) {
-      version = SystemVersion::lower(*options.check.engines, one.own, lowering);
-    } else {
-      Lowering other = unwatched(lowering, one);
-      version = SystemVersion::lower(*options.check.engines, one.own, other);
-      lowering.setLimit(other.limit());
-    }
-    if (!version)
-      return {};
+    std::optional<Lowering> other;
+    if (one.isProperty != system.isProperty)
+      other.emplace(unwatched(lowering, one));
+    Lowered<SystemVersion> lowered = SystemVersion::lower(*options.check.engines, one.own, other ? *other : lowering);
+    if (!lowered)
+      return lowered.failure();
+    version = std::move(*lowered);
     version->shown = one.visiblePart(version->network.visibleAlphabet());
   }
   return versions;
@@ -461,7 +459,6 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
     budget.setMaxStates(maxStates);
     results = Checker(lowering, check).ask(question);
     budget.setMaxStates(std::nullopt);
-    lowering.setLimit(Budget::Limit::None);
     lowering.theDiagnostics().takeSince(0);
     return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
   };

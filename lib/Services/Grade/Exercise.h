@@ -42,12 +42,11 @@ public:
 
   /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
   Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
-  /// `lowering` is unwatched for `system`. After an error or at a limit, which the lowering tells, the result is empty.
-  SystemVersions lowerSystems(Lowering &lowering, const GradedSystem &system) const;
+  /// `lowering` is unwatched for `system`.
+  Lowered<SystemVersions> lowerSystems(Lowering &lowering, const GradedSystem &system) const;
   /// The mark of a visible part for its behavior, with the first difference.
   Mark compare(const Lts &visible, const Lts &reference) const;
-  /// The same for a version. It is unknown at a limit, which the lowering tells, or if optional behavior costs too
-  /// much.
+  /// The same for a version. It is unknown at a limit of the budget, or if optional behavior costs too much.
   Mark compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const;
   /// Returns the mark for the behavior of all systems, which is that of the first one that differs.
   Mark compareAll(SystemVersions &versions, Lowering &lowering) const;

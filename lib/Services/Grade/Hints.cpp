@@ -157,10 +157,9 @@ private:
   }
 
   bool passes(Lowering &lowering, StringRef text) {
-    SystemVersions versions = exercise.lowerSystems(lowering, system);
-    return !versions.empty() &&
-           all_of(exercise.checkGoals(versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
-           (!exercise.needsSameBehavior() || exercise.compareAll(versions, lowering).holds());
+    std::optional<SystemVersions> versions = exercise.lowerSystems(lowering, system);
+    return versions && all_of(exercise.checkGoals(*versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
+           (!exercise.needsSameBehavior() || exercise.compareAll(*versions, lowering).holds());
   }
 
   void forget() override {

@@ -233,7 +233,8 @@ private:
 
   void judge() {
     Lowering &lowering = unwatched.emplace(exercise.unwatched(loaded->lowering(), exercise.systems.front()));
-    versions = exercise.lowerSystems(lowering, exercise.systems.front());
+    Lowered<SystemVersions> lowered = exercise.lowerSystems(lowering, exercise.systems.front());
+    versions = lowered ? std::move(*lowered) : SystemVersions();
     std::vector<Participant> participants;
     for (auto [system, version] : zip(exercise.systems, versions))
       if (version) {
@@ -246,7 +247,7 @@ private:
     Mark behavior = exercise.compareAll(versions, lowering);
     if (versions.empty() || (behavior.verdict == "unknown" && exercise.needsSameBehavior())) {
       result.status = "undecided";
-      result.reason = lowering.describeLimit();
+      result.reason = (lowered ? LoweringFailure::outOf(lowering.theBudget()) : lowered.failure()).reason;
       return;
     }
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());

@@ -64,8 +64,8 @@ bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering,
   return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false), matches);
 }
 
-/// Returns null if the product has more states, or at a limit of the lowering's budget, which the lowering then tells.
-static LtsRef productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
+/// It is null, and has no limit, if the product has more states.
+static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
   Budget bounded;
   bounded.inherit(lowering.theBudget());
   bounded.setMaxStates(maxStates);
@@ -74,7 +74,7 @@ static LtsRef productOf(const Network &network, uint64_t maxStates, Lowering &lo
   if (whole)
     return std::make_shared<const Lts>(std::move(*whole));
   if (!isBounded || bounded.exceeded() != Budget::Limit::None)
-    return lowering.outOfBudget(whole.takeError());
+    return LoweringFailure::of(whole.takeError(), lowering.theBudget());
   consumeError(whole.takeError());
   return nullptr;
 }
@@ -92,29 +92,28 @@ static LtsRef projectionOf(const Network &network, const Alphabet &shown, bool t
   return std::make_shared<const Lts>(reachable(mapLabels(*small.network.components[0].lts, byName, shown.labels())));
 }
 
-std::optional<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRef name, Lowering &lowering) {
+Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRef name, Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
   ModifierSet modifiers = modifiersOf(name, lowering.theModel());
-  std::optional<Network> network =
-      modifiers.property || modifiers.deterministic ? Network() : lowering.networkNamed(name);
+  Lowered<Network> network = modifiers.property || modifiers.deterministic ? Network() : lowering.networkNamed(name);
   if (!network)
-    return std::nullopt;
+    return network.failure();
   bool hasParts = network->components.size() > 1;
-  LtsRef whole = hasParts ? productOf(*network, FewStates, lowering) : nullptr;
+  LoweredLts whole = hasParts ? productOf(*network, FewStates, lowering) : nullptr;
+  if (whole.failure().isLimit())
+    return whole.failure();
   if (hasParts && !whole && modifiers.minimal)
     if (LtsRef small = projectionOf(*network, network->visibleAlphabet(), true, budget); small && !small->hasError())
       whole = small;
   if (whole && modifiers.minimal)
     whole = std::make_shared<const Lts>(cantFail(minimized(*whole, Equivalence::Weak, Budget())));
-  if (lowering.limit() != Budget::Limit::None ||
-      (!whole && (!hasParts || modifiers.minimal) && !(whole = lowering.ltsNamed(name))))
-    return std::nullopt;
+  if (!whole && (!hasParts || modifiers.minimal) && !(whole = lowering.ltsNamed(name)))
+    return whole.failure();
   SystemVersion version{whole ? networkOfOne(whole) : *network, {}, {}, {}};
   version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
   if (version.error.verdict != "unknown")
     return version;
-  lowering.setLimit(budget.causeOfFailure());
-  return std::nullopt;
+  return LoweringFailure::outOf(budget);
 }
 
 bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {

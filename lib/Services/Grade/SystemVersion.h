@@ -12,9 +12,8 @@ namespace tenon {
 constexpr uint64_t FewStates = 100'000, ManyStates = uint64_t(1) << 20;
 
 struct SystemVersion {
-  /// Returns nothing after an error or at a limit, which the lowering tells.
-  static std::optional<SystemVersion> lower(const EngineTable &engines, llvm::StringRef name, Lowering &lowering);
-  /// Sets `visible` if the product has at most so many states. A limit of the budget is told to the lowering.
+  static Lowered<SystemVersion> lower(const EngineTable &engines, llvm::StringRef name, Lowering &lowering);
+  /// Sets `visible` if the product has at most so many states, and fits the budget of the lowering.
   bool compose(uint64_t maxStates, Lowering &lowering);
   /// Sets `visible` if compositional minimization gets there with bounded work.
   void minimize(bool isWeak, const Budget &budget);

@@ -27,16 +27,16 @@ static std::string alphabetText(const Alphabet &alphabet) {
 }
 
 /// In an editor there is no option to raise it.
-static std::string whyNot(const Lowering &lowering, double seconds) {
+static std::string whyNot(const LoweringFailure &failure, double seconds) {
   std::string text;
-  switch (lowering.limit()) {
+  switch (failure.limit) {
   case Budget::Limit::Time:
     raw_string_ostream(text) << "that takes longer than " << format("%g", seconds) << " s";
     return text;
   case Budget::Limit::Memory:
     return "that takes too much memory";
   default:
-    return lowering.describeLimit();
+    return failure.reason;
   }
 }
 
@@ -48,8 +48,8 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   DiagnosticEngine ignored(snapshot.parsed.sources());
   Lowering lowering(model, ignored, budget, snapshot.options.workspace.sema.language);
   lowering.setMaxStates(snapshot.options.workspace.maxStates);
-  std::optional<Network> network = lowering.network(definition);
-  LtsRef lts = network ? lowering.lts(definition) : nullptr;
+  Lowered<Network> network = lowering.network(definition);
+  LoweredLts lts = network ? lowering.lts(definition) : network.failure();
   if (lts) {
     std::string text = countOf(lts->stateCount(), "state") + ", " + countOf(lts->transitionCount(), "transition");
     if (size_t errors = lts->errorTransitionCount())
@@ -60,7 +60,8 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   }
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
-  std::string reason = "Too large to be composed by the way: " + whyNot(lowering, snapshot.options.lookSeconds) + ".";
+  std::string reason =
+      "Too large to be composed by the way: " + whyNot(lts.failure(), snapshot.options.lookSeconds) + ".";
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();

@@ -229,7 +229,6 @@ void Runs::write(const Answer &result, size_t number, json::OStream &json) {
       json.attribute("result", static_cast<int64_t>(number));
       writeOne(result, run, missing, json);
     });
-    systems.theLowering().setLimit(Budget::Limit::None);
   };
   for (const TerminalSetReport &set : result.terminalSets().take_front(MaxSets))
     add(set.run, set.missing);

@@ -27,18 +27,18 @@ bool Systems::hasLargeParts(const SystemModel &data) {
          !lowering.hasSmallParts(data, *options.maxPartTransitions);
 }
 
-std::optional<Network> Systems::network(StringRef name) {
+Lowered<Network> Systems::network(StringRef name) {
   const SystemModel *data = model().findSystem(name);
   if (data && (!whyInfinite(*data).empty() || hasLargeParts(*data)))
     return std::nullopt;
   return lowering.networkNamed(name);
 }
 
-std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property) {
+Lowered<ProgramSystem> Systems::program(StringRef name, StringRef property) {
   const SystemModel *data = model().findSystem(name);
   if (!data || prefersLabels(*data, lowering))
     return std::nullopt;
-  std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+  Lowered<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())
     return system;
 
@@ -51,8 +51,8 @@ std::optional<ProgramSystem> Systems::program(StringRef name, StringRef property
       bound = goal->observer;
   if (!bound && model().findObserver(property))
     return std::nullopt;
-  if (!addMonitor(*system, *data, property, bound, lowering))
-    return std::nullopt;
+  if (LoweredInPlace watched = addMonitor(*system, *data, property, bound, lowering); !watched)
+    return watched.failure();
   return system;
 }
 
@@ -79,10 +79,8 @@ std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, S
                       isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
 }
 
-std::string Systems::limitReason() {
-  std::string reason = lowering.limit() == Budget::Limit::None ? "it has errors" : lowering.describeLimit();
-  lowering.setLimit(Budget::Limit::None);
-  return reason;
+static std::string whyLeftOut(const LoweringFailure &failure) {
+  return failure.isLimit() ? failure.reason : "it has errors";
 }
 
 Systems::Place Systems::place(std::optional<size_t> automaton) const {
@@ -94,14 +92,14 @@ Systems::Place Systems::place(std::optional<size_t> automaton) const {
 Systems::Place Systems::place(const DefinitionRef &definition) {
   if (definition.kind == DefinitionKind::Component) {
     StringRef name = model().definitionName(definition);
-    std::optional<ProgramSystem> alone = program(name);
+    Lowered<ProgramSystem> alone = program(name);
     if (!alone || alone->components.empty())
-      return {std::nullopt, limitReason()};
+      return {std::nullopt, whyLeftOut(alone.failure())};
     return place(add(*alone, 0, name));
   }
-  LtsRef lts = lowering.lts(definition);
+  LoweredLts lts = lowering.lts(definition);
   if (!lts)
-    return {std::nullopt, limitReason()};
+    return {std::nullopt, whyLeftOut(lts.failure())};
   if (lts->stateCount() > options.maxStates)
     return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states; --max-states allows " +
                               std::to_string(options.maxStates)};
@@ -251,8 +249,8 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
     if (nesting > MaxLevels && !asked.contains(name))
       return json.attribute("reason",
                             "the page is full of nested composites; --system " + utf8(name) + " asks for this one");
-    std::optional<ProgramSystem> data = program(name);
-    std::optional<Network> parts = network(name);
+    Lowered<ProgramSystem> data = program(name);
+    Lowered<Network> parts = network(name);
     if (const SystemModel *source = model().findSystem(name))
       for (const SystemLeaf &leaf : source->leaves)
         nesting += leaf.operations.size();
@@ -269,7 +267,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       writeNetwork(*parts, json);
       json.attribute("stepping", steppingOf(*parts));
     } else {
-      json.attribute("reason", limitReason());
+      json.attribute("reason", whyLeftOut(data.failure().isLimit() ? data.failure() : parts.failure()));
       return;
     }
     writeMonitors(name, data ? nullptr : &*parts, json);

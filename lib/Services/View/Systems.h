@@ -21,9 +21,9 @@ public:
   void write(llvm::ArrayRef<Answer> results, llvm::json::OStream &json);
 
   /// A composite, DEFAULT or any definition as a network; nothing if it has data of any size, or at a limit.
-  std::optional<Network> network(llvm::StringRef name);
+  Lowered<Network> network(llvm::StringRef name);
   /// A system with data as programs. `property`: what watches it, if it is to be watched and can be.
-  std::optional<ProgramSystem> program(llvm::StringRef name, llvm::StringRef property = {});
+  Lowered<ProgramSystem> program(llvm::StringRef name, llvm::StringRef property = {});
   /// The LTS of a definition as a property of the network; null if it is none.
   LtsRef property(llvm::StringRef name, const Network &network);
 
@@ -51,7 +51,6 @@ private:
   Place place(const DefinitionRef &definition);
   Place place(std::optional<size_t> automaton) const;
   Place composition(llvm::StringRef name, const Network &network);
-  std::string limitReason();
 
   Lowering &lowering;
   Automata &automata;

@@ -83,31 +83,33 @@ std::unique_ptr<Animation> Workspace::animateComposedFirst(StringRef system) {
   return programs ? animateWithSolver(std::move(*programs)) : nullptr;
 }
 
-std::unique_ptr<Animation> Workspace::animate(StringRef system, const Run *run) {
-  std::unique_ptr<Animation> animation = animateUnwatched(system, run);
+OrFailure<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const Run *run) {
+  OrFailure<std::unique_ptr<Animation>> animation = animateUnwatched(system, run);
   if (animation)
     animation->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
   return animation;
 }
 
-std::unique_ptr<Animation> Workspace::animateUnwatched(StringRef system, const Run *run) {
+OrFailure<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef system, const Run *run) {
   const SystemModel *data = model().findSystem(system);
   if (data &&
       (run ? run->programs && (!run->network || !prefersLabels(*data, *lowered)) : !prefersLabels(*data, *lowered))) {
-    std::optional<ProgramSystem> programs = lowerSystem(*data, *lowered);
+    Lowered<ProgramSystem> programs = lowerSystem(*data, *lowered);
     if (!programs)
-      return nullptr;
+      return programs.failure();
     for (auto [number, program] : enumerate(programs->components))
       for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
         location.name = local;
     return animateWithSolver(std::move(*programs));
   }
-  std::optional<Network> network = lowered->networkNamed(system);
+  Lowered<Network> network = lowered->networkNamed(system);
+  if (!network)
+    return network.failure();
   // Under priority, a property with silent steps has watched the composed system.
-  if (ArrayRef<Component> own = run && network ? run->partOf(*network) : ArrayRef<Component>();
+  if (ArrayRef<Component> own = run ? run->partOf(*network) : ArrayRef<Component>();
       own.size() == 1 && own.front().name == system)
     network = networkOfOne(own.front().lts);
-  return network ? tenon::animate(std::move(*network), &*lowered) : nullptr;
+  return tenon::animate(std::move(*network), &*lowered);
 }
 
 //===----------------------------------------------------------------------===//

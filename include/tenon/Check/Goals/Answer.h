@@ -170,6 +170,7 @@ struct Answer {
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
   bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
+  bool isUnlowered = false;           ///< It is unknown because lowering has reached a limit.
   std::string fairness;               ///< Formulas: `weak`, or what the goal has after `fair`; else empty.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;

@@ -59,8 +59,8 @@ private:
   CheckKind kindOf(const Question &question) const;
 
   /// The network to explore; its `property` modifier takes effect.
-  std::optional<Network> networkOf(std::optional<DefinitionRef> definition);
-  std::optional<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  Lowered<Network> networkOf(std::optional<DefinitionRef> definition);
+  Lowered<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
   /// The same, if the system has several components that are not too large as transition systems.
   std::optional<Network> divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
@@ -81,7 +81,8 @@ private:
   void add(const Question &question, Answer result);
   void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
-  void addLimit(const Question &question);
+  void addLimit(const Question &question, const LoweringFailure &failure);
+  void addLimit(const Question &question, CheckKind kind, llvm::StringRef property, const LoweringFailure &failure);
 
   // StateGoals.cpp
   /// dispatch(), with what invariants, targets and `errorfree` need before and after it.
@@ -120,7 +121,7 @@ private:
                      const Finding *known = nullptr);
   /// `parts` gives the network of the components. It is not asked where a graph is needed or better.
   void checkFormula(const Question &question, const AssertionModel &assertion,
-                    llvm::function_ref<std::optional<Network>()> parts);
+                    llvm::function_ref<Lowered<Network>()> parts);
   void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
   /// The task for a search of this system.
   Task taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;

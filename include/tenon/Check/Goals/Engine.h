@@ -11,6 +11,7 @@
 #include "tenon/Check/Certify/Certify.h"
 #include "tenon/Check/Goals/Question.h"
 #include "tenon/Core/Ltl/Buchi.h"
+#include "tenon/Lower/Lowered.h"
 
 #include <variant>
 
@@ -64,9 +65,9 @@ struct Task {
 };
 
 /// What an engine has found. A search gives the result that fits the aim, which the checker describes and certifies.
-/// An engine with evidence of its own gives a whole answer. There is neither if the system could not be lowered.
+/// An engine with evidence of its own gives a whole answer. If the system could not be lowered, it says why.
 struct Finding {
-  std::variant<std::monostate, SafetySearch, ProgressSearch, AcceptanceSearch, Answer> found;
+  std::variant<LoweringFailure, SafetySearch, ProgressSearch, AcceptanceSearch, Answer> found;
   Budget::Limit limit = Budget::Limit::None; ///< Why it has stopped early, if it has.
   std::vector<std::string> notes = {};       ///< For the user: what was made use of, or why a method does not apply.
   /// The search was shared, and this process alone has no room for a search of the same states for liveness.

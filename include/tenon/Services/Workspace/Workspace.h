@@ -78,8 +78,8 @@ public:
   std::optional<Answer> synthesize(const CompositeModel &controller);
 
   /// Begins to step through a system, with the watchersOf() it. With `run`, which is one of that system, the animation
-  /// can follow() it. Returns null after an error, or at a limit of the lowering.
-  std::unique_ptr<Animation> animate(llvm::StringRef system, const Run *run = nullptr);
+  /// can follow() it.
+  OrFailure<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
   /// The same with each nested composition of processes as one component, as in runs that early releases saved.
   std::unique_ptr<Animation> animateComposedFirst(llvm::StringRef system);
 
@@ -96,7 +96,7 @@ public:
 
 private:
   llvm::StringRef path() const;
-  std::unique_ptr<Animation> animateUnwatched(llvm::StringRef system, const Run *run);
+  OrFailure<std::unique_ptr<Animation>> animateUnwatched(llvm::StringRef system, const Run *run);
 
   const WorkspaceOptions settings;
   const Budget &budget;
