@@ -177,7 +177,7 @@ Measurement checkByRule(const Handshake &pair, const Specification &specificatio
   options.rule = Rule::Simulation;
   Measurement m;
   m.figures[Base] = Budget::residentBytes();
-  Answer result = llvm::cantFail(verify(pair.network, pair.operands, "S", s, options, budget));
+  RuleEvidence result = llvm::cantFail(verify(pair.network, pair.operands, "S", s, options, budget));
   expect(result.verdict == (specification.isValid ? Verdict::Holds : Verdict::Violated));
   if (specification.isValid)
     m.figures[States] = result.assumptions.front().automaton.states;

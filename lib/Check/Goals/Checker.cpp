@@ -187,7 +187,8 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
 
 void Checker::credit(Answer &result, const Finding &finding) const {
   result.answeredBy = finding.engine;
-  if (finding.engine && !std::holds_alternative<Answer>(finding.found))
+  // The engines that read only programs are one method together, which has a name only if it was asked for.
+  if (finding.engine && finding.engine->input != Engine::Input::Programs)
     result.method = options.engines->labelOf(*finding.engine);
   append_range(result.notes, finding.notes);
   if (result.verdict == Verdict::Unknown)
@@ -263,7 +264,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
                                  : certifyAbsence(network, fault, lowering.theBudget(), options.maxCertifiedMoves));
     }
   } else {
-    result = std::get<Answer>(finding.found);
+    result = answerFrom(std::get<ProgramEvidence>(finding.found));
     if (finding.certificate)
       setCertified(result, finding.certificate(lowering.theBudget()));
   }
@@ -469,11 +470,14 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
       return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
     if (!finding)
       return fallBack(question, definition, engine->refusal(finding.takeError()));
-    auto *result = std::get_if<Answer>(&finding->found);
-    if (!result)
-      return addLimit(question, std::get<LoweringFailure>(finding->found));
-    result->answeredBy = finding->engine;
-    return add(question, std::move(*result));
+    if (const auto *failure = std::get_if<LoweringFailure>(&finding->found))
+      return addLimit(question, *failure);
+    auto *proof = std::get_if<RuleEvidence>(&finding->found);
+    Answer result =
+        proof ? answerFrom(std::move(*proof), question.system, question.property)
+              : answerFrom(std::get<InterfaceEvidence>(std::move(finding->found)), question.system, question.property);
+    result.answeredBy = finding->engine;
+    return add(question, std::move(result));
   }
   if (!question.aim)
     return checkDefaults(question, definition);

@@ -8,9 +8,17 @@ using namespace llvm;
 
 namespace tenon {
 
+const Claim *Finding::claim() const {
+  if (const auto *programs = std::get_if<ProgramEvidence>(&found))
+    return programs;
+  if (const auto *rule = std::get_if<RuleEvidence>(&found))
+    return rule;
+  return std::get_if<InterfaceEvidence>(&found);
+}
+
 Verdict Finding::verdict() const {
-  if (const auto *answer = std::get_if<Answer>(&found))
-    return answer->verdict;
+  if (const Claim *own = claim())
+    return own->verdict;
   const auto *safety = std::get_if<SafetySearch>(&found);
   const auto *progress = std::get_if<ProgressSearch>(&found);
   const auto *formula = std::get_if<AcceptanceSearch>(&found);

@@ -27,8 +27,8 @@ struct SystemProofs {
   bool hasTriedAll = false;
 
   void keep(Finding finding, bool isDeadlock, ArrayRef<std::string> watching) {
-    const auto *answer = std::get_if<Answer>(&finding.found);
-    if (finding.verdict() != Verdict::Holds || !answer || answer->invariant())
+    const auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+    if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant)
       return;
     finding.work = 0;
     finding.notes.clear();

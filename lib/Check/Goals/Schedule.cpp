@@ -231,8 +231,8 @@ bool Tournament::mayWin(const Contestant &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
   if (winner || !finding || !isDecisive(*finding))
     return false;
-  const auto *answer = std::get_if<Answer>(&finding->found);
-  return !task.needsCertificate || finding->certificate || (answer && answer->certified) ||
+  const Claim *claim = finding->claim();
+  return !task.needsCertificate || finding->certificate || (claim && claim->certified) ||
          finding->verdict() != Verdict::Holds;
 }
 
@@ -434,7 +434,7 @@ Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, co
     return attempt;
   Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = toString(attempt.takeError())};
   if (task.programs)
-    finding.found.emplace<Answer>().reason = finding.reason;
+    finding.found.emplace<ProgramEvidence>().reason = finding.reason;
   else if (std::holds_alternative<SafetyAim>(task.aim))
     finding.found.emplace<SafetySearch>().limit = finding.limit;
   else if (std::holds_alternative<FormulaAim>(task.aim))

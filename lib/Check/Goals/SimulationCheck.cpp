@@ -52,10 +52,10 @@ static std::vector<ActionTree> unfolded(const SpelledTree &tree, TreeId root, bo
   return result;
 }
 
-void reportTree(const SpelledTree &tree, Answer &result) {
+std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
   size_t left = MostLetters;
   bool isWhole = tree.store.letterCount(tree.root) <= MostLetters;
-  result.tree = unfolded(tree, tree.root, isWhole, left);
+  return unfolded(tree, tree.root, isWhole, left);
 }
 
 /// What is to be explored. `property` and `deterministic` change a composite's behavior, so that it has to be composed.
@@ -116,7 +116,7 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
     found.verdict = search.simulated ? Verdict::Holds : Verdict::Violated;
     if (!search.simulated) {
       found.reason = left.title + " can do this tree, and " + right.title + " cannot";
-      reportTree(search.tree, found);
+      found.tree = unfoldTree(search.tree);
     }
     found.seconds = watch.seconds();
     if (certify)

@@ -124,13 +124,13 @@ static std::optional<Run> dataRunToError(const SystemModel &data, const Answer *
     return std::nullopt;
   auto look = [&](uint64_t maxStates, uint64_t maxSets) {
     Task task{.aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets};
-    return std::get<Answer>(decide(task, engines, lowering.theBudget()).found);
+    return std::get<ProgramEvidence>(decide(task, engines, lowering.theBudget()).found);
   };
-  Answer answer = look(known ? UINT64_MAX : UnaskedStates, 0);
+  ProgramEvidence found = look(known ? UINT64_MAX : UnaskedStates, 0);
   // Single states give up early where a value has too many choices.
-  if (answer.verdict == Verdict::Unknown && answer.statistics.states < UnaskedStates)
-    answer = look(0, FewSets);
-  return answer.counterexample;
+  if (found.verdict == Verdict::Unknown && found.statistics.states < UnaskedStates)
+    found = look(0, FewSets);
+  return found.counterexample;
 }
 
 static std::optional<Run> runToError(StringRef name, const Answer *checked, Lowering &lowering,

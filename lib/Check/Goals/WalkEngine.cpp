@@ -84,8 +84,7 @@ private:
     bool takesTurns = task.lowering && task.method.engine != this;
     std::optional<ProgramRun> found =
         walks.run(how.maxWork, how.mayTire, takesTurns ? &task.lowering->theBudget() : nullptr);
-    Answer result;
-    result.method = name;
+    ProgramEvidence result;
     result.statistics = walks.counts().statistics();
     if (!found) {
       Budget::Limit limit = budget.exceeded();

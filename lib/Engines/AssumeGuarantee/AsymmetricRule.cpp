@@ -20,7 +20,7 @@ namespace {
 class AsymmetricRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<Answer> run();
+  Expected<RuleEvidence> run();
 
 private:
   Error order();
@@ -239,7 +239,7 @@ Error AsymmetricRule::checkGiven() {
   return Error::success();
 }
 
-Expected<Answer> AsymmetricRule::run() {
+Expected<RuleEvidence> AsymmetricRule::run() {
   if (Error error = order())
     return error;
   if (Error error = composeSides())
@@ -272,7 +272,8 @@ Expected<Answer> AsymmetricRule::run() {
   return result;
 }
 
-Expected<Answer> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                           const Budget &budget) {
   return AsymmetricRule(system, options, budget).run();
 }
 

@@ -15,7 +15,7 @@ namespace {
 class CircularRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<Answer> run();
+  Expected<RuleEvidence> run();
 
 private:
   void reportProof(const CircularResult &found);
@@ -53,7 +53,7 @@ static std::optional<SafetySearch::Finding> findNearViolation(const Network &who
   return searchSafety(whole, {.wantDeadlock = false, .maxStates = most}, budget).error;
 }
 
-Expected<Answer> CircularRule::run() {
+Expected<RuleEvidence> CircularRule::run() {
   if (options.rule == Rule::Circular && decomposition.sides.size() > 2)
     return createStringError("circular is for a system of two sides; this one has " +
                              Twine(decomposition.sides.size()) + " (--split divides it, nway takes them all)");
@@ -88,7 +88,8 @@ Expected<Answer> CircularRule::run() {
   return result;
 }
 
-Expected<Answer> applyCircularRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
+                                         const Budget &budget) {
   return CircularRule(system, options, budget).run();
 }
 

@@ -48,7 +48,7 @@ public:
   }
 
   /// The first conjecture that has all traces of the component, and is enough for the proof or has no others.
-  Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, Answer &result) {
+  Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, RuleEvidence &result) {
     // Traces do not tell of failures where nothing is accepted any more, nor that a crash ends the operations.
     if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) ||
         (any_of(part.transitions, isOfferedOperation) && any_of(part.locations, std::mem_fn(&ProgramLocation::end))))
@@ -110,11 +110,8 @@ public:
         budget(lowering.theBudget()), system(*model.findSystem(question.system)) {}
 
   /// Without assumptions, they are learned.
-  std::optional<Answer> run(ArrayRef<const ComponentModel *> given) {
-    result.kind = CheckKind::Safety;
-    result.system = question.system;
-    result.property = question.property;
-    result.method = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
+  std::optional<RuleEvidence> run(ArrayRef<const ComponentModel *> given) {
+    result.rule = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
     LoweredInPlace lowered = lower();
     if (lowered.failure().isLimit())
       leaveOpen(lowered.failure().reason);
@@ -131,8 +128,8 @@ private:
 
   LoweredInPlace lower() {
     bool hasProperty = question.aim != Goal::Kind::ErrorFree;
-    if (hasProperty && !model.findObserver(result.property) && !model.findDefinition(result.property)) {
-      refuse("assumptions are for properties and observers, and '" + result.property + "' is neither");
+    if (hasProperty && !model.findObserver(question.property) && !model.findDefinition(question.property)) {
+      refuse("assumptions are for properties and observers, and '" + question.property + "' is neither");
       return std::nullopt;
     }
     Lowered<SystemParts> lowered = lowerParts(system, lowering);
@@ -142,14 +139,15 @@ private:
     whole = std::move(*joined);
     whole.reading = question.meaning.reading;
     if (hasProperty)
-      if (LoweredInPlace watched = addMonitor(whole, system, result.property, question.observer(), lowering); !watched)
+      if (LoweredInPlace watched = addMonitor(whole, system, question.property, question.observer(), lowering);
+          !watched)
         return watched;
     // The traces that an assumption has to have are those that count under this monitor.
     for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
       for (auto [location, same] : zip(part.locations, joinedPart.locations))
         location.accepting = same.accepting;
     parts = assumed = std::move(*lowered);
-    if (model.findObserver(result.property) && !checkMonitorConstraints(whole, lowering.theDiagnostics(), budget))
+    if (model.findObserver(question.property) && !checkMonitorConstraints(whole, lowering.theDiagnostics(), budget))
       return std::nullopt;
     return IsLowered;
   }
@@ -259,7 +257,7 @@ private:
     if (!answer.run)
       return;
     result.counterexample = runOf(whole, *answer.run);
-    if (result.counterexample->culprit != result.property)
+    if (result.counterexample->culprit != question.property)
       result.reason = "the system itself reaches ERROR, in " + result.counterexample->culprit;
     if (options.certify)
       result.certified = !answer.run->replay.problem && answer.run->replay.isViolation;
@@ -382,13 +380,13 @@ private:
   std::vector<size_t> all = leavesWith([](const SystemLeaf &) { return true; });
   SystemParts parts, assumed; ///< As they are written, and with assumptions in the place of some.
   ProgramSystem whole;
-  Answer result;
+  RuleEvidence result;
 };
 
 } // namespace
 
-std::optional<Answer> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                     ArrayRef<const ComponentModel *> given) {
+std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
+                                           ArrayRef<const ComponentModel *> given) {
   return DataRule(question, lowering, options).run(given);
 }
 

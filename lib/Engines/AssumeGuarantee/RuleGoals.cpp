@@ -157,7 +157,7 @@ AssumptionReport describeIn(const Network &network, const Lts &assumption, std::
   return describe(network.seenAs.empty() ? assumption : withNames(assumption, network), std::move(about));
 }
 
-static void nameAssumptions(Answer &result, const Network &network) {
+static void nameAssumptions(RuleEvidence &result, const Network &network) {
   for (AssumptionReport &report : result.assumptions)
     if (report.lts && !network.seenAs.empty())
       report = describeIn(network, *report.lts, report.about);
@@ -197,7 +197,7 @@ public:
     own.jobs = task.jobs;
     own.certify = task.certify;
     if (takesData(task)) {
-      std::optional<Answer> result = verifyWithData(question, lowering, own);
+      std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
     Lowered<WatchedSystem> system;
@@ -208,7 +208,7 @@ public:
     own.allowsEnd = isDeclaredProperty(question.property, lowering.theModel());
     if (question.assumption)
       own.assumption = withRules(*question.assumption, system->network);
-    Expected<Answer> result =
+    Expected<RuleEvidence> result =
         verify(system->network, system->operands, question.property, system->monitor, own, budget);
     if (!result && !task.method.isBinding)
       return result.takeError();

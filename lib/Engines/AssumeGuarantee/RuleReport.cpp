@@ -85,7 +85,7 @@ Expected<LtsRef> RuleApplication::composeAllSides(std::vector<LtsRef> &sides) {
   return decomposition.property;
 }
 
-Answer RuleApplication::outOfBudget(Error error) {
+RuleEvidence RuleApplication::outOfBudget(Error error) {
   consumeError(std::move(error));
   result.reason = budget.describe(budget.causeOfFailure());
   return result;

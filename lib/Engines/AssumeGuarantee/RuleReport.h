@@ -45,8 +45,8 @@ protected:
   /// Composes each side, without ERROR, and returns the property together with what watches for their ERROR.
   llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
 
-  /// The answer if a composition has failed because the budget has ended.
-  Answer outOfBudget(llvm::Error error);
+  /// The evidence if a composition has failed because the budget has ended.
+  RuleEvidence outOfBudget(llvm::Error error);
   /// It holds, but the certificate does not fit the budget.
   void reportUncertified();
   /// Whether no composition in the list can come to ERROR, by the interpreter that knows nothing of learners and
@@ -62,18 +62,18 @@ protected:
   const VerifyOptions &options;
   const Budget &budget;
   std::vector<LabelId> errorLabels; ///< Those that withoutError() has made.
-  Answer result;
+  RuleEvidence result;
 };
 
-/// The rules. Their answers lack what verify() fills in.
-llvm::Expected<Answer> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                           const Budget &budget);
-llvm::Expected<Answer> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
-                                          const Budget &budget);
-llvm::Expected<Answer> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
-                                         const Budget &budget);
-llvm::Expected<Answer> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
-                                           const Budget &budget);
+/// The rules. Their evidence lacks what verify() fills in.
+llvm::Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                 const Budget &budget);
+llvm::Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                                const Budget &budget);
+llvm::Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
+                                               const Budget &budget);
+llvm::Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
+                                                 const Budget &budget);
 
 } // namespace tenon
 

@@ -25,7 +25,7 @@ namespace {
 class SimulationRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<Answer> run();
+  Expected<RuleEvidence> run();
 
 private:
   Error composeSides();
@@ -198,10 +198,10 @@ void SimulationRule::reportTreeViolation(const TreeAssumption &found) {
     result.certified = replays(checked, tree) && replays(covered, tree) && !replays(specification, tree);
   for (std::string &letter : tree.letters)
     letter = nameOfRule(letter);
-  reportTree(tree, result);
+  result.tree = unfoldTree(tree);
 }
 
-Expected<Answer> SimulationRule::run() {
+Expected<RuleEvidence> SimulationRule::run() {
   if (Error error = composeSides()) {
     if (budget.exceeded() == Budget::Limit::None)
       return error;
@@ -222,7 +222,8 @@ Expected<Answer> SimulationRule::run() {
   return result;
 }
 
-Expected<Answer> applySimulationRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
+                                           const Budget &budget) {
   return SimulationRule(system, options, budget).run();
 }
 

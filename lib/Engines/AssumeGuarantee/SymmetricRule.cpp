@@ -16,7 +16,7 @@ namespace {
 class SymmetricRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
-  Expected<Answer> run();
+  Expected<RuleEvidence> run();
 
 private:
   Error composeSides();
@@ -52,7 +52,7 @@ void SymmetricRule::certifyProof() {
   certifyPremises(std::move(premises));
 }
 
-Expected<Answer> SymmetricRule::run() {
+Expected<RuleEvidence> SymmetricRule::run() {
   if (Error error = composeSides())
     return outOfBudget(std::move(error));
   SymmetricResult found = learnSymmetricAssumptions(problem, options.learning, budget);
@@ -76,7 +76,8 @@ Expected<Answer> SymmetricRule::run() {
   return result;
 }
 
-Expected<Answer> applySymmetricRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget) {
+Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
+                                          const Budget &budget) {
   return SymmetricRule(system, options, budget).run();
 }
 

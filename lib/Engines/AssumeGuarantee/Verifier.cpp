@@ -4,8 +4,6 @@
 
 #include "RuleReport.h"
 
-#include "tenon/Support/Stopwatch.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -28,7 +26,8 @@ StringRef ruleSummary(Rule rule) {
   return RuleWords[static_cast<size_t>(rule)].second;
 }
 
-static Expected<Answer> apply(const Decomposition &decomposition, const VerifyOptions &options, const Budget &budget) {
+static Expected<RuleEvidence> apply(const Decomposition &decomposition, const VerifyOptions &options,
+                                    const Budget &budget) {
   if (decomposition.sides.size() < 2) {
     bool hasParts = decomposition.whole.components.size() > 2; // The property is one.
     return createStringError(hasParts
@@ -50,9 +49,8 @@ static Expected<Answer> apply(const Decomposition &decomposition, const VerifyOp
   llvm_unreachable("all rules are covered");
 }
 
-Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, StringRef property, const LtsRef &monitor,
-                        const VerifyOptions &options, const Budget &budget) {
-  Stopwatch watch;
+Expected<RuleEvidence> verify(const Network &network, ArrayRef<Operand> operands, StringRef property,
+                              const LtsRef &monitor, const VerifyOptions &options, const Budget &budget) {
   Split split = options.split;
   split.leaves |= options.rule == Rule::NWay;
   bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
@@ -61,14 +59,11 @@ Expected<Answer> verify(const Network &network, ArrayRef<Operand> operands, Stri
   Expected<Decomposition> decomposition = decompose(network, operands, property, monitor, split);
   if (!decomposition)
     return decomposition.takeError();
-  Expected<Answer> result = apply(*decomposition, options, budget);
+  Expected<RuleEvidence> result = apply(*decomposition, options, budget);
   if (!result)
     return result.takeError();
-  result->kind = options.rule == Rule::Simulation ? CheckKind::Simulation : CheckKind::Safety;
-  result->system = decomposition->system;
-  result->property = decomposition->propertyName;
-  result->method = ruleName(options.rule).str();
-  result->seconds = watch.seconds();
+  result->rule = ruleName(options.rule);
+  result->isSimulation = options.rule == Rule::Simulation;
   return result;
 }
 

@@ -30,13 +30,10 @@ public:
   DataInterfaceTask(Lowering &modelLowering, const InterfaceQuestion &asked, const InterfaceOptions &chosen)
       : lowering(modelLowering), model(modelLowering.theModel()), budget(modelLowering.theBudget()), question(asked),
         options(chosen) {
-    result.kind = CheckKind::Interface;
-    result.method = "maymust";
-    result.system = model.definitionName(question.component).str();
-    result.property = question.property ? model.definitionName(*question.property).str() : question.observer;
+    result.technique = "maymust";
   }
 
-  std::optional<Answer> find();
+  std::optional<InterfaceEvidence> find();
 
 private:
   // The system and what is seen of it.
@@ -60,14 +57,16 @@ private:
   std::vector<std::string> lettersOf(const LetterAutomaton &automaton, const EnvironmentView &view) const;
   AutomatonReport write(const LetterAutomaton &automaton, const EnvironmentView &view, const std::string &name);
   std::string writeComponent(const LetterAutomaton &automaton, const std::string &name);
-  std::optional<Answer> unknown(std::string reason);
+  std::optional<InterfaceEvidence> unknown(std::string reason);
 
   Lowering &lowering;
   const Model &model;
   const Budget &budget;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  Answer result;
+  const std::string componentName = question.componentName(model).str(),
+                    propertyName = question.propertyName(model).str();
+  InterfaceEvidence result;
   std::optional<ProgramSystem> system;
   std::vector<VisibleLabel> visible;
   std::vector<LabelUse> uses; ///< By label of the view.
@@ -75,7 +74,7 @@ private:
 
 } // namespace
 
-std::optional<Answer> DataInterfaceTask::unknown(std::string reason) {
+std::optional<InterfaceEvidence> DataInterfaceTask::unknown(std::string reason) {
   result.verdict = Verdict::Unknown;
   result.reason = std::move(reason);
   return std::move(result);
@@ -86,7 +85,7 @@ std::optional<Answer> DataInterfaceTask::unknown(std::string reason) {
 //===----------------------------------------------------------------------===//
 
 LoweredInPlace DataInterfaceTask::lower() {
-  const SystemModel *data = model.findSystem(result.system);
+  const SystemModel *data = model.findSystem(componentName);
   if (data) {
     Lowered<ProgramSystem> open = lowerSystem(*data, lowering, {.isOpen = true});
     if (!open)
@@ -101,10 +100,10 @@ LoweredInPlace DataInterfaceTask::lower() {
     system.emplace();
     system->terms = std::make_shared<TermContext>();
     system->labels = model.labels;
-    system->components.push_back(programOf(*process, result.system));
+    system->components.push_back(programOf(*process, componentName));
   }
   system->reading = options.reading;
-  if (!result.property.empty())
+  if (!propertyName.empty())
     if (LoweredInPlace watched = addProperty(data); !watched)
       return watched;
   addForeignActions();
@@ -125,7 +124,7 @@ bool DataInterfaceTask::checkOpenOperations() {
         erase_if(component.transitions, [&](const ProgramTransition &t) { return t.action.label == label; });
     } else if ((callers.empty() || providers.empty()) && callers.size() + providers.size() > 1) {
       lowering.theDiagnostics()
-          .error(SMRange(), "several components of '" + result.system + "' share the operation '" +
+          .error(SMRange(), "several components of '" + componentName + "' share the operation '" +
                                 system->labels->text(label) + "' with the environment")
           .note("give each a prefix, so that an interface can tell them apart");
       return false;
@@ -138,7 +137,7 @@ LoweredInPlace DataInterfaceTask::addProperty(const SystemModel *data) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (!data) {
     if (!question.property) {
-      diagnostics.error(SMRange(), "'" + result.system + "' has no data that '" + result.property + "' could watch");
+      diagnostics.error(SMRange(), "'" + componentName + "' has no data that '" + propertyName + "' could watch");
       return std::nullopt;
     }
     LoweredLts property = lowering.lts(*question.property);
@@ -147,7 +146,7 @@ LoweredInPlace DataInterfaceTask::addProperty(const SystemModel *data) {
     system->monitor = monitorOf(*property, *system->terms);
     return IsLowered;
   }
-  LoweredInPlace watched = addMonitor(*system, *data, result.property, nullptr, lowering);
+  LoweredInPlace watched = addMonitor(*system, *data, propertyName, nullptr, lowering);
   return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : std::nullopt;
 }
 
@@ -218,15 +217,15 @@ LoweredInPlace DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
   bool isPart = false;
   for (const SystemModel &listed : model.systems) {
     const SystemModel &composite = listed.isPending ? *model.findSystem(listed.name) : listed;
-    auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == result.system; };
-    if (composite.name == result.system || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))
+    auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == componentName; };
+    if (composite.name == componentName || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))
       continue;
     Lowered<ProgramSystem> whole = lowerSystem(composite, lowering);
     if (!whole)
       return whole.failure();
     isPart = true;
     for (const Program &component : whole->components)
-      if (component.name != result.system)
+      if (component.name != componentName)
         for (LabelId rule : concat<const LabelId>(component.channels, component.events))
           labels.insert(whole->seenAs.contains(rule) ? whole->visible(rule) : rule);
   }
@@ -309,10 +308,10 @@ LoweredInPlace DataInterfaceTask::chooseLabels() {
     copy_if(all, std::back_inserter(chosen),
             [&](LabelId label) { return isLabelPrefix(prefix, system->labels->text(label)); });
     if (chosen.size() == before)
-      lowering.theDiagnostics().error(SMRange(), "no action of '" + Twine(result.system) + "' is '" + prefix +
+      lowering.theDiagnostics().error(SMRange(), "no action of '" + Twine(componentName) + "' is '" + prefix +
                                                      "' or begins with '" + prefix + ".'");
   }
-  InterfaceReport &report = result.evidence.emplace<InterfaceReport>();
+  InterfaceReport &report = result.report.emplace();
   for (LabelId label : all) {
     bool isVisible = is_contained(chosen, label);
     (isVisible ? report.alphabet : report.internal).push_back(system->labels->text(label).str());
@@ -458,12 +457,12 @@ void DataInterfaceTask::certify(const MayMustInterface &found, const OpenProgram
 }
 
 void DataInterfaceTask::describe(const MayMustInterface &found, const EnvironmentView &view) {
-  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
+  InterfaceReport &report = *result.report;
   for (const PredicateAbstraction::Predicate &predicate : found.predicates)
     report.predicates.push_back({view.program().places[predicate.place].name, view.text(predicate.condition)});
   result.membershipQueries = found.statistics.membershipQueries;
   result.equivalenceQueries = found.statistics.equivalenceQueries;
-  std::string name = freshInterfaceName(model, result.system);
+  std::string name = freshInterfaceName(model, componentName);
   if (!found.environments) {
     result.verdict = Verdict::Unknown;
     result.reason = found.reason;
@@ -485,7 +484,7 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
     report.verdict = "false";
     report.permissive = "proved";
     result.verdict = Verdict::Violated;
-    result.reason = "in every environment: " + result.system + " comes to ERROR by itself";
+    result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
     return showFailure();
   }
   bool isFree = *found.environments == Environments::All;
@@ -526,7 +525,7 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
   return true;
 }
 
-std::optional<Answer> DataInterfaceTask::find() {
+std::optional<InterfaceEvidence> DataInterfaceTask::find() {
   LoweredInPlace prepared = lower();
   if (prepared)
     prepared = chooseLabels();
@@ -561,8 +560,8 @@ std::optional<Answer> DataInterfaceTask::find() {
   return std::move(result);
 }
 
-std::optional<Answer> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                        const InterfaceOptions &options) {
+std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                                   const InterfaceOptions &options) {
   return DataInterfaceTask(lowering, question, options).find();
 }
 

@@ -24,15 +24,10 @@ class InterfaceTask {
 public:
   InterfaceTask(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options)
       : lowering(lowering), model(lowering.theModel()), budget(lowering.theBudget()), question(question),
-        options(options) {
-    result.kind = CheckKind::Interface;
-    result.system = model.definitionName(question.component).str();
-    if (question.property)
-      result.property = model.definitionName(*question.property).str();
-  }
+        options(options) {}
 
-  std::optional<Answer> find();
-  std::optional<Answer> check(const Lts &given);
+  std::optional<InterfaceEvidence> find();
+  std::optional<InterfaceEvidence> check(const Lts &given);
 
 private:
   LoweredInPlace prepare(const Lts *given);
@@ -40,8 +35,8 @@ private:
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
   /// The result, or nullopt if there are diagnostics instead.
-  std::optional<Answer> unknown(const LoweringFailure &failure);
-  std::optional<Answer> unknown(Budget::Limit limit) { return unknown(LoweringFailure::at(limit, budget)); }
+  std::optional<InterfaceEvidence> unknown(const LoweringFailure &failure);
+  std::optional<InterfaceEvidence> unknown(Budget::Limit limit) { return unknown(LoweringFailure::at(limit, budget)); }
 
   void describe(const FoundInterface &found);
   void write(const Lts &interface);
@@ -57,7 +52,9 @@ private:
   const Budget &budget;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  Answer result;
+  const std::string componentName = question.componentName(model).str(),
+                    propertyName = question.propertyName(model).str();
+  InterfaceEvidence result;
   LtsRef component, property;
   LtsRef system; ///< Both composed.
   Alphabet alphabet;
@@ -69,12 +66,12 @@ static std::string plural(uint64_t count, StringRef noun) {
   return (Twine(count) + " " + noun + (count == 1 ? "" : "s")).str();
 }
 
-std::optional<Answer> InterfaceTask::unknown(const LoweringFailure &failure) {
+std::optional<InterfaceEvidence> InterfaceTask::unknown(const LoweringFailure &failure) {
   if (!failure.isLimit())
     return std::nullopt;
   result.verdict = Verdict::Unknown;
   result.reason = failure.reason;
-  result.evidence = {};
+  result.report.reset();
   return std::move(result);
 }
 
@@ -108,14 +105,14 @@ void InterfaceTask::warnOfForeignProperty() const {
   auto isShared = [&](LabelId label) { return component->alphabet().contains(label); };
   if (none_of(property->alphabet().labels(), isShared))
     lowering.theDiagnostics().warning(Warning::AbsentAction, SMRange(),
-                                      "property '" + result.property + "' has no action of '" + result.system + "'");
+                                      "property '" + propertyName + "' has no action of '" + componentName + "'");
 }
 
 void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *given) {
   for (Action action = 1; given && options.alphabet.empty() && action <= given->alphabet().size(); ++action)
     visible.push_back(model.labels->intern(given->alphabet().text(action)));
   alphabet = Alphabet(model.labels, std::move(visible));
-  InterfaceReport &report = result.evidence.emplace<InterfaceReport>();
+  InterfaceReport &report = result.report.emplace();
   for (Action letter = 1; letter <= alphabet.size(); ++letter)
     report.alphabet.push_back(alphabet.text(letter).str());
   for (Action action = 1; action <= system->alphabet().size(); ++action)
@@ -159,16 +156,16 @@ std::string freshInterfaceName(const Model &model, StringRef component) {
 
 void InterfaceTask::write(const Lts &interface) {
   AutomatonReport automaton;
-  automaton.name = freshInterfaceName(model, result.system);
+  automaton.name = freshInterfaceName(model, componentName);
   automaton.states = interface.stateCount();
   automaton.transitions = interface.transitionCount();
-  automaton.alphabet = std::get<InterfaceReport>(result.evidence).alphabet;
+  automaton.alphabet = result.report->alphabet;
   raw_string_ostream os(automaton.source);
   FspOptions fsp;
   fsp.property = fsp.readableNames = true;
   if (Error problem = writeFsp(interface, automaton.name, os, fsp))
     result.notes.push_back("the interface has no source: " + toString(std::move(problem)));
-  std::get<InterfaceReport>(result.evidence).automaton = std::move(automaton);
+  result.report->automaton = std::move(automaton);
 }
 
 std::vector<std::string> InterfaceTask::texts(ArrayRef<Action> word) const {
@@ -187,7 +184,7 @@ void InterfaceTask::setRun(ArrayRef<Action> run) {
 
 /// The verdict and a sentence.
 void InterfaceTask::describe(const FoundInterface &found) {
-  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
+  InterfaceReport &report = *result.report;
   report.safe = true;
   report.permissive = found.isProvedPermissive ? "proved" : "not refuted";
   result.verdict = Verdict::Holds;
@@ -200,7 +197,7 @@ void InterfaceTask::describe(const FoundInterface &found) {
     report.verdict = "false";
     report.safe = false;
     result.verdict = Verdict::Violated;
-    result.reason = "in every environment: " + result.system + " comes to ERROR by itself";
+    result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
     LtsBuilder nothing(alphabet);
     nothing.addState();
     WordSearch search = findWronglyAllowed(*system, nothing.build("nothing"), budget);
@@ -234,9 +231,9 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
   result.reason += "; it was not certified: " + budget.describe(budget.exceeded());
 }
 
-std::optional<Answer> InterfaceTask::find() {
+std::optional<InterfaceEvidence> InterfaceTask::find() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
-  result.method = learns ? "learn" : "construct";
+  result.technique = learns ? "learn" : "construct";
   if (LoweredInPlace prepared = prepare(nullptr); !prepared)
     return unknown(prepared.failure());
   FoundInterface found = learns ? learnInterface(*system, alphabet, options.learner, budget)
@@ -260,8 +257,8 @@ std::optional<Answer> InterfaceTask::find() {
 // Interfaces that are given
 //===----------------------------------------------------------------------===//
 
-std::optional<Answer> InterfaceTask::check(const Lts &given) {
-  result.method = "given";
+std::optional<InterfaceEvidence> InterfaceTask::check(const Lts &given) {
+  result.technique = "given";
   if (LoweredInPlace prepared = prepare(&given); !prepared)
     return unknown(prepared.failure());
   Expected<Lts> interface = asInterface(given, alphabet, budget);
@@ -272,7 +269,7 @@ std::optional<Answer> InterfaceTask::check(const Lts &given) {
     lowering.theDiagnostics().error(SMRange(), message);
     return std::nullopt;
   }
-  InterfaceReport &report = std::get<InterfaceReport>(result.evidence);
+  InterfaceReport &report = *result.report;
   report.verdict = "given";
   WordSearch allowed = findWronglyAllowed(*system, *interface, budget);
   if (allowed.limit != Budget::Limit::None)
@@ -337,8 +334,8 @@ static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &questio
   return false;
 }
 
-std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                    const InterfaceOptions &options) {
+std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                               const InterfaceOptions &options) {
   if (sharesVariables(lowering, question))
     return std::nullopt;
   if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
@@ -346,8 +343,8 @@ std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion 
   return InterfaceTask(lowering, question, options).find();
 }
 
-std::optional<Answer> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
-                                     const InterfaceOptions &options) {
+std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
+                                                const InterfaceOptions &options) {
   if (sharesVariables(lowering, question))
     return std::nullopt;
   if (isOpenComposite(lowering, question)) {
@@ -380,12 +377,11 @@ public:
       chosen.method = InterfaceOptions::Method::MayMust;
       question.observer = question.property ? "" : asked.property;
     }
-    std::optional<Answer> found;
+    std::optional<InterfaceEvidence> found;
     if (question.property || !question.observer.empty()) {
       found = findInterface(*task.lowering, question, chosen);
     } else {
-      found.emplace().kind = CheckKind::Interface;
-      found->reason = "interfaces are for properties that are processes";
+      found.emplace().reason = "interfaces are for properties that are processes";
     }
     return found ? Finding{std::move(*found)} : Finding();
   }

@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-static void certify(Answer &result, const ProgramSystem &system, ReachabilityGoal asked, const ProgramAnswer &answer,
-                    const Budget &budget) {
+static void certify(ProgramEvidence &result, const ProgramSystem &system, ReachabilityGoal asked,
+                    const ProgramAnswer &answer, const Budget &budget) {
   if (answer.run)
     result.certified = replays(*answer.run, asked == ReachabilityGoal::Deadlock);
   if (answer.verdict != Verdict::Holds)
@@ -40,7 +40,7 @@ static bool hasWrongTrace(const ProgramAnswer &answer, const Task &task) {
 
 static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Budget &budget) {
   const ProgramSystem &system = *task.programs;
-  Answer result;
+  ProgramEvidence result;
   result.verdict = answer.verdict;
   result.reason = answer.reason;
   result.statistics.states = answer.states;
@@ -55,9 +55,9 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
     result.reachesError = answer.reachesError;
   if (answer.invariant)
-    result.evidence = InvariantReport{describeInvariant(system, *answer.invariant)};
+    result.invariant = InvariantReport{describeInvariant(system, *answer.invariant)};
   if (answer.engine)
-    result.engine = programEngineName(*answer.engine);
+    result.prover = programEngineName(*answer.engine);
   if (answer.run)
     result.counterexample = runOf(system, *answer.run);
   if (task.certify)
@@ -139,8 +139,8 @@ public:
     answer.engine = ProgramEngine::States;
     answer.searched = search.statistics();
     Finding finding = findingOf(answer, task, budget);
-    if (auto &result = std::get<Answer>(finding.found); isReduced)
-      result.method = result.engine = named->name;
+    if (auto &result = std::get<ProgramEvidence>(finding.found); isReduced)
+      result.prover = named->name;
     return finding;
   }
 

@@ -88,8 +88,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
       commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
   if (!search.run && (search.hasOverflowed || (isOnTrial && search.limit == Budget::Limit::States)))
     return problem(whyNoNetwork(task));
-  Answer result;
-  result.method = "saturation";
+  ProgramEvidence result;
   result.statistics = search.statistics;
   result.searched = search.statistics.states != 0;
   Finding finding{.found = {}, .limit = search.limit};

@@ -41,17 +41,22 @@ std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<
                                              VerifyOptions how) {
   how.jobs = settings.check.jobs;
   how.certify = settings.check.certify;
-  return verifyWithData(question, *lowered, how, assumptions);
+  std::optional<RuleEvidence> found = verifyWithData(question, *lowered, how, assumptions);
+  if (!found)
+    return std::nullopt;
+  return answerFrom(std::move(*found), question.system, question.property);
 }
 
 std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given) {
   Stopwatch watch;
   how.reading = settings.check.meaning.reading;
   how.certify = settings.check.certify;
-  std::optional<Answer> result =
+  std::optional<InterfaceEvidence> found =
       given ? checkInterface(*lowered, question, *given, how) : findInterface(*lowered, question, how);
-  if (result)
-    result->seconds = watch.seconds();
+  if (!found)
+    return std::nullopt;
+  Answer result = answerFrom(std::move(*found), question.componentName(model()), question.propertyName(model()));
+  result.seconds = watch.seconds();
   return result;
 }
 

@@ -9,6 +9,7 @@
 #define TENON_CHECK_GOALS_ENGINE_H
 
 #include "tenon/Check/Certify/Certify.h"
+#include "tenon/Check/Goals/Evidence.h"
 #include "tenon/Check/Goals/Question.h"
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Lower/Lowered.h"
@@ -64,10 +65,12 @@ struct Task {
   std::function<std::optional<Network>(Work)> lowerParts = {};
 };
 
-/// What an engine has found. A search gives the result that fits the aim, which the checker describes and certifies.
-/// An engine with evidence of its own gives a whole answer. If the system could not be lowered, it says why.
+/// What an engine has found, of which the checker makes an answer. A search of a network gives the result that fits the
+/// aim, and the others give evidence (Evidence.h). An engine that could not lower the system says why.
 struct Finding {
-  std::variant<LoweringFailure, SafetySearch, ProgressSearch, AcceptanceSearch, Answer> found;
+  std::variant<LoweringFailure, SafetySearch, ProgressSearch, AcceptanceSearch, ProgramEvidence, RuleEvidence,
+               InterfaceEvidence>
+      found;
   Budget::Limit limit = Budget::Limit::None; ///< Why it has stopped early, if it has.
   std::vector<std::string> notes = {};       ///< For the user: what was made use of, or why a method does not apply.
   /// The search was shared, and this process alone has no room for a search of the same states for liveness.
@@ -97,6 +100,8 @@ struct Finding {
   /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
   const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
 
+  /// The common part of its evidence. It is null for the search of a network.
+  const Claim *claim() const;
   /// Violated if any fault was found, and Holds if nothing is left to look at.
   Verdict verdict() const;
 };

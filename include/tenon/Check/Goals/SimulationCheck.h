@@ -26,8 +26,8 @@ struct SimulationSide {
 std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,
                                       const SimulationOptions &options, bool certify);
 
-/// Puts a tree into a result, written out.
-void reportTree(const SpelledTree &tree, Answer &result);
+/// Writes a tree out for a report. One with more than 2000 actions is cut short.
+std::vector<ActionTree> unfoldTree(const SpelledTree &tree);
 
 } // namespace tenon
 

@@ -18,8 +18,8 @@ namespace tenon {
 /// With `given` assumptions, which are components of the model, it checks both premises instead. Each is about the
 /// definition that its name tells; a single one is about `options.assume`, if that is set. On failure it returns
 /// nullopt, and the diagnostics say why.
-std::optional<Answer> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                     llvm::ArrayRef<const ComponentModel *> given = {});
+std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
+                                           llvm::ArrayRef<const ComponentModel *> given = {});
 
 } // namespace tenon
 

@@ -3,7 +3,7 @@
 #ifndef TENON_ENGINES_ASSUMEGUARANTEE_VERIFIER_H
 #define TENON_ENGINES_ASSUMEGUARANTEE_VERIFIER_H
 
-#include "tenon/Check/Goals/Answer.h"
+#include "tenon/Check/Goals/Evidence.h"
 #include "tenon/Engines/AssumeGuarantee/Assumption.h"
 #include "tenon/Engines/AssumeGuarantee/CircularAssumptions.h"
 #include "tenon/Engines/AssumeGuarantee/Decomposition.h"
@@ -56,10 +56,10 @@ struct VerifyOptions {
 /// A proof never composes the two sides; the circular rules first search a few states of the whole for a violation.
 /// When a rule finds a violation, it composes them along that word alone to get a run of the whole, unless the whole is
 /// small enough to be searched for a shortest one. Fails if the rule does not apply to the system; a budget that ends
-/// gives the verdict Unknown. Rule::Simulation asks whether the property simulates the system: the result has that
-/// kind, and a tree instead of a trace.
-llvm::Expected<Answer> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
-                              const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
+/// gives the verdict Unknown. Rule::Simulation asks whether the property simulates the system: the evidence says so,
+/// and has a tree instead of a trace.
+llvm::Expected<RuleEvidence> verify(const Network &network, llvm::ArrayRef<Operand> operands, llvm::StringRef property,
+                                    const LtsRef &monitor, const VerifyOptions &options, const Budget &budget);
 
 } // namespace tenon
 

@@ -45,23 +45,29 @@ struct InterfaceQuestion {
   std::optional<DefinitionRef> property;
   /// With MayMust, this may name a property or observer with constraints on data, instead of `property`.
   std::string observer;
+
+  llvm::StringRef componentName(const Model &model) const { return model.definitionName(component); }
+  /// It is empty if there is neither a property nor an observer.
+  llvm::StringRef propertyName(const Model &model) const {
+    return property ? model.definitionName(*property) : llvm::StringRef(observer);
+  }
 };
 
 /// Computes the interface of a component. The verdict is Holds if some environment will do, and Violated, with a run of
 /// the component by itself, if none does. Nullopt, with diagnostics in the lowering, if the model is wrong or the
 /// alphabet is.
-std::optional<Answer> findInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                    const InterfaceOptions &options);
+std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                               const InterfaceOptions &options);
 
 /// Computes the interface with may and must abstractions, for a component whose data may be unbounded: a process, a
 /// component, or a composite of components. At a limit the verdict is Unknown, and comes with approximations.
-std::optional<Answer> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                        const InterfaceOptions &options);
+std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                                   const InterfaceOptions &options);
 
 /// Whether a given interface is safe and permissive; violated, with words, if it is not both. Without an alphabet in
 /// the options, the actions of the interface are visible too. `given` may have a table of labels of its own.
-std::optional<Answer> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
-                                     const InterfaceOptions &options);
+std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
+                                                const InterfaceOptions &options);
 
 /// The engine for the goals `interface M for P`. It takes may and must abstractions where the data needs them. Of the
 /// options, `reading` and `certify` play no part.

@@ -37,7 +37,7 @@ LearningOptions learningOptions(unsigned way) {
 }
 
 /// Holds, violated or not as `direct` says, and with evidence.
-void expectRight(const RuleSystem &system, const VerifyOptions &options, const Answer &result,
+void expectRight(const RuleSystem &system, const VerifyOptions &options, const RuleEvidence &result,
                  const std::optional<size_t> &direct) {
   SCOPED_TRACE(ruleName(options.rule).str() + " about " + options.assume + ": " + result.reason);
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds) << shown(system);
@@ -86,7 +86,7 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
     Budget budget;
     for (const char *side : {"M1", "M2"}) {
       VerifyOptions sat = optionsFor(Rule::AsymSat, side);
-      Answer smallest = verified(system, sat, budget);
+      RuleEvidence smallest = verified(system, sat, budget);
       expectRight(system, sat, smallest, direct);
       VerifyOptions learn = optionsFor(Rule::AsymLearn, side);
       // Every way in turn; all of them on some.
@@ -94,7 +94,7 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
         if (seed % 10 != 0 && way != seed % 4)
           continue;
         learn.learning = learningOptions(way);
-        Answer learned = verified(system, learn, budget);
+        RuleEvidence learned = verified(system, learn, budget);
         expectRight(system, learn, learned, direct);
         if (HasFatalFailure())
           return;
@@ -135,7 +135,7 @@ TEST(AsymmetricRule, RecursionAgreesWithTheComposition) {
           options.split.items.push_back(system.operands[i].name);
       if (division == 2)
         options.split.items = {"M2+M1", sides == 4 ? "M3 + M4" : "M3"};
-      Answer result = verified(system, options, budget);
+      RuleEvidence result = verified(system, options, budget);
       expectRight(system, options, result, direct);
       if (HasFatalFailure())
         return;
@@ -167,7 +167,7 @@ TEST(AsymmetricRule, GuidedTracesAreRuns) {
     VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
     options.shortestTraceStates = 1;
-    Answer result = verified(system, options, budget);
+    RuleEvidence result = verified(system, options, budget);
     expectRight(system, options, result, direct);
     if (HasFatalFailure())
       return;
@@ -191,12 +191,12 @@ TEST(AsymmetricRule, GivenAssumptions) {
     bool holds = !directLength(system);
     Budget budget;
     VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
-    Answer found = verified(system, options, budget);
+    RuleEvidence found = verified(system, options, budget);
     ASSERT_EQ(found.verdict, holds ? Verdict::Holds : Verdict::Violated);
     // Of three sides, the assumption is about two: the order must be the same.
     if (holds) {
       options.assumption = found.assumptions.front().lts;
-      Answer again = verified(system, options, budget);
+      RuleEvidence again = verified(system, options, budget);
       EXPECT_EQ(again.verdict, Verdict::Holds) << again.reason << '\n' << shown(system);
       EXPECT_EQ(again.certified, true) << shown(system);
       EXPECT_FALSE(again.iterations);
@@ -221,7 +221,7 @@ TEST(AsymmetricRule, GivenAssumptions) {
       for (Action action = 1; allows && action <= interface.size(); ++action)
         builder.addAction(0, action, 0);
       options.assumption = std::make_shared<const Lts>(builder.build("Given"));
-      Answer result = verified(system, options, budget);
+      RuleEvidence result = verified(system, options, budget);
       // The property's labels that nobody has do not occur.
       LtsBuilder nobody(system.network.table);
       for (LabelId label : system.property->alphabet().labels())
@@ -259,8 +259,8 @@ TEST(AsymmetricRule, SameProblemSameAnswer) {
     Budget budget;
     VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
-    Answer results[2];
-    for (Answer &result : results)
+    RuleEvidence results[2];
+    for (RuleEvidence &result : results)
       result = verified(randomRuleSystem(seed), options, budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);

@@ -25,7 +25,8 @@ VerifyOptions optionsFor(uint64_t way) {
   return options;
 }
 
-void expectRight(const RuleSystem &system, const Answer &result, const std::optional<size_t> &direct, bool isShortest) {
+void expectRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
+                 bool isShortest) {
   std::string text = describe(*system.property);
   for (const Component &component : system.network.components)
     text += '\n' + describe(*component.lts);
@@ -58,14 +59,14 @@ TEST(CircularRule, AgreesWithTheComposition) {
     std::optional<size_t> direct = directLength(system);
     violated += direct.has_value();
     Budget budget;
-    Answer results[2];
+    RuleEvidence results[2];
     for (uint64_t encoding : {0, 1}) {
       results[encoding] = verified(system, optionsFor(encoding), budget);
       expectRight(system, results[encoding], direct, true);
       if (HasFatalFailure())
         return;
     }
-    auto sum = [](const Answer &result) {
+    auto sum = [](const RuleEvidence &result) {
       uint64_t states = 0;
       for (const AssumptionReport &assumption : result.assumptions)
         states += assumption.automaton.states;
@@ -90,7 +91,7 @@ TEST(CircularRule, AnyNumberOfSides) {
     for (uint64_t way = 2; way < Ways; ++way) {
       if (seed % 10 != 0 && way != 2 + seed % (Ways - 2))
         continue;
-      Answer result = verified(system, optionsFor(way), budget);
+      RuleEvidence result = verified(system, optionsFor(way), budget);
       expectRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
@@ -161,7 +162,7 @@ TEST(CircularRule, PipelinesNeedSmallPremises) {
     system.property = std::make_shared<const Lts>(completedProperty(alternation(Stages)));
     VerifyOptions options = optionsFor(seed % 2 ? 2 : 4);
     options.shortestTraceStates = 1;
-    Answer result = verified(system, options, Budget());
+    RuleEvidence result = verified(system, options, Budget());
     expectRight(system, result, directLength(system), false);
     if (result.verdict != Verdict::Holds)
       continue;
@@ -177,7 +178,7 @@ TEST(CircularRule, SameProblemSameAnswer) {
   shape.minSides = shape.maxSides = 3;
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    Answer results[2];
+    RuleEvidence results[2];
     for (unsigned i : {0, 1}) {
       VerifyOptions options = optionsFor(seed % 3 ? 2 + seed % 4 : seed / 3 % 2);
       options.jobs = 1 + i;

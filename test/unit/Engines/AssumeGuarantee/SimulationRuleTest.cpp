@@ -91,7 +91,7 @@ SimulationSystem randomSystem(uint64_t seed) {
   return system;
 }
 
-Answer verified(const SimulationSystem &system, llvm::StringRef assume = "") {
+RuleEvidence verified(const SimulationSystem &system, llvm::StringRef assume = "") {
   Budget budget;
   VerifyOptions options;
   options.rule = Rule::Simulation;
@@ -107,10 +107,10 @@ TEST(SimulationRule, agreesWithTheDirectCheck) {
     SimulationSystem system = randomSystem(seed);
     Budget budget;
     SimulationSearch direct = searchSimulation(system.network, *system.specification, {true, true}, budget);
-    Answer result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
+    RuleEvidence result = verified(system, seed % 2 && system.operands.size() == 2 ? "M1" : "");
     ASSERT_EQ(result.verdict, direct.simulated ? Verdict::Holds : Verdict::Violated) << "seed " << seed;
     ASSERT_EQ(result.certified, true) << "seed " << seed;
-    ASSERT_EQ(result.kind, CheckKind::Simulation);
+    ASSERT_TRUE(result.isSimulation);
     direct.simulated ? ++holds : ++violated;
     learned += *result.iterations > 1;
     if (direct.simulated)
@@ -140,7 +140,8 @@ TEST(SimulationRule, refusesErrors) {
   Budget budget;
   VerifyOptions options;
   options.rule = Rule::Simulation;
-  llvm::Expected<Answer> result = verify(system.network, system.operands, "S", system.specification, options, budget);
+  llvm::Expected<RuleEvidence> result =
+      verify(system.network, system.operands, "S", system.specification, options, budget);
   ASSERT_FALSE(bool(result));
   EXPECT_NE(llvm::toString(result.takeError()).find("ERROR"), std::string::npos);
 }
@@ -152,7 +153,8 @@ TEST(SimulationRule, endsWithTheBudget) {
     budget.cancel();
     VerifyOptions options;
     options.rule = Rule::Simulation;
-    Answer result = llvm::cantFail(verify(system.network, system.operands, "S", system.specification, options, budget));
+    RuleEvidence result =
+        llvm::cantFail(verify(system.network, system.operands, "S", system.specification, options, budget));
     EXPECT_TRUE(result.verdict != Verdict::Unknown || !result.reason.empty());
   }
 }

@@ -67,7 +67,8 @@ void expectCovered(const std::vector<AssumptionReport> &assumptions, const Lts &
   }
 }
 
-void expectRight(const RuleSystem &system, const Answer &result, const std::optional<size_t> &direct, bool isShortest) {
+void expectRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
+                 bool isShortest) {
   SCOPED_TRACE(result.reason + "\n" + shown(system));
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds);
   EXPECT_EQ(result.certified, true);
@@ -103,7 +104,7 @@ TEST(SymmetricRule, AgreesWithTheComposition) {
       // Every way in turn; all of them on some.
       if (seed % 10 != 0 && way != seed % 4)
         continue;
-      Answer result = verified(system, optionsFor(way), budget);
+      RuleEvidence result = verified(system, optionsFor(way), budget);
       expectRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
@@ -130,7 +131,7 @@ TEST(SymmetricRule, AnyNumberOfSides) {
     holds[system.operands.size()] += !direct;
     Budget budget;
     VerifyOptions options = optionsFor(seed);
-    Answer result = verified(system, options, budget);
+    RuleEvidence result = verified(system, options, budget);
     expectRight(system, result, direct, true);
     if (HasFatalFailure())
       return;
@@ -151,7 +152,7 @@ TEST(SymmetricRule, TheLastPremiseHoldsByDefinition) {
     SCOPED_TRACE(seed);
     RuleSystem system = randomRuleSystem(seed + 7000000, shape);
     Budget budget;
-    Answer result = verified(system, optionsFor(seed), budget);
+    RuleEvidence result = verified(system, optionsFor(seed), budget);
     if (result.verdict != Verdict::Holds)
       continue;
     bool isOwn = llvm::all_of(system.property->alphabet().labels(), [&](LabelId label) {
@@ -190,8 +191,8 @@ TEST(SymmetricRule, GuidedTracesAreRuns) {
 TEST(SymmetricRule, SameProblemSameAnswer) {
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    Answer results[2];
-    for (Answer &result : results)
+    RuleEvidence results[2];
+    for (RuleEvidence &result : results)
       result = verified(randomRuleSystem(seed), optionsFor(seed), budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);

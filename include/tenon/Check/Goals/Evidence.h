@@ -1,0 +1,57 @@
+//===- tenon/Check/Goals/Evidence.h - What engines have to show -----------===//
+//
+// A search of a network returns its own result type. The other engines return one of the types here. None of them knows
+// the names or the expectation of its question, or what reports call its method; answerFrom() and the checker add that.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_EVIDENCE_H
+#define TENON_CHECK_GOALS_EVIDENCE_H
+
+#include "tenon/Check/Goals/Answer.h"
+
+namespace tenon {
+
+/// What an engine claims. The members here and in the derived types mean what those of Answer do.
+struct Claim {
+  Verdict verdict = Verdict::Unknown;
+  std::string reason;
+  std::optional<Run> counterexample;
+  std::optional<bool> certified; ///< It is set if the engine had to have its claim checked while it held the proof.
+  std::vector<std::string> notes;
+};
+
+/// Whether programs reach ERROR, or a deadlock.
+struct ProgramEvidence : Claim {
+  llvm::StringRef prover; ///< The technique that has decided, if the engine has several.
+  std::optional<InvariantReport> invariant;
+  SearchStatistics statistics;
+  bool searched = false;
+  std::optional<bool> reachesError;
+};
+
+/// The outcome of an assume-guarantee rule.
+struct RuleEvidence : Claim {
+  llvm::StringRef rule;      ///< Its name, or `assumption` if given assumptions about data were checked.
+  bool isSimulation = false; ///< The claim is that the property simulates the system. A violation then has a tree.
+  std::optional<std::vector<ActionTree>> tree;
+  std::vector<AssumptionReport> assumptions;
+  std::optional<uint64_t> iterations, membershipQueries, equivalenceQueries, satVariables, satClauses;
+};
+
+/// The interface of a component, or the judgement on one that was given.
+struct InterfaceEvidence : Claim {
+  llvm::StringRef technique; ///< `construct`, `learn`, `maymust` or `given`.
+  std::optional<InterfaceReport> report;
+  std::optional<uint64_t> membershipQueries, equivalenceQueries;
+};
+
+/// The answer that evidence gives about a system and a property. That for programs is left to the checker to name,
+/// because one search can answer several questions.
+Answer answerFrom(ProgramEvidence evidence);
+Answer answerFrom(RuleEvidence evidence, llvm::StringRef system, llvm::StringRef property);
+Answer answerFrom(InterfaceEvidence evidence, llvm::StringRef system, llvm::StringRef property);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_EVIDENCE_H

@@ -1,0 +1,58 @@
+//===- Evidence.cpp - From evidence to answers ----------------------------===//
+
+#include "tenon/Check/Goals/Evidence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Moves what all evidence has into an answer.
+static Answer takeClaim(Claim &claim, StringRef system, StringRef property) {
+  Answer answer;
+  answer.system = system;
+  answer.property = property;
+  answer.verdict = claim.verdict;
+  answer.reason = std::move(claim.reason);
+  answer.counterexample = std::move(claim.counterexample);
+  answer.certified = claim.certified;
+  answer.notes = std::move(claim.notes);
+  return answer;
+}
+
+Answer answerFrom(ProgramEvidence evidence) {
+  Answer answer = takeClaim(evidence, "", "");
+  answer.engine = evidence.prover;
+  if (evidence.invariant)
+    answer.evidence = std::move(*evidence.invariant);
+  answer.statistics = evidence.statistics;
+  answer.searched = evidence.searched;
+  answer.reachesError = evidence.reachesError;
+  return answer;
+}
+
+Answer answerFrom(RuleEvidence evidence, StringRef system, StringRef property) {
+  Answer answer = takeClaim(evidence, system, property);
+  answer.kind = evidence.isSimulation ? CheckKind::Simulation : CheckKind::Safety;
+  answer.method = evidence.rule;
+  answer.tree = std::move(evidence.tree);
+  answer.assumptions = std::move(evidence.assumptions);
+  answer.iterations = evidence.iterations;
+  answer.membershipQueries = evidence.membershipQueries;
+  answer.equivalenceQueries = evidence.equivalenceQueries;
+  answer.satVariables = evidence.satVariables;
+  answer.satClauses = evidence.satClauses;
+  return answer;
+}
+
+Answer answerFrom(InterfaceEvidence evidence, StringRef system, StringRef property) {
+  Answer answer = takeClaim(evidence, system, property);
+  answer.kind = CheckKind::Interface;
+  answer.method = evidence.technique;
+  if (evidence.report)
+    answer.evidence = std::move(*evidence.report);
+  answer.membershipQueries = evidence.membershipQueries;
+  answer.equivalenceQueries = evidence.equivalenceQueries;
+  return answer;
+}
+
+} // namespace tenon
