@@ -168,7 +168,6 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
           .network = network,
           .question = &question,
           .lowering = &lowering,
-          .method = {question.method.engine, /*mayDivide=*/false, question.method.isBinding},
           .jobs = options.jobs,
           .certify = options.certify,
           .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety};
@@ -180,7 +179,7 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
 
 std::string Checker::limitReason(const Task &task, const Finding &finding) const {
   std::string reason = lowering.theBudget().describe(finding.limit);
-  return finding.limit == Budget::Limit::Cancelled || finding.engine != task.method.engine
+  return finding.limit == Budget::Limit::Cancelled || finding.engine != task.question->method.engine
              ? reason
              : reason + ", --method=auto may need less";
 }
@@ -238,12 +237,13 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
 Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
   const Finding &finding = whole.about(isDeadlock);
   const Network *searched = finding.network ? finding.network.get() : task.network;
+  const Engine *named = task.question->method.engine;
   Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
     const Network &network = *searched;
     ReplayOutcome fault = isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error;
     result.statistics = search->statistics;
-    result.searched = search->statistics.states != 0 || !task.method.engine || !finding.isRough;
+    result.searched = search->statistics.states != 0 || !named || !finding.isRough;
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
       result.counterexample = runOf(network, found->trace.steps);
@@ -271,14 +271,10 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   credit(result, finding);
   result.work = whole.work;
-  if (task.method.mayDivide) {
-    result.method = "auto";
-    result.engine = finding.engine->name;
-  }
-  result.isAboutPrograms = task.programs && !(finding.network && finding.engine == task.method.engine);
-  if (const Engine *named = task.method.engine; task.programs && finding.engine != named && result.engine.empty())
+  result.isAboutPrograms = task.programs && !(finding.network && finding.engine == named);
+  if (task.programs && finding.engine != named && result.engine.empty())
     result.engine = finding.engine->title();
-  if (const Engine *named = task.method.engine; task.programs && named && named->input == Engine::Input::Programs)
+  if (task.programs && named && named->input == Engine::Input::Programs)
     result.method = named->name;
   StringRef property = task.question->property,
             culprit = result.counterexample ? result.counterexample->culprit : StringRef();
@@ -459,31 +455,38 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     return;
   }
   const Engine *engine = question.method.engine;
-  if (kind == CheckKind::Interface || (engine && engine->input == Engine::Input::Source)) {
-    Task task = taskFor(question, SafetyAim());
-    if (kind == CheckKind::Interface)
-      task.method = {};
-    Expected<Finding> finding = task.method.engine ? engine->attempt(task, lowering.theBudget()) : decide(task);
-    if (finding.errorIsA<InternalError>())
-      return addUnknown(question, kind, "", toString(finding.takeError()));
-    if (!finding && question.method.isBinding)
-      return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
-    if (!finding)
-      return fallBack(question, definition, engine->refusal(finding.takeError()));
-    if (const auto *failure = std::get_if<LoweringFailure>(&finding->found))
-      return addLimit(question, *failure);
-    auto *proof = std::get_if<RuleEvidence>(&finding->found);
-    Answer result =
-        proof ? answerFrom(std::move(*proof), question.system, question.property)
-              : answerFrom(std::get<InterfaceEvidence>(std::move(finding->found)), question.system, question.property);
-    result.answeredBy = finding->engine;
-    return add(question, std::move(result));
-  }
+  if (kind == CheckKind::Interface || (engine && engine->input == Engine::Input::Source))
+    return checkFromSource(question, definition);
   if (!question.aim)
     return checkDefaults(question, definition);
   if (kind == CheckKind::Deadlock || kind == CheckKind::Safety || kind == CheckKind::Reachability)
     return checkSafetyGoal(question, definition);
   checkLivenessGoal(question, definition);
+}
+
+void Checker::checkFromSource(const Question &question, std::optional<DefinitionRef> definition) {
+  CheckKind kind = kindOf(question);
+  const Engine *engine = kind == CheckKind::Interface ? nullptr : question.method.engine;
+  Task task = taskFor(question, SafetyAim());
+  Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
+  if (finding.errorIsA<InternalError>())
+    return addUnknown(question, kind, "", toString(finding.takeError()));
+  if (finding.errorIsA<UnfitSystem>() && question.method.isBinding) {
+    lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
+    return;
+  }
+  if (!finding && question.method.isBinding)
+    return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
+  if (!finding)
+    return fallBack(question, definition, engine->refusal(finding.takeError()));
+  if (const auto *failure = std::get_if<LoweringFailure>(&finding->found))
+    return addLimit(question, *failure);
+  auto *proof = std::get_if<RuleEvidence>(&finding->found);
+  Answer result =
+      proof ? answerFrom(std::move(*proof), question.system, question.property)
+            : answerFrom(std::get<InterfaceEvidence>(std::move(finding->found)), question.system, question.property);
+  result.answeredBy = finding->engine;
+  add(question, std::move(result));
 }
 
 void Checker::fallBack(Question question, std::optional<DefinitionRef> definition, std::string why) {
@@ -503,7 +506,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     network = divisibleNetwork(question, definition);
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
-  task.method.mayDivide = network.has_value();
+  bool isDivided = network.has_value();
   if (!network && takesPrograms(question, lowering))
     programs = lowerPrograms(question, lowering);
   else if (!network)
@@ -517,9 +520,15 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   }
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
-  if (Finding finding = programs ? decidePrograms(task, definition) : decide(task);
-      !std::holds_alternative<LoweringFailure>(finding.found))
-    add(question, safetyResult(task, finding, isDeadlock));
+  Finding finding = programs ? decidePrograms(task, definition) : decide(task);
+  if (std::holds_alternative<LoweringFailure>(finding.found))
+    return;
+  Answer result = safetyResult(task, finding, isDeadlock);
+  if (isDivided) {
+    result.method = "auto";
+    result.engine = finding.engine->name;
+  }
+  add(question, std::move(result));
 }
 
 void Checker::checkRefines(const Question &question) {

@@ -60,6 +60,7 @@ void Contestant::run(bool canWait) {
         [&](const InternalError &error) { mistake = error.message(); }, [](const ErrorInfoBase & /*obstacle*/) {});
   });
   if (result) {
+    result->notes.clear(); // They tell of a technique that the user has not asked about.
     result->network = network;
     result->programs = programs;
   }

@@ -43,6 +43,7 @@ std::string Engine::refusal(Error obstacle) const {
 }
 
 char InternalError::ID = 0;
+char UnfitSystem::ID = 0;
 
 Error Engine::wrongTrace() const {
   return make_error<InternalError>(("internal error: the trace that the engine '" + title() +

@@ -93,9 +93,9 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
   task.engines = options.engines.get();
   // A method that cannot take the programs may still take the transition systems of their components.
-  if (const Engine *named = task.method.engine; named && named->alsoReadsPrograms() &&
-                                                hasEqualNetwork(question, system, model) &&
-                                                !named->obstacle(task).empty()) {
+  if (const Engine *named = question.method.engine; named && named->alsoReadsPrograms() &&
+                                                    hasEqualNetwork(question, system, model) &&
+                                                    !named->obstacle(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       Finding finding = decide(taskFor(question, task.aim, parts.get()));
@@ -119,8 +119,8 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
   SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system];
-  if (proofs.engines != options.engines || proofs.method != task.method.engine)
-    proofs = {options.engines, task.method.engine};
+  if (proofs.engines != options.engines || proofs.method != question.method.engine)
+    proofs = {options.engines, question.method.engine};
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   if (asksAboutProperty(question) && proofs.properties.contains(question.property))
     return proofs.properties.at(question.property);
@@ -139,7 +139,7 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
 std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried) {
   constexpr uint64_t FewStates = 20'000;
   constexpr size_t MaxTransitions = 20'000;
-  const Engine *named = task.method.engine, *search = options.engines->searchOfPrograms();
+  const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
   if (task.question->expectation == Expectation::Violated || !search || !search->obstacle(task).empty() ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;

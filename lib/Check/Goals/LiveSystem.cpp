@@ -39,7 +39,13 @@ void LiveSystem::tidy(Run &run) const {
 }
 
 bool asksForReduction(const Question &question) {
-  return question.method.engine && question.method.engine->name == "reduced";
+  return question.method.engine && question.method.engine->usesPasses();
+}
+
+const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines) {
+  // A graph has one component, so the reductions have nothing to add.
+  return system.graph && (!question.method.engine || asksForReduction(question)) ? &engines.direct()
+                                                                                 : question.method.engine;
 }
 
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options) {

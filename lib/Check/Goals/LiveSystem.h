@@ -40,12 +40,15 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
 /// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
-/// or whose question names a method other than `reduced`. Otherwise the passes are used, unless the graph then has
+/// or whose question names a method without the passes. Otherwise the passes are used, unless the graph then has
 /// ERROR or is not `enough`.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
 
-/// Whether the question names the method `reduced`.
+/// The engine that is to search this system. It is null for the schedule.
+const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines);
+
+/// Whether the question names a method that uses the passes.
 bool asksForReduction(const Question &question);
 
 } // namespace tenon

@@ -123,12 +123,8 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   return labels;
 }
 
-Task Checker::taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
-  Task task = taskFor(question, std::move(aim), &system.network);
-  // A graph has one component, so the reductions have nothing to add.
-  if (system.graph && (!question.method.engine || asksForReduction(question)))
-    task.method = {&options.engines->direct()};
-  return task;
+Finding Checker::decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
+  return decide(taskFor(question, std::move(aim), &system.network), methodFor(system, question, *options.engines));
 }
 
 void Checker::checkProgress(const Question &question, const LiveSystem &whole, ArrayRef<const ProgressTest *> tests,
@@ -158,19 +154,20 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     return;
   }
   const Engine *direct = &options.engines->direct();
-  Task task = taskOn(seen, question, ProgressAim(requirements));
+  Task task = taskFor(question, ProgressAim(requirements), &network);
+  const Engine *method = methodFor(seen, question, *options.engines);
   bool isExplored = known && known->engine == direct && !known->exceedsOneProcess;
   if (known && known->exceedsOneProcess)
-    task.method = {};
+    method = nullptr;
   if (isExplored && !hasDeadlock)
-    task.method = {direct};
+    method = direct;
   // The default test alone is no reason to explore a product that was left alone so far.
   constexpr uint64_t PatientStates = uint64_t(1) << 20;
   task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
   Finding finding =
       isDecided ? Finding{.found = violatedBy(std::get<SafetySearch>(known->about(true).found), requirements.size()),
                           .engine = known->about(true).engine}
-                : decide(task);
+                : decide(task, method);
   const auto &search = std::get<ProgressSearch>(finding.found);
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
@@ -355,9 +352,9 @@ std::string Checker::whyBlind(const Question &asked, const LiveSystem &system, c
     Question unasked = asked;
     unasked.method = {};
     Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {
-      Task task = taskOn(system, unasked, std::move(aim));
+      Task task = taskFor(unasked, std::move(aim), &system.network);
       task.jobs = 1;
-      return tenon::decide(task, *options.engines, share);
+      return tenon::decide(task, *options.engines, share, methodFor(system, unasked, *options.engines));
     });
     const auto &search = std::get<AcceptanceSearch>(found.found);
     return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
@@ -458,7 +455,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     warnOfAbsentLabels(assertion, question, system, occurring);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
   Finding finding = decideFormula(network, question, lowering.theBudget(),
-                                  [&](FormulaAim aim) { return decide(taskOn(*live, asked, std::move(aim))); });
+                                  [&](FormulaAim aim) { return decideOn(*live, asked, std::move(aim)); });
   const auto &search = std::get<AcceptanceSearch>(finding.found);
   Answer result;
   result.statistics = search.statistics;
@@ -582,7 +579,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   else if (isUnsafe)
     std::get<SafetySearch>(explored.found).error.emplace();
   else if (system && (hasParts || deadlock != Verdict::Holds))
-    explored = decide(taskOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true}));
+    explored = decideOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true});
   if (!system && isFinite)
     obstacle = isUnsafe ? SettledByError : system.failure().reason;
   if (!system && model.progressTests.empty())

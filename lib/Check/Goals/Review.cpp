@@ -199,19 +199,17 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
       component.lts = withoutErrors(*component.lts);
   network->components.push_back({"NEVER", never});
   const Engine *direct = &options.engines->direct(), *winner = result ? result->answeredBy : nullptr;
-  Task task{.aim = SafetyAim(), .network = &*network, .method = {direct}};
+  Task task{.aim = SafetyAim(), .network = &*network};
   task.maxStates = std::max(FewStates, winner == direct ? result->statistics.states : 0);
-  Finding finding = decide(task, *options.engines, lowering.theBudget());
+  Finding finding = decide(task, *options.engines, lowering.theBudget(), direct);
   task.maxStates = 0;
   if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
     // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
     Budget share;
     share.inherit(lowering.theBudget());
     share.limitWork(2 * result->work + options.engines->schedule().firstRound);
-    task.method = {winner};
-    finding = decide(task, *options.engines, share);
+    finding = decide(task, *options.engines, share, winner);
   }
-  task.method = {};
   task.jobs = options.jobs;
   if (finding.limit == Budget::Limit::States && isAsked)
     finding = decide(task, *options.engines, lowering.theBudget());

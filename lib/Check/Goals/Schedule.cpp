@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Core/Search/Walk.h"
+#include "tenon/Lower/Lower.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -64,8 +65,9 @@ bool isDecisive(const Finding &finding) {
 /// rounds take place while it waits in Budget::spend().
 class Tournament {
 public:
-  Tournament(Task given, const Engine &first, const Budget &limits)
-      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), host(&first),
+  /// `failed` has tried the task already, and gets no turn. It may be null.
+  Tournament(Task given, const Engine &first, const Engine *failed, const Budget &limits)
+      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), host(&first), excluded(failed),
         termCount(task.programs ? task.programs->terms->size() : 0) {
     venue.onProgress = [this] { showProgress(); };
   }
@@ -102,7 +104,7 @@ private:
   Task task;
   const Schedule &schedule;
   const Budget &budget;
-  const Engine *host;
+  const Engine *host, *excluded;
   size_t termCount; ///< Those that the host makes depend on its threads, so the others do not get them.
   std::shared_ptr<const Network> parts;
   Work loweringWork = schedule.firstRound; ///< What the next attempt to get `parts` may take.
@@ -149,6 +151,8 @@ void Tournament::enter(double memoryShare) {
 void Tournament::enter(const Turn &turn, Task own) {
   own.maxStates = 0;
   own.jobs = 1;
+  own.hasRivals = true;
+  own.afterTurns = own.lowering ? &own.lowering->theBudget() : nullptr;
   auto *aim = std::get_if<SafetyAim>(&own.aim);
   bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
   if (ignoresMonitor)
@@ -158,9 +162,9 @@ void Tournament::enter(const Turn &turn, Task own) {
     own.programs = nullptr;
   }
   // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
-  if (wantsBoth(own) && !turn.engine->obstacle(own).empty())
+  if (wantsBoth(own) && !turn.engine->obstacleInSchedule(own).empty())
     aim->wantDeadlock = false;
-  if (turn.engine == task.method.engine || !turn.engine->obstacle(own).empty())
+  if (turn.engine == excluded || !turn.engine->obstacleInSchedule(own).empty())
     return;
   std::shared_ptr<ProgramSystem> programs;
   if (own.programs) {
@@ -402,8 +406,10 @@ Expected<Finding> Tournament::run() {
   }
 }
 
-/// Runs the engine that the task names.
-Expected<Finding> runAlone(const Task &task, const Budget &budget) {
+/// Runs the engine that was asked for. Whoever asks for one wants its counts, while the schedule wants only the
+/// verdict.
+Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget) {
+  task.wantsCounts = true;
   Work spent = 0;
   std::string progress;
   Budget own;
@@ -417,14 +423,14 @@ Expected<Finding> runAlone(const Task &task, const Budget &budget) {
     progress = now.text;
     budget.progress(now);
   };
-  Expected<Finding> finding = task.method.engine->attempt(task, own);
+  Expected<Finding> finding = engine.attempt(task, own);
   if (!finding)
     return finding;
   finding->work = spent;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
-    finding->attempts = {{task.method.engine->name.str(), progress}};
+    finding->attempts = {{engine.name.str(), progress}};
   if (finding->isRough && !polish(*finding, task, budget))
-    return task.method.engine->wrongTrace();
+    return engine.wrongTrace();
   return finding;
 }
 
@@ -448,13 +454,13 @@ Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, co
 }
 
 /// The host is the first engine without a turn that takes the task. The last one for each form of a system takes all.
-Finding followSchedule(const Task &task, const Budget &budget) {
+Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget) {
   for (const Engine &host : task.engines->engines()) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host) ||
-        !host.obstacle(task).empty())
+        !host.obstacleInSchedule(task).empty())
       continue;
     if (std::optional<Finding> finding = expectedToStdOptional(unlessMistaken(
-            host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, budget).run(), task, host)))
+            host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, failed, budget).run(), task, host)))
       return std::move(*finding);
   }
   llvm_unreachable("some engine takes every task");
@@ -462,18 +468,16 @@ Finding followSchedule(const Task &task, const Budget &budget) {
 
 } // namespace
 
-Finding decide(const Task &given, const EngineTable &table, const Budget &budget) {
+Finding decide(const Task &given, const EngineTable &table, const Budget &budget, const Engine *method) {
   Task task = given;
   task.engines = &table;
-  if (task.programs && task.method.engine && task.method.engine->input == Engine::Input::Programs)
-    task.method.engine = nullptr;
-  if (!task.method.engine)
-    return followSchedule(task, budget);
-  Expected<Finding> attempt = unlessMistaken(runAlone(task, budget), task, *task.method.engine);
+  if (!method || (task.programs && method->input == Engine::Input::Programs))
+    return followSchedule(task, nullptr, budget);
+  Expected<Finding> attempt = unlessMistaken(runAlone(*method, task, budget), task, *method);
   if (attempt)
     return std::move(*attempt);
-  Finding finding = followSchedule(task, budget);
-  finding.notes.push_back(task.method.engine->refusal(attempt.takeError()));
+  Finding finding = followSchedule(task, method, budget);
+  finding.notes.push_back(method->refusal(attempt.takeError()));
   return finding;
 }
 

@@ -297,6 +297,7 @@ public:
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
   bool needsParts() const override { return technique == Technique::Compositional; }
+  bool usesPasses() const override { return technique == Technique::Reduced; }
   bool alsoReadsPrograms() const override {
     return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
   }
@@ -317,9 +318,13 @@ public:
                                                            : "";
   }
 
+  std::string obstacleInSchedule(const Task &task) const override {
+    return task.network ? obstacle(task) : "it is for transition systems";
+  }
+
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!task.network)
-      return searchOfPrograms(task)->run(task, budget);
+      return runOnPrograms(task, budget);
     if (technique == Technique::Compositional && task.maxStates != 0)
       return runForWorkOfStates(task, budget);
     const Network &network = *task.network;
@@ -339,10 +344,19 @@ public:
   }
 
 private:
-  /// The engine that does the work if this one is named for programs.
+  /// The engine that does the work for programs, if there is one.
   const Engine *searchOfPrograms(const Task &task) const {
-    const Engine *search = task.method.engine == this && task.engines ? task.engines->searchOfPrograms() : nullptr;
+    const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
     return alsoReadsPrograms() && search && search->obstacle(task).empty() ? search : nullptr;
+  }
+
+  Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {
+    task.wantsPasses = usesPasses();
+    Expected<Finding> finding = searchOfPrograms(task)->run(task, budget);
+    if (auto *evidence = finding ? std::get_if<ProgramEvidence>(&finding->found) : nullptr;
+        evidence && usesPasses() && !evidence->prover.empty())
+      evidence->prover = name;
+    return finding;
   }
 
   /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
@@ -370,8 +384,7 @@ private:
       search = cantFail(searchCompositional(network, how, budget));
     } else if (technique == Technique::Reduced) {
       ReducedSearch reduced = searchReduced(network, how, budget, options.reductions);
-      if (task.method.engine == this)
-        finding.notes = std::move(reduced.notes);
+      finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
     } else if (options.sharedSearch) {
       constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.

@@ -4,7 +4,6 @@
 
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
-#include "tenon/Lower/Lower.h"
 
 using namespace llvm;
 
@@ -35,8 +34,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     constexpr Work Patience = 3000 * WorkPerMillisecond;
-    bool isNamed = task.method.engine == this;
-    WalkOptions how{seed, isNamed ? Patience : UINT64_MAX, isNamed};
+    WalkOptions how{seed, task.hasRivals ? UINT64_MAX : Patience, /*mayTire=*/!task.hasRivals};
     if (task.maxStates != 0)
       how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
     if (task.programs)
@@ -80,10 +78,7 @@ private:
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     ProgramWalks walks(system, isDeadlock, seed, budget);
-    // Who has found a fault has won, so shortening its run is no part of a turn.
-    bool takesTurns = task.lowering && task.method.engine != this;
-    std::optional<ProgramRun> found =
-        walks.run(how.maxWork, how.mayTire, takesTurns ? &task.lowering->theBudget() : nullptr);
+    std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire, task.afterTurns);
     ProgramEvidence result;
     result.statistics = walks.counts().statistics();
     if (!found) {

@@ -18,8 +18,8 @@ namespace {
 /// One run of the engine.
 class PartsSearch {
 public:
-  PartsSearch(const Task &asked, const Budget &outer, bool named)
-      : task(asked), reporter(outer), isNamed(named), system(*asked.network, asked, outer) {
+  PartsSearch(const Task &asked, const Budget &outer)
+      : task(asked), reporter(outer), system(*asked.network, asked, outer) {
     budget.inherit(outer);
     if (task.maxStates != 0)
       budget.limitWork(SaturatingMultiply(task.maxStates, WorkOfLimitedState));
@@ -38,7 +38,6 @@ private:
   const Task &task;
   const Budget &reporter;
   Budget budget;
-  bool isNamed;
   PartsSystem system;
 };
 
@@ -120,7 +119,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
       giveRulesTurn();
     return !ruled.isDecided();
   };
-  PartsOutcome outcome = subset.run(own, isNamed);
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.hasRivals);
   while (!outcome.isDecided() && haveRulesHope())
     giveRulesTurn();
   if (outcome.proof || ruled.proof)
@@ -182,11 +181,11 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
   bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
-  if (isOpen && isNamed)
+  if (isOpen && !task.hasRivals)
     outcome = system.ask(system.network, isDeadlock, budget);
   if (!system.internalError.empty())
     return make_error<InternalError>(system.internalError);
-  if (isOpen && !isNamed)
+  if (isOpen && task.hasRivals)
     return problem("no part of the system decides the question");
   Finding finding{SafetySearch(), outcome.limit};
   auto &search = std::get<SafetySearch>(finding.found);
@@ -217,29 +216,31 @@ public:
   std::string obstacle(const Task &task) const override {
     if (!task.network)
       return whyNoNetwork(task);
-    const auto *aim = std::get_if<SafetyAim>(&task.aim);
-    if (!aim || task.network->observer)
-      return "it is for safety and deadlock";
-    if (task.method.engine == this)
-      return "";
+    return std::holds_alternative<SafetyAim>(task.aim) && !task.network->observer ? ""
+                                                                                  : "it is for safety and deadlock";
+  }
+
+  std::string obstacleInSchedule(const Task &task) const override {
+    if (std::string why = obstacle(task); !why.empty())
+      return why;
     if (!task.question)
       return "a premise is not divided again";
     if (task.network->components.size() < 2)
       return "the system cannot be divided";
     // Otherwise the answer about ERROR, which is far more likely, would wait for the other one.
-    return aim->wantError && aim->wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
+    const auto &aim = std::get<SafetyAim>(task.aim);
+    return aim.wantError && aim.wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const auto &aim = std::get<SafetyAim>(task.aim);
-    bool isNamed = task.method.engine == this;
-    Expected<Finding> first = PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/!aim.wantError);
+    Expected<Finding> first = PartsSearch(task, budget).run(/*isDeadlock=*/!aim.wantError);
     if (!first || !aim.wantError || !aim.wantDeadlock || first->limit != Budget::Limit::None)
       return first;
     std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->found).error;
     if (error && aim.stopAtFirst)
       return first;
-    Finding second = cantFail(PartsSearch(task, budget, isNamed).run(/*isDeadlock=*/true));
+    Finding second = cantFail(PartsSearch(task, budget).run(/*isDeadlock=*/true));
     std::get<SafetySearch>(second.found).error = error;
     first->engine = this;
     second.earlier = error ? nullptr : std::make_shared<const Finding>(std::move(*first));

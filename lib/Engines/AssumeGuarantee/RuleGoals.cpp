@@ -172,10 +172,12 @@ public:
     options.rule = rule;
   }
 
+  std::string obstacleInSchedule(const Task &) const override { return "nobody has asked to divide the system"; }
+
   std::string obstacle(const Task &task) const override {
     const Question *question = task.question;
-    if (!question || task.method.engine != this)
-      return "nobody has asked to divide the system";
+    if (!question)
+      return "it is for systems of a model";
     if (takesData(task))
       return "";
     bool isProbed = hasConditions(*question, task.lowering->theModel()) && options.rule != Rule::Simulation;
@@ -210,12 +212,8 @@ public:
       own.assumption = withRules(*question.assumption, system->network);
     Expected<RuleEvidence> result =
         verify(system->network, system->operands, question.property, system->monitor, own, budget);
-    if (!result && !task.method.isBinding)
-      return result.takeError();
-    if (!result) {
-      lowering.theDiagnostics().error(question.range(), toString(result.takeError()));
-      return Finding();
-    }
+    if (!result)
+      return make_error<UnfitSystem>(toString(result.takeError()));
     nameAssumptions(*result, system->network);
     if (hasConditions(question, lowering.theModel()) && !result->assumptions.empty())
       result->notes.emplace_back("in an assumption, `probe[N]` shows the variables of component N, counted from 0");

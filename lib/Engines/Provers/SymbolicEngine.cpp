@@ -104,13 +104,11 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const auto &aim = std::get<SafetyAim>(task.aim);
-    const Engine *named = task.method.engine;
-    bool isReduced = named && named->name == "reduced";
     // A certificate is about all states, so the search shows that they are within reach.
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
-                         task.certify && !isReduced ? StepPasses() : passesOf(options.reductions), !isReduced,
-                         options.sharedSteps},
+                         task.certify && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
+                         !task.wantsPasses, options.sharedSteps},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
@@ -138,10 +136,7 @@ public:
     }
     answer.engine = ProgramEngine::States;
     answer.searched = search.statistics();
-    Finding finding = findingOf(answer, task, budget);
-    if (auto &result = std::get<ProgramEvidence>(finding.found); isReduced)
-      result.prover = named->name;
-    return finding;
+    return findingOf(answer, task, budget);
   }
 
 private:

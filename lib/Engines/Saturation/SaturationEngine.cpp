@@ -9,7 +9,6 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Saturation/Saturation.h"
-#include "tenon/Lower/Lower.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -23,9 +22,8 @@ template <typename Check> static auto checkedOnce(Check check) {
   };
 }
 
-/// Whoever names this method wants its counts, while the schedule wants only the verdict.
 static Work countingWorkOf(const Task &task) {
-  return task.method.engine ? 1000 * WorkPerMillisecond : 0;
+  return task.wantsCounts ? 1000 * WorkPerMillisecond : 0;
 }
 
 static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, const Task &task,
@@ -71,18 +69,18 @@ static std::string whyNoCommands(const Task &task) {
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 
-static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task, bool isNamed, const Budget &budget) {
+static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task, const Budget &budget) {
   constexpr Work Trial = 1000 * WorkPerMillisecond;
   const ProgramSystem &system = *task.programs;
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
-  bool isUnlimited = isNamed && task.question && !task.question->aim;
+  bool isUnlimited = task.question && !task.question->aim;
   StateDiagram set;
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
   // Without ranges there may be no end, and then the other engines must get their chance.
-  bool isOnTrial = isNamed && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
+  bool isOnTrial = !task.hasRivals && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   diagram::Meter meter(budget, isOnTrial ? Trial : diagram::mostWork(options));
-  auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !isNamed}, !isDeadlock,
+  auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
   CommandSearch search =
       commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
@@ -93,9 +91,8 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   result.searched = search.statistics.states != 0;
   Finding finding{.found = {}, .limit = search.limit};
   if (search.run) {
-    // Who has found a fault has won, so shortening its run is no part of a turn.
     Budget shortening;
-    shortening.inherit(task.lowering && !isNamed ? task.lowering->theBudget() : budget);
+    shortening.inherit(task.afterTurns ? *task.afterTurns : budget);
     search.run = shortenRun(system, isDeadlock, std::move(*search.run), shortening);
     if (!replays(*search.run, isDeadlock))
       return engine.wrongTrace();
@@ -140,7 +137,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!task.network)
-      return faultOfPrograms(*this, task, task.method.engine == this, budget);
+      return faultOfPrograms(*this, task, budget);
     if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
       return safetyBySaturation(*task.network, *aim, task, budget);
     if (const auto *aim = std::get_if<ProgressAim>(&task.aim))

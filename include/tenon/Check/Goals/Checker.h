@@ -50,6 +50,8 @@ private:
   /// `definition` is that of the question's system. A name alone may stand for two.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
+  /// Answers by an engine that lowers what it needs by itself.
+  void checkFromSource(const Question &question, std::optional<DefinitionRef> definition);
   /// Leaves a question to `auto`, and tells why.
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
@@ -64,7 +66,11 @@ private:
   /// The same, if the system has several components that are not too large as transition systems.
   std::optional<Network> divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
-  Finding decide(const Task &task) const { return tenon::decide(task, *options.engines, lowering.theBudget()); }
+  Finding decide(const Task &task, const Engine *method) const {
+    return tenon::decide(task, *options.engines, lowering.theBudget(), method);
+  }
+  /// Decides by the method of the task's question.
+  Finding decide(const Task &task) const { return decide(task, task.question->method.engine); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Says in a result who has found it and at what cost, or how far each engine got.
@@ -123,8 +129,7 @@ private:
   void checkFormula(const Question &question, const AssertionModel &assertion,
                     llvm::function_ref<Lowered<Network>()> parts);
   void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
-  /// The task for a search of this system.
-  Task taskOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
+  Finding decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
   void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
                      const FormulaQuestion *formula = nullptr);
   /// For a formula that holds, says why nothing was checked; empty if something was. `over` may be null.

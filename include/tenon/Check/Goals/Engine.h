@@ -42,6 +42,7 @@ struct FormulaAim {
 };
 
 /// A question as an engine gets it: what to look for, and the system in at most one lowered form. Nothing is owned.
+/// It does not say who has chosen the engine, but only what follows from that.
 struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
   const Network *network = nullptr;        ///< With the property as its first component, if there is one.
@@ -49,7 +50,6 @@ struct Task {
   /// Where the task comes from. Both are null for a system that no model has, such as a premise.
   const Question *question = nullptr;
   Lowering *lowering = nullptr;
-  Method method = {};
   unsigned jobs = 1;
   bool certify = false;
   /// A proof without Finding::certificate would be checked state by state, however many there are.
@@ -63,6 +63,15 @@ struct Task {
   /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
   /// parts then have their turns on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
+  /// Other engines take turns with this one, and one of them searches the whole system. So it need not do that, and it
+  /// may go on without hope of an end, because their answer ends it. Otherwise nobody begins before it has given up.
+  bool hasRivals = false;
+  /// The numbers of states and transitions of the system as it is written are worth extra work.
+  bool wantsCounts = false;
+  /// The search of programs is to use its passes from the first state, even for a small system or a certificate.
+  bool wantsPasses = false;
+  /// If this is set, the work after a fault has been found, such as shortening its run, counts here and not for a turn.
+  const Budget *afterTurns = nullptr;
 };
 
 /// What an engine has found, of which the checker makes an answer. A search of a network gives the result that fits the
@@ -120,6 +129,15 @@ private:
   std::string text;
 };
 
+/// An obstacle that lies in what the user has written, such as a split that leaves a system on one side. It is an error
+/// in a goal that is bound to the engine.
+class UnfitSystem : public llvm::ErrorInfo<UnfitSystem, llvm::StringError> {
+public:
+  explicit UnfitSystem(const llvm::Twine &clause) : ErrorInfo(clause, llvm::inconvertibleErrorCode()) {}
+
+  static char ID;
+};
+
 /// One way to answer questions. It keeps no state between runs.
 class Engine {
 public:
@@ -131,6 +149,10 @@ public:
 
   /// Why it cannot take the task, as a clause such as "the system has action priority"; empty if it can.
   virtual std::string obstacle(const Task &task) const = 0;
+  /// Why the schedule is to leave it out. Beside its obstacle, that may be a task on which it would only repeat the
+  /// work
+  /// of others.
+  virtual std::string obstacleInSchedule(const Task &task) const { return obstacle(task); }
   /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run, or with an
   /// InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
@@ -138,6 +160,8 @@ public:
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
+  /// Whether it stands for the passes where the steps of programs are searched, or turned into a graph.
+  virtual bool usesPasses() const { return false; }
   /// Whether it is of use only where each component is a transition system of its own.
   virtual bool needsParts() const { return false; }
   /// Whether its course depends on a clock. No other engine runs beside such a one.
@@ -220,9 +244,9 @@ private:
   Schedule plan;
 };
 
-/// Answers a task by its method. If that is `auto`, or has an obstacle, it follows the schedule. The place of the
-/// direct search goes to the first engine without a turn that can take the task. For programs with finite data, that is
-/// the search of their states. The name of an engine for programs stands for this schedule, too.
+/// Answers a task by the engine `method`. If that is null, or has an obstacle, it follows the schedule. The place of
+/// the direct search goes to the first engine without a turn that can take the task. For programs with finite data,
+/// that is the search of their states. The name of an engine for programs stands for this schedule, too.
 ///
 /// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
 /// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
@@ -232,7 +256,7 @@ private:
 /// After an InternalError the verdict is unknown, and Finding::reason has its message.
 ///
 /// With several jobs, the budget must not have a Budget::onWork.
-Finding decide(const Task &task, const EngineTable &table, const Budget &budget);
+Finding decide(const Task &task, const EngineTable &table, const Budget &budget, const Engine *method = nullptr);
 
 } // namespace tenon
 

@@ -25,8 +25,8 @@ struct SearchOptions {
 
 /// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
 std::unique_ptr<Engine> directEngine(SearchOptions options = {});
-/// Searches by searchReduced(), and by stubborn sets for liveness. As the named method, it has the states of programs
-/// searched with all passes.
+/// Searches by searchReduced(), and by stubborn sets for liveness. It has the states of programs searched with all
+/// passes, but not in a schedule, where that search runs already.
 std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Searches by searchCompositional(), and in projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});

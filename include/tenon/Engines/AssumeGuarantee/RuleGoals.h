@@ -9,8 +9,8 @@
 namespace tenon {
 
 /// The engine of a rule, for safety properties that are processes. The learned asymmetric rule also takes any data
-/// (DataRule.h). Of the options, `rule`, `assumption`, `jobs` and `certify` play no part. A system that the rule cannot
-/// divide is an error in the source if the rule is binding, and else an obstacle.
+/// (DataRule.h). Of the options, `rule`, `assumption`, `jobs` and `certify` play no part. It fails with UnfitSystem if
+/// the rule cannot divide the system.
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
 /// Sets Question::sides to the split of the options, if there is one and the question is one for rules. Returns false

@@ -30,8 +30,8 @@ Network networkFor(RandomSystems &random) {
 
 Finding decideBy(llvm::StringRef method, const Network &network, decltype(Task::aim) aim, const Budget &budget) {
   static const CheckOptions options = optionsFor();
-  return decide({.aim = std::move(aim), .network = &network, .method = *options.engines->findMethod(method)},
-                *options.engines, budget);
+  return decide({.aim = std::move(aim), .network = &network}, *options.engines, budget,
+                options.engines->findMethod(method)->engine);
 }
 
 Finding decideBy(llvm::StringRef method, const Network &network, const FormulaQuestion &question,

@@ -49,6 +49,7 @@ public:
   explicit Borrowed(const Engine &engine, bool isLagging = false)
       : Engine(engine.name, engine.summary, engine.input), own(engine), lags(isLagging) {}
   std::string obstacle(const Task &task) const override { return own.obstacle(task); }
+  std::string obstacleInSchedule(const Task &task) const override { return own.obstacleInSchedule(task); }
   llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (lags) {
       budget.progress({2, 1, 1});

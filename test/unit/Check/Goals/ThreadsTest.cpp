@@ -177,8 +177,8 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
     collectLabels(text.model(), formula, view.labels);
     graph = text.lowering->graph(data, view);
     auto search = [&](FormulaAim aim) {
-      return decide({.aim = std::move(aim), .network = &graph->network, .method = options.method}, *options.engines,
-                    text.budget);
+      return decide({.aim = std::move(aim), .network = &graph->network}, *options.engines, text.budget,
+                    options.method.engine);
     };
     Finding finding =
         decideFormula(graph->network, {text.model(), formula, choice, false, &graph->threads}, text.budget, search);

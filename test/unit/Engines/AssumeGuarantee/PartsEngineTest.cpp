@@ -104,7 +104,7 @@ TEST(PartsEngine, AgreesWithTheDirectSearch) {
     size_t labels = network.table->size();
     Budget budget;
     SafetySearch expected = searchSafety(network, {}, budget);
-    Task task{.aim = SafetyAim{true, true}, .network = &network, .method = {&parts}, .certify = true};
+    Task task{.aim = SafetyAim{true, true}, .network = &network, .certify = true};
     task.engines = &engines();
     Finding finding = llvm::cantFail(parts.attempt(task, budget));
     ASSERT_EQ(finding.limit, Budget::Limit::None);
@@ -204,9 +204,9 @@ TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
     for (const Component &component : llvm::drop_begin(network.components, 2))
       question.sides.back().push_back(component.name);
     Budget budget;
-    Task task{.aim = SafetyAim(), .network = &network, .question = &question, .method = *table.findMethod("parts")};
+    Task task{.aim = SafetyAim(), .network = &network, .question = &question};
     task.certify = true;
-    Finding finding = decide(task, table, budget);
+    Finding finding = decide(task, table, budget, table.findMethod("parts")->engine);
     bool fails = searchSafety(network, {.wantDeadlock = false}, budget).error.has_value();
     ASSERT_EQ(finding.verdict(), fails ? Verdict::Violated : Verdict::Holds);
     ASSERT_TRUE(fails || finding.certificate(budget) == true);
@@ -225,8 +225,8 @@ TEST(PartsEngine, AnyLimitOfWorkEndsItWithoutAWrongVerdict) {
     for (Work work = 1000; work < 2 * WorkPerMillisecond; work *= 2) {
       Budget budget;
       budget.limitWork(work);
-      Finding finding = decide({.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts")},
-                               engines(), budget);
+      Finding finding =
+          decide({.aim = SafetyAim(), .network = &network}, engines(), budget, engines().findMethod("parts")->engine);
       ASSERT_NE(finding.verdict(), fails ? Verdict::Holds : Verdict::Violated) << seed << " " << work;
     }
   }
@@ -260,11 +260,11 @@ TEST(PartsEngine, AnyLimitOfWorkEndsTheRulesWithoutAWrongVerdict) {
 
 TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
   Network network = threeCounters(501);
-  Task task{.aim = SafetyAim(), .network = &network, .method = *engines().findMethod("parts"), .maxStates = 500'000};
+  Task task{.aim = SafetyAim(), .network = &network, .maxStates = 500'000};
   Budget budget;
-  Finding finding = decide(task, engines(), budget);
+  Finding finding = decide(task, engines(), budget, engines().findMethod("parts")->engine);
   EXPECT_EQ(finding.limit, Budget::Limit::States);
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
   EXPECT_LT(finding.work, 200 * WorkPerMillisecond);
-  EXPECT_EQ(decide(task, engines(), budget).work, finding.work);
+  EXPECT_EQ(decide(task, engines(), budget, engines().findMethod("parts")->engine).work, finding.work);
 }
