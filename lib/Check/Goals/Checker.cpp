@@ -2,15 +2,13 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
-#include "LiveSystem.h"
-#include "ProgramGoals.h"
 #include "SourceCertificate.h"
-#include "UnaskedFaults.h"
 #include "WatchedVariables.h"
 
 #include "tenon/Check/Certify/CertifyRefinement.h"
+#include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/OpenVariables.h"
-#include "tenon/Check/Goals/Review.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Lts/Relations.h"
@@ -41,7 +39,9 @@ void collectCalls(const BodyModel *body, StringSet<> &used) {
 } // namespace
 
 Checker::Checker(Lowering &lowering, CheckOptions given)
-    : lowering(lowering), options(std::move(given)), review(std::make_unique<Review>(lowering, options)) {}
+    : lowering(lowering), options(std::move(given)),
+      review(options.engines->makeReviewer ? options.engines->makeReviewer(lowering, options)
+                                           : std::make_unique<Reviewer>()) {}
 Checker::~Checker() = default;
 
 //===----------------------------------------------------------------------===//
@@ -337,12 +337,12 @@ void Checker::diagnose() {
     return;
   for (const Goal &goal : model.goals)
     if (Question question(options, goal); question.isAboutClosedSystem())
-      review->warnOfUnasked(question, nullptr);
+      review->warnWithoutAnswer(question);
   if (model.goals.empty())
     requireInvariantsToFit(targets());
   if (model.goals.empty())
     for (std::optional<DefinitionRef> target : targets())
-      review->warnOfUnasked({options, nameOfTarget(model, target)}, nullptr);
+      review->warnWithoutAnswer({options, nameOfTarget(model, target)});
 }
 
 std::vector<Answer> Checker::run(StringRef system, Listener listener) {

@@ -2,8 +2,7 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
-#include "ProgramGoals.h"
-
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Program/JointMonitor.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"

@@ -1,6 +1,6 @@
 //===- LiveSystem.cpp - A system as liveness sees it ----------------------===//
 
-#include "LiveSystem.h"
+#include "tenon/Check/Goals/LiveSystem.h"
 
 #include "tenon/Lower/StateNames.h"
 
@@ -36,6 +36,16 @@ void LiveSystem::tidy(Run &run) const {
     step.action = nameOfRule(step.action);
   if (run.programs)
     run.network = nullptr;
+}
+
+std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> labels) {
+  std::vector<std::string> result;
+  for (LabelId label : labels)
+    result.push_back(table.text(label).str());
+  llvm::sort(result, [](StringRef a, StringRef b) {
+    return (a == "tau") != (b == "tau") ? a == "tau" : compareLabels(a, b) < 0;
+  });
+  return result;
 }
 
 bool asksForReduction(const Question &question) {

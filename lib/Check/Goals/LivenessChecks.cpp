@@ -1,21 +1,16 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
-#include "BlindFormulas.h"
 #include "BoundedActions.h"
-#include "LiveSystem.h"
-#include "ProgramGoals.h"
 #include "SourceCertificate.h"
 #include "Starvation.h"
-#include "SystemActions.h"
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
-#include "tenon/Check/Goals/Review.h"
+#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Core/Lts/LabelSpelling.h"
-#include "tenon/Front/Sema/FormulaExpander.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -31,59 +26,21 @@ static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
   return system;
 }
 
-static std::vector<std::string> texts(const LabelTable &table, ArrayRef<LabelId> labels) {
-  std::vector<std::string> result;
-  for (LabelId label : labels)
-    result.push_back(table.text(label).str());
-  llvm::sort(result, [](StringRef a, StringRef b) {
-    return (a == "tau") != (b == "tau") ? a == "tau" : compareLabels(a, b) < 0;
-  });
-  return result;
-}
-
 namespace {
-/// Goals that follow each other are often about one system, so what was last worked out about its actions is kept.
-class LastActions {
+/// Goals that follow each other are often about one system, so the texts of its actions are kept.
+class LastTexts {
 public:
-  const LabelSpelling &spellingOf(const Alphabet &alphabet) {
-    if (spelt != alphabet)
-      spelling = LabelSpelling(spelt.emplace(alphabet));
-    return spelling;
-  }
-  const SystemActions &actionsOf(StringRef system, Lowering &lowering) {
-    if (!actions || actions->system != system)
-      actions = std::make_shared<const SystemActions>(system, lowering);
-    return *actions;
-  }
   const std::vector<std::string> &textsOf(const LabelTable &table, const std::vector<LabelId> &labels) {
     if (listed != labels)
-      list = texts(table, listed = labels);
+      list = sortedTexts(table, listed = labels);
     return list;
   }
 
 private:
-  std::optional<Alphabet> spelt;
-  LabelSpelling spelling;
-  std::shared_ptr<const SystemActions> actions;
   std::vector<LabelId> listed;
   std::vector<std::string> list;
 };
 } // namespace
-
-void Checker::markIfVacuous(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
-                            const FormulaQuestion *formula) {
-  std::vector<LabelId> present;
-  copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
-  if (!options.review || watched.empty() || (!present.empty() && (!formula || result.verdict != Verdict::Holds)))
-    return;
-  if (!present.empty() && !review->neverDoes(result.system, present, &result))
-    return;
-  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
-  // To ask whether a channel ever carries some value is to look at the channel.
-  bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
-  if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
-    result.setVacuous(actions.describeUnseen(result.property, watched));
-}
 
 //===----------------------------------------------------------------------===//
 // Progress
@@ -137,7 +94,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   std::vector<ProgressRequirement> requirements;
   Alphabet occurring = network.visibleAlphabet();
   for (const ProgressTest *test : tests)
-    warnOfAbsentLabels(*test, question, occurring);
+    review->warnOfAbsentLabels(*test, question, occurring, question.aim || isOnlyTarget);
   for (const ProgressTest *test : tests)
     requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
                             lowering.overValues(test->labels, occurring), false});
@@ -208,10 +165,11 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
       noteSourceCheck(
           result,
           SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
-    if (question.aim)
-      markIfVacuous(result, named, occurring);
-    if (!tests.empty() && result.verdict == Verdict::Holds && !result.vacuous && (question.aim || isOnlyTarget))
-      markIfVacuous(result, conditions[tests[i]->range.Start.getPointer()], occurring);
+    if (options.review && question.aim)
+      review->reviewProgress(result, named, occurring);
+    if (options.review && !tests.empty() && result.verdict == Verdict::Holds && !result.vacuous &&
+        (question.aim || isOnlyTarget))
+      review->reviewProgress(result, conditions[tests[i]->range.Start.getPointer()], occurring);
     add(question, std::move(result));
   }
 }
@@ -246,12 +204,12 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
     report.run = runOf(shared, set.run.prefix.steps, set.run.cycle);
     system.tidy(report.run);
     report.states = system.isReduced() ? 0 : set.states;
-    report.actions = lowering.memo<LastActions>().textsOf(*network.table, set.actions);
+    report.actions = lowering.memo<LastTexts>().textsOf(*network.table, set.actions);
     std::vector<LabelId> missing;
     for (LabelId label : requirement.labels)
       if (!is_contained(set.actions, label))
         missing.push_back(label);
-    report.missing = texts(*network.table, set.states == 0 ? set.missing : missing);
+    report.missing = sortedTexts(*network.table, set.states == 0 ? set.missing : missing);
   }
   result.counterexample = sets.listed.front().run;
   return result;
@@ -260,117 +218,6 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
 //===----------------------------------------------------------------------===//
 // Temporal formulas
 //===----------------------------------------------------------------------===//
-
-/// Where the assertion names the label; at least its own name.
-static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowering &lowering) {
-  DenseMap<LabelId, SMRange> places;
-  LabelId id;
-  if (!assertion.declaration || !lowering.theModel().labels->lookup(label, id))
-    return assertion.name.range;
-  FormulaExpander expander(lowering.theModel(), lowering.theEvaluator());
-  expander.recordPlaces(places);
-  expander.expand(*assertion.declaration, {});
-  SMRange place = places.lookup(id);
-  return place.isValid() ? place : assertion.name.range;
-}
-
-/// `; the system does a[1..2]`, if it has some of these actions with another prefix or index.
-static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
-  std::vector<LabelId> moved;
-  copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
-    return actions.usesOf(label).empty() && !actions.reprefixed(actions.nameOf(label)).empty();
-  });
-  return moved.empty() ? "" : "; " + actions.describeLikely(moved);
-}
-
-void Checker::warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, StringRef system,
-                                 const Alphabet &occurring) {
-  std::vector<LabelId> labels;
-  collectLabels(question.model, question.formula, labels);
-  llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
-  if (labels.empty() || !warned.insert(assertion.name.text).second)
-    return;
-  std::vector<std::string> absent = texts(*lowering.theModel().labels, labels);
-  absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
-  bool many = absent.size() > 1;
-  const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-  std::string text = spelling.mostTelling(absent), offer = spelling.suggestion(text);
-  if (offer.empty())
-    offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
-  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
-                                    "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
-                                        assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
-                                        " does not have " + (many ? "them" : "it") + ", or hides " +
-                                        (many ? "them" : "it") + offer);
-}
-
-/// A set of actions none of which occurs says nothing, and gets a warning where it seems to be misspelt. Other absent
-/// actions get a remark if the system has them under another prefix or index, or if a set has no others and the test is
-/// meant for this system.
-void Checker::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring) {
-  const LabelTable &table = *lowering.theModel().labels;
-  auto occurs = [&](LabelId label) {
-    return any_of(lowering.overValues(label, occurring), [&](LabelId value) { return occurring.contains(value); });
-  };
-  auto message = [&](const std::string &action) {
-    return "'" + action + "' of progress test '" + test.name + "' never occurs: " + question.system +
-           " does not have it, or hides it";
-  };
-  for (const std::vector<LabelId> *labels : {&test.condition, &test.labels}) {
-    std::vector<LabelId> absent;
-    copy_if(*labels, std::back_inserter(absent), std::not_fn(occurs));
-    if (absent.empty())
-      continue;
-    bool isEmpty = absent.size() == labels->size();
-    const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-    std::string text = isEmpty ? spelling.mostTelling(texts(table, absent)) : "";
-    if (isEmpty && !spelling.nearest(text).empty()) {
-      if (warned.insert("progress " + test.name).second)
-        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range, message(text) + spelling.suggestion(text));
-      continue;
-    }
-    if (!options.review || question.expectation == Expectation::Vacuous)
-      continue;
-    const SystemActions &actions = lowering.memo<LastActions>().actionsOf(question.system, lowering);
-    auto moved = find_if(absent, [&](LabelId label) { return !offerFor(label, actions).empty(); });
-    if (moved != absent.end())
-      text = table.text(*moved).str();
-    if ((moved != absent.end() || (isEmpty && (question.aim || isOnlyTarget))) && lowering.isFirstWarningAt(test.range))
-      lowering.theDiagnostics().remark(Warning::AbsentAction, test.range, message(text) + offerFor(absent, actions));
-  }
-}
-
-std::string Checker::whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
-                              const FormulaOverValues *over, const Finding &finding, StringRef name) {
-  auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
-  auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
-    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
-    constexpr Work LeastWork = 1000 * WorkPerMillisecond;
-    Budget share;
-    share.inherit(lowering.theBudget());
-    share.limitWork(LeastWork + 2 * finding.work);
-    Question unasked = asked;
-    unasked.method = {};
-    Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {
-      Task task = taskFor(unasked, std::move(aim), &system.network);
-      task.jobs = 1;
-      return tenon::decide(task, *options.engines, share, methodFor(system, unasked, *options.engines));
-    });
-    const auto &search = std::get<AcceptanceSearch>(found.found);
-    return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
-  };
-  Alphabet occurring = over ? over->occurring : system.network.visibleAlphabet();
-  // The graph has looked at the conditions already, so one that never changes settles a formula by right.
-  bool hasConditions = any_of(fluentsOf(formula.formula),
-                              [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
-  HeldFormula held{formula, occurring, lowering.theBudget(), !finding.engine && !hasConditions, labelsOf, isViolated};
-  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
-  if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
-    return actions.describeUnseen(name.str(), absent);
-  return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
-                                                 " has none; `fair weak` also counts the runs that end"
-                                           : "";
-}
 
 void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
                       const Lasso &run) const {
@@ -451,8 +298,9 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
   FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
                            asked.meaning.fair, false, &live->threads};
-  if (!expectsVacuous(model, system, assertion.name.text))
-    warnOfAbsentLabels(assertion, question, system, occurring);
+  CheckedFormula checked{asked,     assertion,           *live, question, expanded ? &*expanded : nullptr,
+                         occurring, !conditions->empty()};
+  review->warnOfAbsentLabels(checked);
   question.byPrefix = isSafety(question.model, question.formula, &occurring);
   Finding finding = decideFormula(network, question, lowering.theBudget(),
                                   [&](FormulaAim aim) { return decideOn(*live, asked, std::move(aim)); });
@@ -484,15 +332,8 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
                                 .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
   result.system = system.str();
   result.property = assertion.name.text.str();
-  if (isMeant && conditions->empty()) {
-    std::vector<LabelId> labels;
-    collectLabels(question.model, question.formula, labels);
-    markIfVacuous(result, labels, occurring, &question);
-  }
-  if (isMeant && options.review && result.verdict == Verdict::Holds && !result.vacuous)
-    if (std::string why = whyBlind(asked, *live, question, expanded ? &*expanded : nullptr, finding, result.property);
-        !why.empty())
-      result.setVacuous(why);
+  if (options.review && isMeant)
+    review->reviewFormula(result, checked, finding);
   add(asked, std::move(result));
 }
 
@@ -567,7 +408,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
     graph = graphFor(unasked, view, lowering, options);
   }
   if (graph && wantsWarning)
-    warnOfStuckThreads(data, *graph);
+    review->warnOfStuckThreads(data, *graph);
   else if (wantsWarning)
     results[0].notes.emplace_back("stuck threads were not looked for; `check stuckfree " + data.name + ";` does that");
   Lowered<LiveSystem> system = hasParts ? liveSystemOf(networkOf(definition)) : std::move(graph);

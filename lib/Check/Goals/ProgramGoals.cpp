@@ -1,6 +1,6 @@
 //===- ProgramGoals.cpp - Questions about systems with data ---------------===//
 
-#include "ProgramGoals.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Lower/ProgramLowering.h"

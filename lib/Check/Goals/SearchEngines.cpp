@@ -2,8 +2,7 @@
 
 #include "tenon/Check/Goals/SearchEngines.h"
 
-#include "ProgramGoals.h"
-
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
 #include "tenon/Lower/ProgramLowering.h"

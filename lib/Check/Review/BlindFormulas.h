@@ -1,7 +1,7 @@
 //===- BlindFormulas.h - Formulas that hold because they see nothing ------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_BLINDFORMULAS_H
-#define TENON_LIB_CHECK_GOALS_BLINDFORMULAS_H
+#ifndef TENON_LIB_CHECK_REVIEW_BLINDFORMULAS_H
+#define TENON_LIB_CHECK_REVIEW_BLINDFORMULAS_H
 
 #include "SystemActions.h"
 
@@ -33,4 +33,4 @@ struct HeldFormula {
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_BLINDFORMULAS_H
+#endif // TENON_LIB_CHECK_REVIEW_BLINDFORMULAS_H

@@ -1,7 +1,7 @@
 //===- LoneActions.h - Actions that lack their partner --------------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_LONEACTIONS_H
-#define TENON_LIB_CHECK_GOALS_LONEACTIONS_H
+#ifndef TENON_LIB_CHECK_REVIEW_LONEACTIONS_H
+#define TENON_LIB_CHECK_REVIEW_LONEACTIONS_H
 
 #include "SystemActions.h"
 
@@ -16,4 +16,4 @@ llvm::StringSet<> warnOfLoneActions(const SystemActions &actions, Lowering &lowe
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_LONEACTIONS_H
+#endif // TENON_LIB_CHECK_REVIEW_LONEACTIONS_H

@@ -1,7 +1,7 @@
 //===- LooseEnds.h - Compositions that connect too little -----------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_LOOSEENDS_H
-#define TENON_LIB_CHECK_GOALS_LOOSEENDS_H
+#ifndef TENON_LIB_CHECK_REVIEW_LOOSEENDS_H
+#define TENON_LIB_CHECK_REVIEW_LOOSEENDS_H
 
 #include "SystemActions.h"
 
@@ -13,4 +13,4 @@ void warnOfLooseEnds(const SystemActions &actions, const llvm::StringSet<> &lone
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_LOOSEENDS_H
+#endif // TENON_LIB_CHECK_REVIEW_LOOSEENDS_H

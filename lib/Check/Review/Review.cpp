@@ -5,16 +5,16 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "tenon/Check/Goals/Review.h"
+#include "tenon/Check/Review/Review.h"
 
 #include "LoneActions.h"
 #include "LooseEnds.h"
-#include "ProgramGoals.h"
 #include "ShortNames.h"
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
 
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -46,6 +46,10 @@ struct Review::Subject {
 
 Review::Review(Lowering &lowering, const CheckOptions &options) : lowering(lowering), options(options) {}
 Review::~Review() = default;
+
+std::unique_ptr<Reviewer> makeReview(Lowering &lowering, const CheckOptions &options) {
+  return std::make_unique<Review>(lowering, options);
+}
 
 Review::Subject &Review::subjectOf(StringRef system) {
   std::unique_ptr<Subject> &subject = subjects[system.str()];
@@ -93,7 +97,7 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
 // Properties that look at nothing
 //===----------------------------------------------------------------------===//
 
-/// Formulas and progress tests have no alphabet of their own; LivenessChecks.cpp looks at their actions.
+/// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.
 std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   const Model &model = lowering.theModel();
   Watcher watcher{question.property, question.goal ? question.goal->property.range : SMRange()};

@@ -1,7 +1,7 @@
 //===- ShortNames.h - Names of components in traces -----------------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_SHORTNAMES_H
-#define TENON_LIB_CHECK_GOALS_SHORTNAMES_H
+#ifndef TENON_LIB_CHECK_REVIEW_SHORTNAMES_H
+#define TENON_LIB_CHECK_REVIEW_SHORTNAMES_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringMap.h"
@@ -14,4 +14,4 @@ llvm::StringMap<std::string> shortNames(llvm::ArrayRef<llvm::StringRef> names);
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_SHORTNAMES_H
+#endif // TENON_LIB_CHECK_REVIEW_SHORTNAMES_H

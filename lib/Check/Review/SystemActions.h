@@ -1,7 +1,7 @@
 //===- SystemActions.h - The actions of a system, and those like them -----===//
 
-#ifndef TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H
-#define TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H
+#ifndef TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H
+#define TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H
 
 #include "tenon/Core/Lts/LabelSpelling.h"
 #include "tenon/Lower/Participants.h"
@@ -68,4 +68,4 @@ std::string withoutIndices(llvm::StringRef label);
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_SYSTEMACTIONS_H
+#endif // TENON_LIB_CHECK_REVIEW_SYSTEMACTIONS_H

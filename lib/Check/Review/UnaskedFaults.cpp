@@ -6,8 +6,7 @@
 
 #include "UnaskedFaults.h"
 
-#include "ProgramGoals.h"
-
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"

@@ -1,7 +1,7 @@
 //===- UnaskedFaults.h - Faults that no check asks about ------------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H
-#define TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H
+#ifndef TENON_LIB_CHECK_REVIEW_UNASKEDFAULTS_H
+#define TENON_LIB_CHECK_REVIEW_UNASKEDFAULTS_H
 
 #include "tenon/Check/Goals/Checker.h"
 
@@ -20,4 +20,4 @@ std::string traceNote(const Run &run);
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_UNASKEDFAULTS_H
+#endif // TENON_LIB_CHECK_REVIEW_UNASKEDFAULTS_H

@@ -1,7 +1,7 @@
 //===- UnsetVariables.h - Invariants about what never changes -------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_UNSETVARIABLES_H
-#define TENON_LIB_CHECK_GOALS_UNSETVARIABLES_H
+#ifndef TENON_LIB_CHECK_REVIEW_UNSETVARIABLES_H
+#define TENON_LIB_CHECK_REVIEW_UNSETVARIABLES_H
 
 #include "tenon/Check/Goals/Checker.h"
 
@@ -13,4 +13,4 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_UNSETVARIABLES_H
+#endif // TENON_LIB_CHECK_REVIEW_UNSETVARIABLES_H

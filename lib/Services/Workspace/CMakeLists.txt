@@ -1,3 +1,3 @@
 tenon_add_library(Workspace OPTIMIZE 1
-                  DEPENDS Support Sema Search Lower Runs Goals Saturation Provers AssumeGuarantee Interface Selection
-                          Report)
+                  DEPENDS Support Sema Search Lower Runs Goals Review Saturation Provers AssumeGuarantee Interface
+                          Selection Report)

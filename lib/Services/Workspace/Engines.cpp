@@ -3,6 +3,7 @@
 #include "tenon/Services/Workspace/Engines.h"
 
 #include "tenon/Check/Goals/WalkEngine.h"
+#include "tenon/Check/Review/Review.h"
 #include "tenon/Engines/AssumeGuarantee/PartsEngine.h"
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
@@ -16,6 +17,7 @@ namespace tenon {
 std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options) {
   auto table = std::make_shared<EngineTable>();
   table->checkConstraints = checkMonitorConstraints;
+  table->makeReviewer = makeReview;
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());
   table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});

@@ -3,7 +3,6 @@
 #include "tenon/Services/Workspace/Workspace.h"
 
 #include "tenon/Check/Goals/ControlCheck.h"
-#include "tenon/Check/Goals/Review.h"
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 #include "tenon/Engines/Provers/Enabling.h"
 #include "tenon/Lower/ProgramLowering.h"

@@ -3,20 +3,14 @@
 #ifndef TENON_CHECK_GOALS_CHECKER_H
 #define TENON_CHECK_GOALS_CHECKER_H
 
-#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Check/Goals/Reviewer.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/Stopwatch.h"
 
-#include "llvm/ADT/StringSet.h"
-
 namespace tenon {
 
-class FormulaOverValues;
-struct LiveSystem;
-class Review;
-
 /// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
-/// table decide, and describes, certifies and reviews what they find.
+/// table decide, describes and certifies what they find, and has it reviewed.
 ///
 /// Errors in the model that show while it is lowered go to the lowering's diagnostics; the results are then incomplete.
 class Checker {
@@ -37,7 +31,7 @@ public:
   std::vector<Answer> run(llvm::StringRef system = "", Listener listener = {});
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
-  Review &reviewer() { return *review; }
+  Reviewer &reviewer() { return *review; }
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
@@ -130,30 +124,20 @@ private:
                     llvm::function_ref<Lowered<Network>()> parts);
   void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
   Finding decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
-  void markIfVacuous(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
-                     const FormulaQuestion *formula = nullptr);
-  /// For a formula that holds, says why nothing was checked; empty if something was. `over` may be null.
-  std::string whyBlind(const Question &asked, const LiveSystem &system, const FormulaQuestion &formula,
-                       const FormulaOverValues *over, const Finding &finding, llvm::StringRef name);
-  void warnOfAbsentLabels(const AssertionModel &assertion, const FormulaQuestion &question, llvm::StringRef system,
-                          const Alphabet &occurring);
-  void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring);
   Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
                         size_t number) const;
 
   // StuckChecks.cpp
   void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
-  void warnOfStuckThreads(const SystemModel &data, const LiveSystem &system);
 
   Lowering &lowering;
   const CheckOptions options;
-  std::unique_ptr<Review> review;
+  std::unique_ptr<Reviewer> review;
   std::optional<bool> compiles;  ///< What compileEverything() has found.
   bool isOnlyTarget = false;     ///< The default checks of the file are about one system.
   std::vector<Answer> results;   ///< Of the question at hand.
   llvm::ArrayRef<Goal> upcoming; ///< The goals that run() has yet to answer.
   Stopwatch watch;
-  llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };
 
 } // namespace tenon

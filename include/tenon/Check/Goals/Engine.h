@@ -20,6 +20,7 @@ namespace tenon {
 
 class DiagnosticEngine;
 class Lowering;
+class Reviewer;
 
 /// A limit on states gives an engine that does not visit them one by one so much work for each.
 constexpr Work WorkOfLimitedState = 200;
@@ -238,6 +239,9 @@ public:
   /// Says whether the constraints of a system's monitor are well formed, and reports those that are not. That needs a
   /// solver, so it comes from above; see checkMonitorConstraints().
   bool (*checkConstraints)(const ProgramSystem &, DiagnosticEngine &, const Budget &) = nullptr;
+  /// Makes the reviewer of a checker, whose arguments outlive it. It comes from above, too; see makeReview(). Without
+  /// it, there are no warnings and no result is vacuous.
+  std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
 
 private:
   std::vector<std::unique_ptr<const Engine>> rows;

@@ -1,7 +1,7 @@
-//===- LiveSystem.h - A system as liveness sees it ------------------------===//
+//===- tenon/Check/Goals/LiveSystem.h - A system as liveness sees it ------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_LIVESYSTEM_H
-#define TENON_LIB_CHECK_GOALS_LIVESYSTEM_H
+#ifndef TENON_CHECK_GOALS_LIVESYSTEM_H
+#define TENON_CHECK_GOALS_LIVESYSTEM_H
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Lower/Lower.h"
@@ -32,6 +32,9 @@ private:
   std::optional<Network> written; ///< This is the network before separate().
 };
 
+/// The texts of labels in their order, with `tau` first.
+std::vector<std::string> sortedTexts(const LabelTable &table, llvm::ArrayRef<LabelId> labels);
+
 /// The system of a network, if there is one.
 Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
 
@@ -53,4 +56,4 @@ bool asksForReduction(const Question &question);
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_LIVESYSTEM_H
+#endif // TENON_CHECK_GOALS_LIVESYSTEM_H

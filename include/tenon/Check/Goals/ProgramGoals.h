@@ -1,7 +1,7 @@
-//===- ProgramGoals.h - Questions about systems with data -----------------===//
+//===- tenon/Check/Goals/ProgramGoals.h - Questions about data ------------===//
 
-#ifndef TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H
-#define TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H
+#ifndef TENON_CHECK_GOALS_PROGRAMGOALS_H
+#define TENON_CHECK_GOALS_PROGRAMGOALS_H
 
 #include "tenon/Check/Goals/Engine.h"
 
@@ -22,4 +22,4 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_PROGRAMGOALS_H
+#endif // TENON_CHECK_GOALS_PROGRAMGOALS_H

@@ -41,7 +41,7 @@ struct CheckOptions {
   /// Re-check every verdict with the independent interpreter.
   bool certify = false;
   uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
-  /// The results are for a person, and are reviewed (Review.h).
+  /// The results are for a person, and are reviewed (Reviewer.h).
   bool review = true;
   /// Every definition gets the default checks, in place of the model's goals.
   bool each = false;

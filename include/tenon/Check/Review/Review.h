@@ -1,11 +1,11 @@
-//===- tenon/Check/Goals/Review.h - What a verdict alone would hide -------===//
+//===- tenon/Check/Review/Review.h - What a verdict alone would hide ------===//
 //
 // A verdict can be right and still mislead, because the model does not say what its author meant (docs/verdicts.md).
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_CHECK_GOALS_REVIEW_H
-#define TENON_CHECK_GOALS_REVIEW_H
+#ifndef TENON_CHECK_REVIEW_REVIEW_H
+#define TENON_CHECK_REVIEW_REVIEW_H
 
 #include "tenon/Check/Goals/Checker.h"
 
@@ -17,17 +17,16 @@ class SystemActions;
 
 /// Looks at the results of any method once more, for the person who will read them. Warnings go to the diagnostics of
 /// the lowering. The time is linear in the processes of a system, plus the searches that are named below.
-class Review {
+class Review final : public Reviewer {
 public:
   Review(Lowering &lowering, const CheckOptions &options);
-  ~Review();
+  ~Review() override;
 
   /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
-  void warnAbout(llvm::StringRef system) { subjectOf(system); }
+  void warnAbout(llvm::StringRef system) override { subjectOf(system); }
   /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
   /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
-  /// `result` is the first answer to the question, or null.
-  void warnOfUnasked(const Question &question, Answer *result);
+  void warnWithoutAnswer(const Question &question) override { warnOfUnasked(question, nullptr); }
 
   /// Reviews the results of one question:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
@@ -35,27 +34,50 @@ public:
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
   /// - An invariant gets a remark if its variables are never set, which takes a short search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
-  void run(std::vector<Answer> &results, const Question &question);
+  void run(std::vector<Answer> &results, const Question &question) override;
 
-  /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
-  /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
-  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
+  // LivenessReview.cpp
+  void warnOfAbsentLabels(const CheckedFormula &formula) override;
+  void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
+                          bool isMeant) override;
+  /// A formula is vacuous if the system does none of its actions, or if it holds only for want of some, or of runs.
+  /// That can take a few searches, each with about twice the work of `finding`.
+  void reviewFormula(Answer &result, const CheckedFormula &formula, const Finding &finding) override;
+  void reviewProgress(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring) override;
+
+  // StuckThreads.cpp
+  /// This takes one search of the graph.
+  void warnOfStuckThreads(const SystemModel &data, const LiveSystem &system) override;
 
 private:
   struct Subject;
   struct Watcher;
   Subject &subjectOf(llvm::StringRef system);
+  /// `result` is the first answer to the question, or null.
+  void warnOfUnasked(const Question &question, Answer *result);
+  /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
+  /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
+  bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
   std::optional<Watcher> watcherOf(const Question &question);
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
   void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
   std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
   void annotate(Answer &result, Subject &subject);
+  /// `formula` is null for progress tests.
+  void markIfUnseen(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
+                    const FormulaQuestion *formula);
+  /// For a formula that holds, says why nothing was checked; empty if something was.
+  std::string whyBlind(const CheckedFormula &checked, const Finding &finding);
 
   Lowering &lowering;
   const CheckOptions &options;
   std::map<std::string, std::unique_ptr<Subject>> subjects;
+  llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };
+
+/// This is the EngineTable::makeReviewer of the product.
+std::unique_ptr<Reviewer> makeReview(Lowering &lowering, const CheckOptions &options);
 
 } // namespace tenon
 
-#endif // TENON_CHECK_GOALS_REVIEW_H
+#endif // TENON_CHECK_REVIEW_REVIEW_H

@@ -90,7 +90,7 @@ public:
   /// Lists the smallest repairs by mutation. It fails as searchMutations() does.
   llvm::Expected<MutationReport> mutate(const RepairTask &task, const RepairSettings &how,
                                         const MutationSearchOptions &search);
-  /// Reviews a result that ask() has not given (Goals/Review.h). Unless it is about the model as written, there are
+  /// Reviews a result that ask() has not given (Review/Review.h). Unless it is about the model as written, there are
   /// only warnings.
   void review(Goal::Kind aim, Answer &result, bool isAsWritten);
 

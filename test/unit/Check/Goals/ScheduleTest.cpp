@@ -319,6 +319,7 @@ TEST(Schedule, ANewEngineIsOneRow) {
   auto table = std::make_shared<EngineTable>(eagerSchedule());
   table->add(std::make_unique<Laggard>());
   table->add(std::make_unique<Glancer>(), Turn());
+  table->makeReviewer = standardEngines()->makeReviewer;
   LoweredText text(
       "A = (a -> b -> c -> A). property Any = (a -> Any). property Order = (a -> b -> Order).\n"
       "check A satisfies Any using glancer; check A satisfies Any; check A satisfies Order using glancer;");

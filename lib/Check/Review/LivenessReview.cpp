@@ -1,0 +1,196 @@
+//===- LivenessReview.cpp - Formulas and progress tests that see nothing --===//
+
+#include "BlindFormulas.h"
+#include "SystemActions.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Check/Review/Review.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/FormulaExpander.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+/// Goals that follow each other are often about one system, so what was last worked out about its actions is kept.
+class LastActions {
+public:
+  const LabelSpelling &spellingOf(const Alphabet &alphabet) {
+    if (spelt != alphabet)
+      spelling = LabelSpelling(spelt.emplace(alphabet));
+    return spelling;
+  }
+  const SystemActions &actionsOf(StringRef system, Lowering &lowering) {
+    if (!actions || actions->system != system)
+      actions = std::make_shared<const SystemActions>(system, lowering);
+    return *actions;
+  }
+
+private:
+  std::optional<Alphabet> spelt;
+  LabelSpelling spelling;
+  std::shared_ptr<const SystemActions> actions;
+};
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// Absent labels
+//===----------------------------------------------------------------------===//
+
+/// Where the assertion names the label; at least its own name.
+static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowering &lowering) {
+  DenseMap<LabelId, SMRange> places;
+  LabelId id;
+  if (!assertion.declaration || !lowering.theModel().labels->lookup(label, id))
+    return assertion.name.range;
+  FormulaExpander expander(lowering.theModel(), lowering.theEvaluator());
+  expander.recordPlaces(places);
+  expander.expand(*assertion.declaration, {});
+  SMRange place = places.lookup(id);
+  return place.isValid() ? place : assertion.name.range;
+}
+
+/// `; the system does a[1..2]`, if it has some of these actions with another prefix or index.
+static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
+  std::vector<LabelId> moved;
+  copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
+    return actions.usesOf(label).empty() && !actions.reprefixed(actions.nameOf(label)).empty();
+  });
+  return moved.empty() ? "" : "; " + actions.describeLikely(moved);
+}
+
+void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
+  const AssertionModel &assertion = formula.assertion;
+  const Alphabet &occurring = formula.occurring;
+  StringRef system = formula.asked.system;
+  if (expectsVacuous(lowering.theModel(), system, assertion.name.text))
+    return;
+  std::vector<LabelId> labels;
+  collectLabels(formula.question.model, formula.question.formula, labels);
+  llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
+  if (labels.empty() || !warned.insert(assertion.name.text).second)
+    return;
+  std::vector<std::string> absent = sortedTexts(*lowering.theModel().labels, labels);
+  absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
+  bool many = absent.size() > 1;
+  const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
+  std::string text = spelling.mostTelling(absent), offer = spelling.suggestion(text);
+  if (offer.empty())
+    offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
+  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
+                                    "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
+                                        assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
+                                        " does not have " + (many ? "them" : "it") + ", or hides " +
+                                        (many ? "them" : "it") + offer);
+}
+
+/// A set of actions none of which occurs says nothing, and gets a warning where it seems to be misspelt. Other absent
+/// actions get a remark if the system has them under another prefix or index, or if a set has no others and the test is
+/// meant for this system.
+void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
+                                bool isMeant) {
+  const LabelTable &table = *lowering.theModel().labels;
+  auto occurs = [&](LabelId label) {
+    return any_of(lowering.overValues(label, occurring), [&](LabelId value) { return occurring.contains(value); });
+  };
+  auto message = [&](const std::string &action) {
+    return "'" + action + "' of progress test '" + test.name + "' never occurs: " + question.system +
+           " does not have it, or hides it";
+  };
+  for (const std::vector<LabelId> *labels : {&test.condition, &test.labels}) {
+    std::vector<LabelId> absent;
+    copy_if(*labels, std::back_inserter(absent), std::not_fn(occurs));
+    if (absent.empty())
+      continue;
+    bool isEmpty = absent.size() == labels->size();
+    const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
+    std::string text = isEmpty ? spelling.mostTelling(sortedTexts(table, absent)) : "";
+    if (isEmpty && !spelling.nearest(text).empty()) {
+      if (warned.insert("progress " + test.name).second)
+        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range, message(text) + spelling.suggestion(text));
+      continue;
+    }
+    if (!options.review || question.expectation == Expectation::Vacuous)
+      continue;
+    const SystemActions &actions = lowering.memo<LastActions>().actionsOf(question.system, lowering);
+    auto moved = find_if(absent, [&](LabelId label) { return !offerFor(label, actions).empty(); });
+    if (moved != absent.end())
+      text = table.text(*moved).str();
+    if ((moved != absent.end() || (isEmpty && isMeant)) && lowering.isFirstWarningAt(test.range))
+      lowering.theDiagnostics().remark(Warning::AbsentAction, test.range, message(text) + offerFor(absent, actions));
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Vacuous results
+//===----------------------------------------------------------------------===//
+
+void Review::markIfUnseen(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
+                          const FormulaQuestion *formula) {
+  std::vector<LabelId> present;
+  copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
+  if (watched.empty() || (!present.empty() && (!formula || result.verdict != Verdict::Holds)))
+    return;
+  if (!present.empty() && !neverDoes(result.system, present, &result))
+    return;
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
+  // To ask whether a channel ever carries some value is to look at the channel.
+  bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
+  if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
+    result.setVacuous(actions.describeUnseen(result.property, watched));
+}
+
+std::string Review::whyBlind(const CheckedFormula &checked, const Finding &finding) {
+  const Question &asked = checked.asked;
+  const LiveSystem &system = checked.system;
+  const FormulaQuestion &formula = checked.question;
+  const FormulaOverValues *over = checked.over;
+  auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
+  auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
+    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    constexpr Work LeastWork = 1000 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(LeastWork + 2 * finding.work);
+    Question unasked = asked;
+    unasked.method = {};
+    Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {
+      Task task{.aim = std::move(aim), .network = &system.network, .question = &unasked, .lowering = &lowering};
+      return decide(task, *options.engines, share, methodFor(system, unasked, *options.engines));
+    });
+    const auto &search = std::get<AcceptanceSearch>(found.found);
+    return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
+  };
+  // The graph has looked at the conditions already, so one that never changes settles a formula by right.
+  bool hasConditions = any_of(fluentsOf(formula.formula),
+                              [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
+  HeldFormula held{formula,  checked.occurring, lowering.theBudget(), !finding.engine && !hasConditions,
+                   labelsOf, isViolated};
+  const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
+  if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
+    return actions.describeUnseen(checked.assertion.name.text.str(), absent);
+  return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
+                                                 " has none; `fair weak` also counts the runs that end"
+                                           : "";
+}
+
+void Review::reviewFormula(Answer &result, const CheckedFormula &formula, const Finding &finding) {
+  if (!formula.hasConditions) {
+    std::vector<LabelId> labels;
+    collectLabels(formula.question.model, formula.question.formula, labels);
+    markIfUnseen(result, labels, formula.occurring, &formula.question);
+  }
+  if (result.verdict == Verdict::Holds && !result.vacuous)
+    if (std::string why = whyBlind(formula, finding); !why.empty())
+      result.setVacuous(why);
+}
+
+void Review::reviewProgress(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring) {
+  markIfUnseen(result, watched, occurring, nullptr);
+}
+
+} // namespace tenon
