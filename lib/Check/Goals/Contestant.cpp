@@ -53,11 +53,12 @@ void Contestant::run(bool canWait) {
     venue.onProgress();
   };
   std::optional<Finding> result;
-  std::string mistake;
+  std::string mistake, hindrance;
   runGuarded([&] {
     handleAllErrors(
         turn.engine->attempt(task, budget).moveInto(result),
-        [&](const InternalError &error) { mistake = error.message(); }, [](const ErrorInfoBase & /*obstacle*/) {});
+        [&](const InternalError &error) { mistake = error.message(); },
+        [&](const ErrorInfoBase &error) { hindrance = error.message(); });
   });
   if (result) {
     result->notes.clear(); // They tell of a technique that the user has not asked about.
@@ -69,6 +70,7 @@ void Contestant::run(bool canWait) {
   state = spent > allowance ? State::Waiting : State::Ended;
   if (hasEnded()) {
     finding = std::move(result);
+    obstacle = std::move(hindrance);
     internalError = std::move(mistake);
   }
   venue.change.notify_all();

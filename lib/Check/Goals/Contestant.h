@@ -36,6 +36,7 @@ public:
   void resume(Work share, std::unique_lock<std::mutex> &lock);
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
+  Work workSpent() const { return spent; }
 
   const Turn turn;
   const Task task;
@@ -44,6 +45,7 @@ public:
   std::shared_ptr<const ProgramSystem> programs;
   SearchProgress progress;
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
+  std::string obstacle;           ///< The clause, if the engine has met one.
   std::string internalError;      ///< The message, if the engine has ended with one.
 
 private:

@@ -1,12 +1,14 @@
 //===- Schedule.cpp - Engines take turns ----------------------------------===//
 
 #include "Contestant.h"
+#include "ScheduleLog.h"
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Core/Search/Walk.h"
 #include "tenon/Lower/Lower.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 #include <cmath>
 #include <list>
@@ -19,6 +21,10 @@ namespace tenon {
 namespace {
 
 using detail::Contestant;
+using detail::describeAim;
+using detail::describeOutcome;
+using detail::describeWork;
+using detail::ScheduleLog;
 using Limit = Budget::Limit;
 
 std::string describeProgress(const SearchProgress &progress) {
@@ -26,6 +32,19 @@ std::string describeProgress(const SearchProgress &progress) {
     return progress.text;
   return std::to_string(progress.states) + (progress.states == 1 ? " state" : " states") + " searched to depth " +
          std::to_string(progress.depth);
+}
+
+/// How the turn of a contestant has ended, for the log.
+std::string describeTurn(const Contestant &contestant, double share) {
+  std::string ending = describeProgress(contestant.progress);
+  if (!contestant.hasEnded())
+    ending = ending.empty() ? "goes on" : "goes on, with " + ending;
+  else if (contestant.finding)
+    ending = "ends: " + describeOutcome(*contestant.finding);
+  else
+    ending = "gives up: " + contestant.obstacle + contestant.internalError;
+  return formatv("  {0} gets {1}, has used {2} in all, and {3}", contestant.turn.engine->title(), describeWork(share),
+                 describeWork(double(contestant.workSpent())), ending);
 }
 
 /// Shortens the traces of a finding, and says whether they are runs of the network.
@@ -66,9 +85,9 @@ bool isDecisive(const Finding &finding) {
 class Tournament {
 public:
   /// `failed` has tried the task already, and gets no turn. It may be null.
-  Tournament(Task given, const Engine &first, const Engine *failed, const Budget &limits)
-      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), host(&first), excluded(failed),
-        termCount(task.programs ? task.programs->terms->size() : 0) {
+  Tournament(Task given, const Engine &first, const Engine *failed, const Budget &limits, const ScheduleLog &taskLog)
+      : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), log(taskLog), host(&first),
+        excluded(failed), termCount(task.programs ? task.programs->terms->size() : 0) {
     venue.onProgress = [this] { showProgress(); };
   }
 
@@ -95,6 +114,7 @@ private:
   void enter(const Turn &turn, Task own);
   void lowerParts();
   double weightOf(const Contestant &contestant) const;
+  void logRound(Work round) const;
   bool playRound();
   bool mayWin(const Contestant &contestant) const;
   void dismissAll();
@@ -104,6 +124,7 @@ private:
   Task task;
   const Schedule &schedule;
   const Budget &budget;
+  const ScheduleLog &log;
   const Engine *host, *excluded;
   size_t termCount; ///< Those that the host makes depend on its threads, so the others do not get them.
   std::shared_ptr<const Network> parts;
@@ -164,7 +185,13 @@ void Tournament::enter(const Turn &turn, Task own) {
   // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
   if (wantsBoth(own) && !turn.engine->obstacleInSchedule(own).empty())
     aim->wantDeadlock = false;
-  if (turn.engine == excluded || !turn.engine->obstacleInSchedule(own).empty())
+  std::string obstacle = turn.engine == excluded ? "it has tried already" : turn.engine->obstacleInSchedule(own);
+  log.write([&] {
+    return turn.engine->title().str() + (!obstacle.empty() ? " gets no turn: " + obstacle
+                                         : isWaiting(turn) ? " waits until the search looks hopeless"
+                                                           : " enters, for " + describeAim(own));
+  });
+  if (!obstacle.empty())
     return;
   std::shared_ptr<ProgramSystem> programs;
   if (own.programs) {
@@ -185,6 +212,11 @@ void Tournament::lowerParts() {
   if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.hopelessWork)
     return;
   std::optional<Network> network = task.lowerParts(loweringWork);
+  log.write([&] {
+    return formatv("the components are {0}lowered within {1}", network ? "" : "not ",
+                   describeWork(double(loweringWork)))
+        .str();
+  });
   clock += std::exchange(loweringWork, Growth * loweringWork);
   if (!network)
     return;
@@ -250,12 +282,22 @@ double Tournament::weightOf(const Contestant &contestant) const {
   return leads ? 2 : 1;
 }
 
+void Tournament::logRound(Work round) const {
+  log.write([&] {
+    return formatv("round of {0}; {1} has used {2} for {3} states, and needs at least {4}{5}",
+                   describeWork(double(round)), host->title(), describeWork(double(hostWork)), hostProgress.states,
+                   describeWork(need()), isHopeless ? ", which looks hopeless" : "")
+        .str();
+  });
+}
+
 /// Returns whether there is anybody left who could prove the task.
 bool Tournament::playRound() {
   lowerParts();
   isHopeless |= need() > double(schedule.hopelessWork);
   Work round = nextClock() - clock;
   clock += round;
+  logRound(round);
   std::unique_lock lock(venue.mutex);
   std::vector<double> weights;
   for (const Contestant &contestant : contestants)
@@ -276,18 +318,29 @@ bool Tournament::playRound() {
     }
   }
   // Those after the winner may or may not have had their turn.
+  for (auto [contestant, share] :
+       zip(make_range(contestants.begin(), first == contestants.end() ? first : std::next(first)), weights))
+    if (share != 0)
+      log.write([&one = contestant, work = unit * share] { return describeTurn(one, work); });
   for (Contestant &contestant : make_range(contestants.begin(), first)) {
     reachable = std::max(reachable, contestant.progress.reachable);
     if (internalError.empty())
       internalError = contestant.internalError;
-    if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task))
+    if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task)) {
       uncertified = contestant.finding;
+      log.write([&] {
+        return "the proof of " + contestant.turn.engine->title().str() + " has no certificate, so the others go on";
+      });
+    }
   }
   if (first == contestants.end())
     return internalError.empty() &&
            any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
   reachable = std::max(reachable, first->progress.reachable);
   winner = std::exchange(first->finding, std::nullopt);
+  log.write([&] {
+    return winner->engine->title().str() + (isLarge() ? " wins" : " wins if the system turns out to be large");
+  });
   if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
     winnersAim = *aim;
   // Those after it may be in the middle of their turns, so they cannot go on in the same way each time.
@@ -301,13 +354,20 @@ bool Tournament::hostMayGoOn(Work work) {
   hostWork += work;
   if (halt == Halt::Due && isLarge()) {
     halt = Halt::Now;
+    log.write([] { return "the system is large, so the search stops to hand over a fault that it may have found"; });
     return false;
   }
   // A host that has words in the place of counts has its answer, and only improves on it.
   if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) || !hostProgress.text.empty())
     return true;
-  if (std::exchange(isOpening, false))
+  if (std::exchange(isOpening, false)) {
+    log.write([&] {
+      return formatv("the opening is over after {0} and {1} states", describeWork(double(hostWork)),
+                     hostProgress.states)
+          .str();
+    });
     enter(SpareMemory);
+  }
   // A winner waits until somebody has shown that the system is large.
   auto isOver = [this] { return (winner && isLarge()) || !internalError.empty(); };
   while (!isOver() && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
@@ -329,6 +389,7 @@ Expected<Finding> Tournament::contest() {
     hostProgress = progress;
     showProgress();
   };
+  log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
   Expected<Finding> attempt = host->attempt(task, own);
   if (!attempt) {
     dismissAll();
@@ -336,6 +397,10 @@ Expected<Finding> Tournament::contest() {
   }
   Finding finding = std::move(*attempt);
   totalWork += hostWork;
+  log.write([&] {
+    return formatv("{0} ends after {1}: {2}", host->title(), describeWork(double(hostWork)), describeOutcome(finding))
+        .str();
+  });
   if (const auto *search = std::get_if<SafetySearch>(&finding.found))
     hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
   // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
@@ -344,6 +409,7 @@ Expected<Finding> Tournament::contest() {
     isHopeless = true;
     Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
     dismissAll();
+    log.write([] { return "the others begin again, with all the memory"; });
     enter(1);
     while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
       ;
@@ -403,6 +469,7 @@ Expected<Finding> Tournament::run() {
       return conclude(std::move(*winner));
     if (std::exchange(halt, Halt::Needless) != Halt::Now && !winner)
       return conclude(std::move(own));
+    log.write([&] { return "all begin again, for " + describeAim(task); });
   }
 }
 
@@ -454,16 +521,39 @@ Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, co
 }
 
 /// The host is the first engine without a turn that takes the task. The last one for each form of a system takes all.
-Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget) {
+Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget, const ScheduleLog &log) {
   for (const Engine &host : task.engines->engines()) {
-    if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host) ||
-        !host.obstacleInSchedule(task).empty())
+    if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host))
       continue;
-    if (std::optional<Finding> finding = expectedToStdOptional(unlessMistaken(
-            host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, failed, budget).run(), task, host)))
+    if (std::string obstacle = host.obstacleInSchedule(task); !obstacle.empty()) {
+      // That an engine reads another form of system is not worth a line.
+      if (task.programs && host.input == Engine::Input::Programs)
+        log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });
+      continue;
+    }
+    if (host.isTimed())
+      log.write([&] { return host.title().str() + " runs alone, because its course depends on a clock"; });
+    Expected<Finding> finding = unlessMistaken(
+        host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, failed, budget, log).run(), task, host);
+    if (finding)
       return std::move(*finding);
+    std::string obstacle = toString(finding.takeError());
+    log.write([&] { return formatv("{0} gives up: {1}", host.title(), obstacle).str(); });
   }
   llvm_unreachable("some engine takes every task");
+}
+
+/// Leaves the task to the schedule if the method has an obstacle.
+Finding followMethod(const Task &task, const Engine &method, const Budget &budget, const ScheduleLog &log) {
+  log.write([&] { return method.title().str() + " runs alone, because it was asked for"; });
+  Expected<Finding> attempt = unlessMistaken(runAlone(method, task, budget), task, method);
+  if (attempt)
+    return std::move(*attempt);
+  std::string refusal = method.refusal(attempt.takeError());
+  log.write([&] { return refusal; });
+  Finding finding = followSchedule(task, &method, budget, log);
+  finding.notes.push_back(std::move(refusal));
+  return finding;
 }
 
 } // namespace
@@ -471,13 +561,14 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
 Finding decide(const Task &given, const EngineTable &table, const Budget &budget, const Engine *method) {
   Task task = given;
   task.engines = &table;
-  if (!method || (task.programs && method->input == Engine::Input::Programs))
-    return followSchedule(task, nullptr, budget);
-  Expected<Finding> attempt = unlessMistaken(runAlone(*method, task, budget), task, *method);
-  if (attempt)
-    return std::move(*attempt);
-  Finding finding = followSchedule(task, method, budget);
-  finding.notes.push_back(method->refusal(attempt.takeError()));
+  ScheduleLog log(task);
+  bool isScheduled = !method || (task.programs && method->input == Engine::Input::Programs);
+  Finding finding = isScheduled ? followSchedule(task, nullptr, budget, log) : followMethod(task, *method, budget, log);
+  log.write([&] {
+    return formatv("{0} answers after {1} of work in all: {2}", finding.engine->title(),
+                   describeWork(double(finding.work)), describeOutcome(finding))
+        .str();
+  });
   return finding;
 }
 
