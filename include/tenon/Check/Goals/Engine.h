@@ -151,8 +151,7 @@ public:
   /// Why it cannot take the task, as a clause such as "the system has action priority"; empty if it can.
   virtual std::string obstacle(const Task &task) const = 0;
   /// Why the schedule is to leave it out. Beside its obstacle, that may be a task on which it would only repeat the
-  /// work
-  /// of others.
+  /// work of others.
   virtual std::string obstacleInSchedule(const Task &task) const { return obstacle(task); }
   /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run, or with an
   /// InternalError.

@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/Evidence.h - What engines have to show -----------===//
 //
 // A search of a network returns its own result type. The other engines return one of the types here. None of them knows
-// the names or the expectation of its question, or what reports call its method; answerFrom() and the checker add that.
+// the names or the expectation of its question; answerFrom() and the checker add those.
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,7 +39,7 @@ struct RuleEvidence : Claim {
   std::optional<uint64_t> iterations, membershipQueries, equivalenceQueries, satVariables, satClauses;
 };
 
-/// The interface of a component, or the judgement on one that was given.
+/// The interface of a component, or the judgment on one that was given.
 struct InterfaceEvidence : Claim {
   llvm::StringRef technique; ///< `construct`, `learn`, `maymust` or `given`.
   std::optional<InterfaceReport> report;
