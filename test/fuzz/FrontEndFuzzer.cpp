@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Front/Syntax/RoundTrip.h"
+#include "../unit/Front/Syntax/RoundTrip.h"
 #include "Lower/LoweredText.h"
 
 #include "llvm/Support/thread.h"

@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Core/Formats/ReadText.h"
+#include "../unit/Core/Formats/ReadText.h"
 
 #include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Front/Syntax/Benchmark.h"
