@@ -7,7 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "../unit/Front/Syntax/RoundTrip.h"
-#include "Lower/LoweredText.h"
+#include "../unit/Lower/LoweredText.h"
 
 #include "llvm/Support/thread.h"
 
