@@ -1,7 +1,8 @@
 # The functions with which the folders of lib and tools add their targets.
 
 # Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 or 2 where searches
-# spend their time, 1 for all other code of the product, and g for the tests and the generated parsers.
+# spend their time, 1 for other code that runs for each state or each version of a model, and g for the rest, which
+# reads, prints or waits for a solver.
 function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
   if(level STREQUAL 1)

@@ -4,10 +4,10 @@ list(FILTER sources EXCLUDE REGEX "/main[.]cpp$")
 add_library(tenonCommands OBJECT ${sources})
 target_link_libraries(tenonCommands PUBLIC tenonOptions ${TENON_LIBRARIES})
 tenon_compile_together(tenonCommands)
-tenon_compile_at(tenonCommands 1 USES_GOALS)
+tenon_compile_at(tenonCommands g USES_GOALS)
 add_executable(tenon main.cpp)
 target_link_libraries(tenon PRIVATE tenonCommands tenonFullHost)
-tenon_compile_at(tenon 1 USES_GOALS)
+tenon_compile_at(tenon g USES_GOALS)
 # This file names the commit, and is compiled again after each.
 set_source_files_properties(Version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # The variables of the options have names that other files use for their own.

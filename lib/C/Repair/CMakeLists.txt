@@ -1,1 +1,1 @@
-tenon_add_library(CRepair OPTIMIZE 1 DEPENDS Support Solver Edits Selection CRead CRun)
+tenon_add_library(CRepair OPTIMIZE g DEPENDS Support Solver Edits Selection CRead CRun)

@@ -1,2 +1,2 @@
-tenon_add_library(TraceRemoval OPTIMIZE 1
+tenon_add_library(TraceRemoval OPTIMIZE g
                   DEPENDS Support Sema Lts Formats Program Solver Lower Goals Provers AssumeGuarantee Edits)

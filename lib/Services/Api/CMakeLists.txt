@@ -5,7 +5,7 @@ file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_library(tenonApi SHARED ${sources})
 add_library(Tenon::tenon ALIAS tenonApi)
 tenon_compile_together(tenonApi)
-tenon_compile_at(tenonApi 1 USES_GOALS)
+tenon_compile_at(tenonApi g USES_GOALS)
 target_include_directories(tenonApi INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
                            $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_compile_features(tenonApi INTERFACE cxx_std_17)

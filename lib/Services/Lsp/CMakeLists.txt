@@ -1,2 +1,2 @@
-tenon_add_library(Lsp OPTIMIZE 1
+tenon_add_library(Lsp OPTIMIZE g
                   DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CRepair Report Workspace View)

@@ -1,1 +1,1 @@
-tenon_add_library(Report OPTIMIZE 1 DEPENDS Support Lts Runs Goals Edits Selection)
+tenon_add_library(Report OPTIMIZE g DEPENDS Support Lts Runs Goals Edits Selection)

@@ -1,4 +1,4 @@
-tenon_add_library(View OPTIMIZE 1
+tenon_add_library(View OPTIMIZE g
                   DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CRun CRepair Report Workspace)
 
 if(NOT EMSCRIPTEN)
