@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Host/Worker.h"
+#include "tenon/Support/Log.h"
 
 #include "llvm/Support/ErrorHandling.h"
 
@@ -39,6 +40,10 @@ bool hasWorkers() { return false; }
 std::unique_ptr<Worker> Worker::start(function_ref<std::string()>) { return nullptr; }
 Worker::~Worker() = default;
 std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *>, int) { return std::nullopt; }
+
+// Standard error belongs to the owner of the process.
+bool isLogged(LogTopic) { return false; }
+void writeLog(LogTopic, const Twine &) {}
 // clang-format on
 
 bool runGuarded(function_ref<void()> work) {

@@ -4,6 +4,7 @@
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Log.h"
 
 #include "llvm/Support/FileSystem.h"
 
@@ -31,6 +32,12 @@ const SystemLimits &systemLimits() {
   static const SystemLimits none;
   return none;
 }
+
+bool isLogged(LogTopic) {
+  return false;
+}
+
+void writeLog(LogTopic, const llvm::Twine &) {}
 
 FileStamp fileStamp(const std::string &path) {
   llvm::sys::fs::file_status status;
