@@ -5,7 +5,9 @@ add_library(tenonCommands OBJECT ${sources})
 target_link_libraries(tenonCommands PUBLIC tenonOptions ${TENON_LIBRARIES})
 tenon_compile_together(tenonCommands)
 tenon_compile_at(tenonCommands g USES_GOALS)
-add_executable(tenon main.cpp)
+# The linker keeps the first copy of each template that it meets, so the best optimized code comes first.
+get_property(optimized GLOBAL PROPERTY TENON_OBJECTS_OF_SEARCHES)
+add_executable(tenon main.cpp ${optimized})
 target_link_libraries(tenon PRIVATE tenonCommands tenonFullHost)
 tenon_compile_at(tenon g USES_GOALS)
 # This file names the commit, and is compiled again after each.

@@ -53,7 +53,8 @@ private:
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
   bool expandPersistent(const uint64_t *state, SuccessorBuffer &out);
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
-  void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out);
+  LLVM_ATTRIBUTE_ALWAYS_INLINE void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
+                                         SuccessorBuffer &out);
   bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
 
   StepTable &table;

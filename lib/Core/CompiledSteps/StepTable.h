@@ -64,7 +64,7 @@ public:
   StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation);
 
   /// The number in `stations` of the location that a component has in a state.
-  size_t stationOf(uint32_t component, const uint64_t *state) const {
+  LLVM_ATTRIBUTE_ALWAYS_INLINE size_t stationOf(uint32_t component, const uint64_t *state) const {
     const BitField &field = layout.locations[component];
     return firstStation[component] + ((state[field.word] & field.mask) >> field.shift);
   }

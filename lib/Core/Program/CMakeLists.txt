@@ -1,1 +1,1 @@
-tenon_add_library(Program OPTIMIZE 1 DEPENDS Support Sema Lts Formats)
+tenon_add_library(Program OPTIMIZE 2 DEPENDS Support Sema Lts Formats)
