@@ -43,8 +43,8 @@ public:
   /// An empty value means that errors have been reported.
   template <typename Value>
   requires(!std::same_as<std::remove_cvref_t<Value>, OrFailure> && std::is_convertible_v<Value, Nullable>)
-      OrFailure(Value &&value)
-      : Nullable(std::forward<Value>(value)) {} // NOLINT(bugprone-forwarding-reference-overload)
+      OrFailure(Value &&value) // NOLINT(bugprone-forwarding-reference-overload): the constraint rules that out.
+      : Nullable(std::forward<Value>(value)) {}
   OrFailure(LoweringFailure cause) : why(std::move(cause)) {}
 
   /// It has no limit if there is a value.
