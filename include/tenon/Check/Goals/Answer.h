@@ -122,6 +122,9 @@ struct RepairReport {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< In words.
     std::string difference = {};             ///< A sentence with a shortest run that only this or the best one has.
+    std::string kind = {};                   ///< `hole`, `synchronization`, `condition`, `slip` or `guess`.
+    std::vector<std::string> grounds = {};   ///< These sentences say what is proved of it, or why it is a guess.
+    std::vector<unsigned> lines = {};        ///< Of each change, from 1 in the faulty text; 0 where none is known.
   };
   std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
   std::vector<std::string> details;        ///< Methods and counts, for --verbose.
