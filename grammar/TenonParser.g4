@@ -133,7 +133,7 @@ structDefinition
   : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace Semicolon?
   ;
 
-sharedDefinition : Shared declares=declaration Semicolon ;
+sharedDefinition : Shared (declares=declaration | word=Mutex items+=declarator (Comma items+=declarator)*) Semicolon ;
 
 functionDefinition : FunctionMark Operation? (type=dataType | Void) function=functionTail ;
 
@@ -174,6 +174,7 @@ statement
     (Else If LeftParen conditions+=dataExpr RightParen inner+=statement)* (Else otherwise=statement)?
   | kind=Atomic atomic=block
   | kind=Idle content=statement
+  | kind=Synchronized (LeftParen lock=label RightParen content=statement | locked=block)
   | kind=(When | While) LeftParen condition=dataExpr RightParen content=statement
   | kind=Do content=statement While LeftParen condition=dataExpr RightParen Semicolon
   | kind=For LeftParen (declares=declaration | initial=simpleStatement)? Semicolon condition=dataExpr? Semicolon

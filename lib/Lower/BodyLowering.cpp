@@ -2,6 +2,8 @@
 
 #include "ControlGraph.h"
 
+#include "tenon/Front/Sema/LockedBlock.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -120,6 +122,8 @@ private:
     const Statement &statement = *given;
     switch (statement.kind) {
     case Statement::Kind::Block:
+      if (std::optional<LockedBlock> locked = LockedBlock::of(statement))
+        return lowerLocked(*locked, at);
       return statement.passesVariables ? lowerArguments(statement, at) : lowerBlock(statement, at);
     case Statement::Kind::Prelude: {
       llvm::SaveAndRestore within(isInPrelude, true);
@@ -298,6 +302,39 @@ private:
       addCondition(statement, "While", next, head, after);
     graph.restPoints.push_back(head);
     return after;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Locks
+  //===--------------------------------------------------------------------===//
+
+  /// Whether a jump of this kind leads out of a statement.
+  static bool isLeftBy(const Statement &statement, Statement::Kind jump) {
+    if (statement.kind == Statement::Kind::Call ||
+        (statement.kind == Statement::Kind::Loop && jump != Statement::Kind::Return))
+      return false;
+    return statement.kind == jump || (statement.action.body && isLeftBy(*statement.action.body, jump)) ||
+           llvm::any_of(statement.children, [&](const StatementRef &child) { return isLeftBy(*child, jump); });
+  }
+
+  /// The point at which a jump to `target` has to go on, so that it releases the lock on its way.
+  Point detour(const LockedBlock &locked, Statement::Kind jump, Point target) {
+    if (!isLeftBy(*locked.body, jump))
+      return target;
+    Point start = restPoint(), released = lower(locked.release, start);
+    if (jump == Statement::Kind::Return && locked.handOver)
+      lower(locked.handOver, released);
+    else
+      link(released, Edge::Pass, target);
+    return start;
+  }
+
+  Point lowerLocked(const LockedBlock &locked, Point at) {
+    llvm::SaveAndRestore outerBreak(breakTo, detour(locked, Statement::Kind::Break, breakTo));
+    llvm::SaveAndRestore outerContinue(continueTo, detour(locked, Statement::Kind::Continue, continueTo));
+    llvm::SaveAndRestore outerReturn(returnTo, detour(locked, Statement::Kind::Return, returnTo));
+    llvm::SaveAndRestore outerUse(returnsIntoExpression, false);
+    return lower(locked.release, lower(locked.body, at));
   }
 
   //===--------------------------------------------------------------------===//

@@ -227,6 +227,9 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
       transition.remark = own->remark;
     } else {
       transition.text = shown.back().edge->test ? testsText(shown) : quoteOf(range);
+      transition.remark = shown.back().edge->action->remark;
+      if (!transition.remark.empty())
+        transition.text += " (" + transition.remark.str() + ")";
     }
   }
   return all;

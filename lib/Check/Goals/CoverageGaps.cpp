@@ -98,6 +98,8 @@ void GapFinder::visit(const ast::Statement *statement) {
     visit(guarded->step);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     visit(idle->marked);
+  } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
+    visit(locked->body);
   }
 }
 

@@ -39,7 +39,7 @@ SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
 }
 
 const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &callee) const {
-  return functionCalled(callee, callers(), *instance);
+  return callsMutex(callee) ? nullptr : functionCalled(callee, callers(), *instance);
 }
 
 /// "A parameter that the function never assigns is a constant if its argument is one that fits."
@@ -160,7 +160,7 @@ void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::Fu
 
 /// "The caller waits as long as the operation's `when` is false."
 void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
-  enum { Guard, Body, Exit };
+  enum { Guard, Body, End };
   switch (frame.phase++) {
   case Guard:
     frame.sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
@@ -178,20 +178,22 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 
 /// "In `y = f(x);`, the `return` of `f` is a step that assigns to `y`." Outside of a function, it ends the component.
 void Machine::giveBack(Frame &frame, const ast::ReturnStatement &statement) {
-  const Frame *called = activation();
-  size_t depth = called ? called - thread.frames.data() + 1 : 0;
   if (!statement.value) {
     if (!isWithinStep())
       useMarks();
-    while (thread.frames.size() > depth)
-      pop();
-    return;
+    return leave(Exit::Return);
   }
-  const Type &type = *resultOf(*called->as<ast::FunctionStatement>());
+  const Type &type = *resultOf(*activation()->as<ast::FunctionStatement>());
   if (frame.values.empty())
     return beginsStep() ? evaluate(*statement.value, &type) : void();
   Datum value = fitted(frame.values.front(), type);
-  while (thread.frames.size() > depth)
+  if (!returnsUnderLock(value))
+    handOver(std::move(value));
+}
+
+/// Ends the innermost call with this value.
+void Machine::handOver(Datum value) {
+  while (!thread.frames.back().as<ast::FunctionStatement>())
     drop();
   if (!isWithinStep())
     hasAccessed = true;

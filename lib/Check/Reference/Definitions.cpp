@@ -25,6 +25,9 @@ bool Instance::defines(const ast::FunctionStatement &function) const {
 Definitions::Definitions(const Model &model) : model(model), outside(*this) {
   for (const ast::Definition *definition : model.source.definitions) {
     byName[definition->name.name].push_back(definition);
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
+      for (const ast::Declarator &item : shared->declaration.items)
+        mutexes.insert(item.name.name);
     if (const auto *declared = dyn_cast<ast::FunctionDefinition>(definition))
       (declared->function->isOperation ? operations : functions)[declared->name.name] = declared->function;
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))

@@ -60,6 +60,7 @@ public:
   /// Some operation with this name, or null. All of them have the same types.
   const ast::FunctionStatement *operation(llvm::StringRef name) const { return operations.lookup(name); }
   const ChannelModel *channel(llvm::StringRef label) const;
+  bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
   bool isMemberOfSet(llvm::StringRef name) const { return members.contains(name); }
 
   Datum valueOf(const Value &value) const;
@@ -88,7 +89,7 @@ private:
   };
   llvm::StringMap<llvm::SmallVector<const ast::Definition *, 1>> byName;
   llvm::StringMap<const ast::FunctionStatement *> functions, operations;
-  llvm::StringSet<> members;
+  llvm::StringSet<> members, mutexes;
   std::set<Type, TypeOrder> types;
   llvm::BumpPtrAllocator memory;
   llvm::UniqueStringSaver texts{memory};

@@ -112,7 +112,10 @@ public:
 
 private:
   void visitCall(const ast::LabelElement &callee) {
-    const ast::FunctionStatement *function = functionCalled(callee, callers, *machine.instance);
+    StringRef root = callee.parts.front().name;
+    bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, sight);
+    const ast::FunctionStatement *function =
+        isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
     Effects more = function ? machine.effectsOf(*function, callers) : Effects{.acts = true};
     found.acts |= more.acts;
     found.hasSteps |= more.hasSteps;
@@ -174,6 +177,16 @@ private:
     visit(loop.body);
   }
 
+  void visit(const ast::SynchronizedStatement &locked) {
+    found.acts = true;
+    SmallVector<const ast::Expr *, 4> indices;
+    if (locked.lock)
+      appendIndices(*locked.lock, indices);
+    for (const ast::Expr *index : indices)
+      visit(index);
+    visitBlock(locked.body);
+  }
+
   void visit(const ast::Statement *statement) {
     if (!statement || isa<ast::EmptyStatement>(statement))
       return;
@@ -209,6 +222,8 @@ private:
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
       found.acts = true;
       visit(idle->marked);
+    } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
+      visit(*locked);
     } else {
       found.acts |= cast<ast::JumpStatement>(statement)->word == ast::JumpStatement::Word::Accept;
     }

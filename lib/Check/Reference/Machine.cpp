@@ -153,14 +153,18 @@ void Machine::pop() {
     endStep();
 }
 
-/// "A variable declared in a block keeps its value between executions of the block, unless it has an initializer."
 void Machine::drop() {
-  Frame &frame = thread.frames.back();
-  note(frame);
+  note(thread.frames.back());
+  endScope(thread.frames.back());
+  thread.frames.pop_back();
+}
+
+/// "A variable declared in a block keeps its value between executions of the block, unless it has an initializer."
+void Machine::endScope(Frame &frame) {
   for (Variable &variable : frame.locals)
     if (variable.life == Variable::Life::Kept && variable.value.has(Datum::Kind::Number))
       thread.keep(std::move(variable));
-  thread.frames.pop_back();
+  frame.locals.clear();
 }
 
 /// Ends the innermost frame, and gives its value to the one around it.

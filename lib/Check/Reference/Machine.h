@@ -4,8 +4,8 @@
 // is over or needs a partner. Where the manual leaves a choice, the machine is copied.
 //
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
-// (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), labels and sets (Labels.cpp), names and types
-// (Names.cpp), and what can be told without running (Forms.cpp).
+// (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks (Locks.cpp), labels and sets (Labels.cpp),
+// names and types (Names.cpp), and what can be told without running (Forms.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -95,6 +95,8 @@ public:
 
 private:
   enum class Status { Running, Done, Waiting, Blocked };
+  /// How control leaves a statement.
+  enum class Exit : uint32_t { End, Break, Continue, Return, ReturnValue };
   using Path = llvm::SmallVector<ast::PathStep, 4>;
   /// A variable or a part of one. It has no value if an index is outside of its array.
   struct Place {
@@ -110,6 +112,7 @@ private:
   Frame &push(Frame::Node node);
   void pop();
   void drop();
+  void endScope(Frame &frame);
   void yield(Datum value);
   void note(const Frame &frame);
   size_t choose(size_t count);
@@ -139,6 +142,7 @@ private:
   bool goesRound(Frame &frame, const ast::LoopStatement &statement);
   void select(Frame &frame, const ast::SelectStatement &statement);
   void jump(const ast::JumpStatement &statement);
+  void leave(Exit exit);
   void claim(Frame &frame, const ast::ClaimStatement &statement);
   void retest(Ways &ways) const;
   void when(Frame &frame, const ast::WhenStatement &statement);
@@ -175,6 +179,7 @@ private:
   void call(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
   void run(Frame &frame, const ast::FunctionStatement &function);
   void giveBack(Frame &frame, const ast::ReturnStatement &statement);
+  void handOver(Datum value);
   const Frame *activation() const;
   bool mayMeetMark() const;
   void noteBranch(const ast::Expr &condition, const Effects &dependent);
@@ -184,6 +189,16 @@ private:
                                             const ast::FunctionStatement &function) const;
   llvm::SmallVector<const ast::FunctionStatement *, 4> callers() const;
   const ast::FunctionStatement *functionAt(const ast::LabelElement &callee) const;
+
+  // Locks.cpp
+  bool isMutex(const ast::LabelElement &lock) const;
+  bool callsMutex(const ast::LabelElement &callee) const { return callee.parts.size() > 1 && isMutex(callee); }
+  bool useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes);
+  void callMutex(Frame &frame, const ast::LabelElement &callee);
+  bool useLock(Frame &frame, const ast::LabelElement *lock, bool takes);
+  void synchronize(Frame &frame, const ast::SynchronizedStatement &statement);
+  bool releasesFirst(Exit exit);
+  bool returnsUnderLock(const Datum &value);
 
   // Labels.cpp
   void run(Frame &frame, const ast::LabelElement &label);

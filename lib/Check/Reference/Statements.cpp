@@ -43,6 +43,8 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     return claim(frame, cast<ast::ClaimStatement>(statement));
   case Kind::Step:
     return run(frame, cast<ast::StepStatement>(statement).step);
+  case Kind::Synchronized:
+    return synchronize(frame, cast<ast::SynchronizedStatement>(statement));
   case Kind::Atomic: // "An `atomic` block is one step."
     if (!beginsStep())
       return;
@@ -232,9 +234,22 @@ void Machine::jump(const ast::JumpStatement &statement) {
   }
   if (!isWithinStep())
     useMarks();
-  while (!thread.frames.back().asStatement<ast::LoopStatement>())
+  leave(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
+}
+
+/// Takes a jump without a value to its loop or function, or to the next lock that it has to release.
+void Machine::leave(Exit exit) {
+  auto isTarget = [&](const Frame &frame) {
+    if (exit == Exit::Return)
+      return frame.as<ast::FunctionStatement>() != nullptr;
+    return frame.asStatement<ast::LoopStatement>() != nullptr;
+  };
+  while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
+    if (releasesFirst(exit))
+      return;
     pop();
-  if (statement.word == ast::JumpStatement::Word::Break)
+  }
+  if (exit == Exit::Break)
     pop();
 }
 
@@ -311,12 +326,14 @@ void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
 /// "Each communication, assignment, condition, plain action and call of an operation is one step."
 void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
   using Kind = ast::SimpleStatement::Kind;
-  if (simple.kind == Kind::Call)
+  if (simple.kind == Kind::Call && !callsMutex(*simple.target))
     return call(frame, *simple.target, simple.arguments);
   if (frame.phase == 0) {
     frame.phase = beginsStep() ? 1 : 0;
     return;
   }
+  if (simple.kind == Kind::Call)
+    return callMutex(frame, *simple.target);
   if (simple.kind == Kind::Label)
     return act(frame, simple);
   if (simple.kind == Kind::Write)

@@ -156,8 +156,12 @@ Thread Interpreter::sharedVariables() {
   Thread thread;
   for (const ast::Definition *definition : file.model.source.definitions)
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
-      for (const ast::Declarator &item : shared->declaration.items)
-        thread.variables.push_back(Machine(file.outside).initially(shared->declaration.type, item));
+      for (const ast::Declarator &item : shared->declaration.items) {
+        Variable variable = Machine(file.outside).initially(shared->declaration.type, item);
+        if (shared->isMutex) // It "is free at first".
+          variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
+        thread.variables.push_back(std::move(variable));
+      }
   return thread;
 }
 

@@ -120,6 +120,9 @@ std::string Recorder::nameOf(uint32_t program) const {
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
   constexpr size_t FewReads = 4;
+  // The remark on the step of a lock says more than the value of its mutex.
+  if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
+    return {};
   std::vector<Term> used{step.guard};
   for (const SystemStep::Update &update : step.updates)
     used.push_back(update.value);

@@ -145,6 +145,12 @@ private:
     case Kind::Claim:
       visit(cast<ast::ClaimStatement>(statement)->condition);
       break;
+    case Kind::Synchronized:
+      found.acts = true;
+      for (const ast::Expr *index : indicesOf(cast<ast::SynchronizedStatement>(statement)->lock))
+        visit(index);
+      visitInRegion(cast<ast::SynchronizedStatement>(statement)->body);
+      break;
     case Kind::Atomic:
       visit(cast<ast::AtomicStatement>(statement)->body);
       break;

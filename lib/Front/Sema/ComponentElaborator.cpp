@@ -67,10 +67,13 @@ std::optional<ComponentElaborator::Symbol> ComponentElaborator::findVariable(con
   if (!isShared(name.name))
     return std::nullopt;
   const SharedDeclaration &declared = analyzer.shared->find(name.name)->second;
-  if (isOffering)
+  bool isMisused = declared.isMutex && name.range.Start != lockName;
+  if (isMisused)
+    refuseMutex(name.name, name.range, "a component cannot read or assign it");
+  else if (isOffering)
     diagnostics.error(name.range, "the body of an operation cannot use the shared variable '" + name.name + "'")
         .note("make it a variable of this component, or write a function with an `atomic` block instead");
-  if (isOffering || declared.variables.empty())
+  if (isMisused || isOffering || declared.variables.empty())
     return Symbol{name.name, declared.range, 0, nullptr, {}, false, /*isBroken=*/true};
   auto position = static_cast<uint32_t>(
       find_if(component.shared, [&](const VariableModel &known) { return declaredNameOf(known) == name.name; }) -
@@ -489,6 +492,10 @@ void ComponentElaborator::warnIfOfChannel(StringRef action, SMRange range) {
 }
 
 bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &element) {
+  if (!element.parts.empty() && isMutex(element.parts.front().name)) {
+    refuseMutex(element.parts.front().name, element.range, "it has no actions");
+    return false;
+  }
   auto channel = analyzer.channelNumbers.find(label);
   if (channel == analyzer.channelNumbers.end()) {
     StringRef text = analyzer.model->labels->text(label);

@@ -81,6 +81,7 @@ private:
     bool isInExpression = false;
     bool takesIdle = false; ///< An `idle` in front of it covers all of it.
     bool returned = false;
+    bool isUnderLock = false; ///< The `result` only keeps the value until the locks are released.
   };
   /// What has to happen before a statement can use the values of its expressions.
   struct Prelude {
@@ -183,6 +184,8 @@ private:
   Flow select(const ast::SelectStatement &statement);
   Flow jump(const ast::JumpStatement &statement);
   Flow returns(const ast::ReturnStatement &statement);
+  /// Gives a value to the innermost call, whose function has this type, and leaves it.
+  StatementRef returnValue(const DataExprRef &value, const DataType &type, llvm::SMRange range);
   Flow claim(const ast::ClaimStatement &statement);
   StatementRef retest(const ast::ClaimStatement &statement, const llvm::Twine &what);
   Flow simple(const ast::SimpleStatement &step, llvm::SMRange range);
@@ -212,6 +215,29 @@ private:
   Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
                      const DataTarget *result);
   void receive(const DataTarget &target);
+
+  // ComponentLocks.cpp: mutexes and `synchronized`.
+  /// The steps are null after an error.
+  struct LockSteps {
+    StatementRef take, release;
+    std::optional<DataTarget> which; ///< If data selects the lock, this variable remembers it between the two.
+  };
+  bool isMutex(llvm::StringRef name) const { return isShared(name) && analyzer.shared->find(name)->second.isMutex; }
+  bool callsMutex(const ast::LabelElement &callee) const {
+    return callee.parts.size() > 1 && isMutex(callee.parts.front().name);
+  }
+  /// Reports a use of a mutex that neither takes nor releases it.
+  void refuseMutex(llvm::StringRef name, llvm::SMRange range, llvm::StringRef problem);
+  bool checkBetweenSteps(llvm::SMRange range);
+  std::optional<DataTarget> mutexAt(const ast::LabelElement &label);
+  Flow callMutex(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
+  LockSteps mutexSteps(const ast::SynchronizedStatement &statement);
+  bool checkLockOperation(const ast::SynchronizedStatement &statement, const ast::LabelElement &callee);
+  StatementRef callProvider(const ast::SynchronizedStatement &statement, llvm::ArrayRef<LabelCase> cases,
+                            llvm::StringRef name, const std::optional<DataTarget> &which);
+  LockSteps providerSteps(const ast::SynchronizedStatement &statement);
+  Flow lockedBody(const ast::SynchronizedStatement &statement, StatementRef &handOver);
+  Flow synchronize(const ast::SynchronizedStatement &statement);
 
   // ComponentOrder.cpp: expressions that take steps.
   static Operands indicesOf(const ast::LabelElement *label);
@@ -334,6 +360,7 @@ private:
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
   llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.
   bool substitutesArguments = true;
+  llvm::SMLoc lockName; ///< The name of a mutex may stand here, because it is being taken or released.
   const ast::LabelElement *idleCallee = nullptr; ///< That of the call which stands right behind an `idle`.
   bool followsAccess = false; ///< The step of the statement at work may have had an access before it.
   bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.

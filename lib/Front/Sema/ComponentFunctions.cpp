@@ -34,6 +34,8 @@ void ComponentElaborator::declareFunctions() {
 /// The component's own functions come before those of the file. Within a function, its name means the operation of that
 /// name, if there is one.
 const ast::FunctionStatement *ComponentElaborator::functionOf(const ast::LabelElement &callee) const {
+  if (callsMutex(callee))
+    return nullptr;
   StringRef name = callee.parts.back().name;
   bool isInside = active.empty() || analyzer.functions.lookup(active.back()->name.name) != active.back();
   const ast::FunctionStatement *function = callee.parts.size() == 1 && isInside ? functions.lookup(name) : nullptr;
@@ -110,6 +112,8 @@ bool ComponentElaborator::checkResult(const ast::Identifier &callee, const std::
 
 ComponentElaborator::Flow ComponentElaborator::invoke(const Invocation &call) {
   const ast::LabelElement &callee = call.callee;
+  if (callsMutex(callee))
+    return callMutex(callee, call.arguments, call.range);
   // The steps of a library function stand where it is called, since people know their call and not its body.
   SaveAndRestore outerCall(ownCall, ownCall.isValid() && analyzer.isInLibrary(call.range) ? ownCall : call.range);
   if (isOperation(callee))
@@ -302,25 +306,28 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
     return {jump, false};
   }
   std::optional<DataType> type = analyzer.resolveType(call.function->result, typer);
-  const DataTarget *result = call.result;
   Flow flow = inOrder(statement.range, statement.value, Use::Local, [&]() -> Flow {
     DataExprRef value = type ? typer.typeAs(*statement.value, *type, "the result of '" + name + "'") : nullptr;
-    if (!value)
-      return {jump};
-    std::vector<StatementRef> parts;
-    // The value has to fit the type of the result, whatever takes it afterwards.
-    bool fits = result && (result->type == *type || (!type->isCompound() && typer.staysWithin(*value, *type)));
-    if (!fits)
-      parts.push_back(makeAssign(addTemporary(name.str(), *type, statement.range), value, statement.range));
-    if (result && result == narrowed.first)
-      narrowed.second = typer.rangeOf(*value, narrowed.second);
-    if (result)
-      parts.push_back(makeAssign(*result, typer.convert(value, result->type, nameOfPlace(*result)), statement.range));
-    parts.push_back(jump);
-    return {fits && !call.isInExpression ? makeStatement(Statement::Kind::Block, statement.range, parts)
-                                         : makeAction(makeAtomic(statement.range, parts))};
+    return {value ? returnValue(value, *type, statement.range) : jump};
   });
   return {flow.statement, false};
+}
+
+StatementRef ComponentElaborator::returnValue(const DataExprRef &value, const DataType &type, SMRange range) {
+  const Call &call = *calls.back();
+  const DataTarget *result = call.result;
+  std::vector<StatementRef> parts;
+  // The value has to fit the type of the result, whatever takes it afterwards.
+  bool fits = result && (result->type == type || (!type.isCompound() && typer.staysWithin(*value, type)));
+  if (!fits)
+    parts.push_back(makeAssign(addTemporary(call.function->name.name.str(), type, range), value, range));
+  if (result && result == narrowed.first)
+    narrowed.second = typer.rangeOf(*value, narrowed.second);
+  if (result)
+    parts.push_back(makeAssign(*result, typer.convert(value, result->type, nameOfPlace(*result)), range));
+  parts.push_back(makeStatement(Statement::Kind::Return, range));
+  return fits && !call.isInExpression && !call.isUnderLock ? makeStatement(Statement::Kind::Block, range, parts)
+                                                           : makeAction(makeAtomic(range, parts));
 }
 
 /// Every function is read once by itself, so that those nobody calls are checked too.

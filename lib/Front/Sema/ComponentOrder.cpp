@@ -92,7 +92,10 @@ bool ComponentElaborator::needsPrelude(ArrayRef<const ast::Expr *> operands) {
 
 const ast::CallExpr *ComponentElaborator::directCall(const ast::Expr *e) {
   CallForm form = e && !isRetest ? formOf(*e) : CallForm::Formula;
-  return form == CallForm::Formula || form == CallForm::Reads ? nullptr : cast<ast::CallExpr>(e);
+  if (form == CallForm::Formula || form == CallForm::Reads)
+    return nullptr;
+  const auto *call = cast<ast::CallExpr>(e);
+  return callsMutex(*call->label) ? nullptr : call;
 }
 
 /// The use of an assignment to a variable of the component, whose value may be a directCall().
@@ -246,6 +249,10 @@ DataExprRef ComponentElaborator::load(const DataTarget &place) {
 }
 
 DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
+  if (call.label && callsMutex(*call.label)) {
+    refuseMutex(call.label->parts.front().name, call.range, "its calls have no value");
+    return nullptr;
+  }
   CallForm form = formOf(call);
   return form == CallForm::Formula ? formula(call) : valueOfCall(call, form);
 }

@@ -67,6 +67,8 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
     return claim(cast<ast::ClaimStatement>(statement));
   case Kind::Step:
     return simple(cast<ast::StepStatement>(statement).step, statement.range);
+  case Kind::Synchronized:
+    return synchronize(cast<ast::SynchronizedStatement>(statement));
   case Kind::Atomic:
     return atomically(statement.range, [&] { return this->statement(*cast<ast::AtomicStatement>(statement).body); });
   case Kind::When:
@@ -390,7 +392,7 @@ ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement
 ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleStatement &step) {
   const ast::LabelPart &first = step.target->parts.front();
   if (first.kind == ast::LabelPart::Kind::Name) {
-    if (findSymbol(first.name) || isShared(first.name)) {
+    if (findSymbol(first.name) || (isShared(first.name) && !isMutex(first.name))) {
       diagnostics.error(step.target->range, "a variable is no statement")
           .note("an assignment is written `" + first.name + " = …;`");
       return {};

@@ -25,8 +25,9 @@ ComponentElaborator::Flow ComponentElaborator::atomically(SMRange range, functio
 }
 
 ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement &statement) {
+  // A `synchronized` within a step has an error of its own.
   if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
-           ast::EmptyStatement>(statement.step)) {
+           ast::EmptyStatement, ast::SynchronizedStatement>(statement.step)) {
     diagnostics
         .error({statement.range.Start, statement.step->range.Start},
                "'when' guards one communication, call, action, assignment or `atomic` block")
@@ -240,7 +241,7 @@ void ComponentElaborator::offer(const ast::FunctionStatement &operation) {
 }
 
 bool ComponentElaborator::isOperation(const ast::LabelElement &callee) const {
-  return analyzer.operations.contains(callee.parts.back().name) && !functionOf(callee);
+  return callsMutex(callee) || (analyzer.operations.contains(callee.parts.back().name) && !functionOf(callee));
 }
 
 ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelElement &callee,

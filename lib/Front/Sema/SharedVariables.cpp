@@ -15,7 +15,9 @@ namespace tenon {
 
 void Analyzer::collectShared(const ast::SharedDefinition &definition) {
   for (const ast::Declarator &item : definition.declaration.items)
-    if (auto [entry, isNew] = shared->try_emplace(item.name.name, SharedDeclaration{item.name.range}); !isNew)
+    if (auto [entry, isNew] =
+            shared->try_emplace(item.name.name, SharedDeclaration{item.name.range, {}, definition.isMutex});
+        !isNew)
       diagnostics.error(item.name.range, "duplicate shared variable '" + item.name.name + "'")
           .note(entry->second.range, "it is declared here already; choose another name");
 }
@@ -45,6 +47,13 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
       if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
         continue;
       declared.variables = variablesFor(item.name.name.str(), *type, item.name.range);
+      if (definition.isMutex) {
+        if (item.initial)
+          diagnostics.error(item.initial->range, "a mutex has no initializer")
+              .note("it is free at first; a component can take it with `lock()`");
+        initialize(declared.variables, wholeOf(0, *type, item.name.range), leastOf(*type));
+        continue;
+      }
       if (!item.initial)
         continue;
       size_t mark = diagnostics.all().size();

@@ -12,6 +12,7 @@ namespace tenon {
 struct SharedDeclaration {
   llvm::SMRange range;                       ///< Of its name.
   std::vector<VariableModel> variables = {}; ///< There are none before it is defined, and after an error.
+  bool isMutex = false;                      ///< Its variable is a bool that is true while it is held.
 };
 using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
 

@@ -417,6 +417,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
         offers[label].readers.push_back(&leaf);
       }
   std::set<std::pair<const ComponentModel *, uint32_t>> reported;
+  std::pair<const ComponentModel *, SMLoc> lastReported; // A `synchronized` has two calls at one place.
   for (const SystemLeaf &leaf : system.leaves)
     for (const ComponentModel::CallSite &call :
          leaf.component ? ArrayRef(leaf.component->calls) : ArrayRef<ComponentModel::CallSite>()) {
@@ -428,6 +429,8 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
                any_of(offers[name].readers, [&](const SystemLeaf *other) { return other != &leaf; });
       };
       if (names.empty() || any_of(names, isOffered) || !reported.emplace(leaf.component, call.channels.front()).second)
+        continue;
+      if (std::pair site(leaf.component, call.range.Start); std::exchange(lastReported, site) == site)
         continue;
       auto shown = [&](LabelId name) {
         return "'" + sourceName(labels.text(name).split('#').first) + "'" +

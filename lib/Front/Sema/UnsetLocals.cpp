@@ -7,6 +7,8 @@
 
 #include "UnsetLocals.h"
 
+#include "tenon/Front/Sema/LockedBlock.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetOperations.h"
@@ -122,6 +124,14 @@ private:
     unset.merge(atBreak);
   }
 
+  /// Only the ways that return from the body get to the step that stores the result.
+  void followHandOver(const LockedBlock &locked) {
+    Variables earlier = std::exchange(atReturn, {});
+    follow(*locked.body);
+    SaveAndRestore atEnd(unset, std::exchange(atReturn, std::move(earlier)));
+    follow(*locked.handOver);
+  }
+
   void test(const Statement &statement) {
     for (const StatementRef &steps : {statement.before, statement.test})
       if (steps)
@@ -134,6 +144,8 @@ private:
     using Kind = Statement::Kind;
     if (statement.kind == Kind::Loop)
       return followLoop(statement);
+    if (std::optional<LockedBlock> locked = LockedBlock::of(statement); locked && locked->handOver)
+      return followHandOver(*locked);
     test(statement);
     switch (statement.kind) {
     case Kind::If:

@@ -57,10 +57,8 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     dialect = Dialect::Property;
     return context.create<InvariantDefinition>(range(rule), identifier(invariant->name), expr(invariant->condition));
   }
-  if (rule->sharedDef) {
-    dialect = Dialect::Component;
-    return context.create<SharedDefinition>(range(rule), declaration(rule->sharedDef->declares));
-  }
+  if (rule->sharedDef)
+    return sharedDefinition(rule->sharedDef, range(rule));
   if (rule->functionDef) {
     dialect = Dialect::Component;
     return context.create<FunctionDefinition>(range(rule), function(rule->functionDef));
@@ -987,6 +985,23 @@ Definition *AstBuilder::structDefinition(P::StructDefinitionContext *rule) {
   return definition;
 }
 
+Definition *AstBuilder::sharedDefinition(P::SharedDefinitionContext *rule, llvm::SMRange whole) {
+  dialect = Dialect::Component;
+  if (rule->declares)
+    return context.create<SharedDefinition>(whole, declaration(rule->declares));
+  Declaration mutexes;
+  mutexes.range = span(rule->word, rule->items.back()->stop);
+  mutexes.type.kind = TypeName::Kind::Bool;
+  mutexes.type.range = range(rule->word);
+  std::vector<Declarator> items;
+  for (P::DeclaratorContext *item : rule->items)
+    items.push_back(declarator(item));
+  mutexes.items = context.copy(items);
+  auto *definition = context.create<SharedDefinition>(whole, mutexes);
+  definition->isMutex = true;
+  return definition;
+}
+
 Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext *rule) {
   dialect = Dialect::Component;
   auto *definition = context.create<ComponentDefinition>(range(rule), identifier(rule->name));
@@ -1235,6 +1250,8 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
     return context.create<AtomicStatement>(range(rule), block(rule->atomic));
   case TokenType::Idle:
     return context.create<IdleStatement>(range(rule), statement(rule->content));
+  case TokenType::Synchronized:
+    return synchronizedStatement(rule);
   case TokenType::When: {
     const Expr *condition = expr(rule->condition);
     return context.create<WhenStatement>(range(rule), condition, statement(rule->content));
@@ -1256,6 +1273,14 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
   default:
     return loop(rule);
   }
+}
+
+const Statement *AstBuilder::synchronizedStatement(P::StatementContext *rule) {
+  if (!rule->lock)
+    return context.create<SynchronizedStatement>(range(rule), range(rule->kind), nullptr, block(rule->locked));
+  llvm::SMRange head = span(rule->kind, tokens.get(token(rule->lock->stop).index + 1));
+  const LabelElement *lock = label(rule->lock);
+  return context.create<SynchronizedStatement>(range(rule), head, lock, statement(rule->content));
 }
 
 const Statement *AstBuilder::loop(P::StatementContext *rule) {

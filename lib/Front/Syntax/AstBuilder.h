@@ -51,6 +51,7 @@ private:
   ast::Formal formal(P::FormalContext *rule);
   ast::TypeName dataType(P::DataTypeContext *rule);
   ast::Declaration declaration(P::DeclarationContext *rule);
+  ast::Definition *sharedDefinition(P::SharedDefinitionContext *rule, llvm::SMRange whole);
   ast::Declarator declarator(P::DeclaratorContext *rule);
   const ast::BlockStatement *block(P::BlockContext *rule);
   llvm::ArrayRef<const ast::Statement *> statements(const std::vector<P::StatementContext *> &rules);
@@ -60,6 +61,7 @@ private:
   const ast::Statement *ifStatement(P::StatementContext *rule);
   const ast::Statement *keywordStatement(P::StatementContext *rule);
   const ast::Statement *loop(P::StatementContext *rule);
+  const ast::Statement *synchronizedStatement(P::StatementContext *rule);
   ast::SimpleStatement simpleStatement(P::SimpleStatementContext *rule);
   const ast::Action *action(P::OperationContext *rule);
   const ast::Statement *actionStatement(P::OperationContext *rule);

@@ -58,6 +58,14 @@ bool SyntaxErrorReporter::misplacedConstruct() {
     error(at, "a variable must be declared in a component, or as `shared`")
         .note("write `shared " + (text(at) == "byte" ? "0..255" : text(at)) + " " + text(at + 1) +
               " …` for one that all components use");
+  } else if (size_t word = at == first ? at : at - 1; type(word) == T::Lower && text(word) == "mutex" &&
+                                                      type(word + 1) == T::Lower && !beginsLine(word + 1) &&
+                                                      (at == first || hasStatements(type(first)))) {
+    error(word, "a mutex must be `shared`").note("write `shared mutex " + text(word + 1) + ";` outside of components");
+  } else if (inside(P::RuleStatement) && text(at - 1) == "synchronized" &&
+             (isUpper(at) || is(at, {T::Lower, T::Integer})) && !beginsLine(at)) {
+    error(at, "expected `(` or `{` after `synchronized`, found " + quoted(at))
+        .note("it begins a statement: `synchronized (m) { … }`");
   } else if (type(at) == T::Or && type(at + 1) == T::Crash && type(first) != T::Component) {
     error(at, "`or crash` can stand only at the end of a `component`");
   } else if (inside(P::RuleStatement) && text(at - 1) == "struct" && isUpper(at)) {
@@ -217,9 +225,10 @@ bool SyntaxErrorReporter::missingSemicolon() {
   if (at == first || !(inside(P::RuleStatement) || inside(P::RuleStructDefinition)) ||
       (!open.empty() && type(open.back()) == T::LeftParen))
     return false;
-  bool starts = is(at, {T::Lower,    T::While,    T::For,    T::If,     T::Do,     T::Select,  T::Break,
-                        T::Continue, T::Return,   T::Accept, T::Assume, T::Assert, T::IntType, T::RealType,
-                        T::BoolType, T::BitsType, T::Upper,  T::When,   T::Atomic, T::Idle,    T::Operation});
+  bool starts =
+      is(at, {T::Lower,  T::While,  T::For,    T::If,     T::Do,        T::Select,      T::Break,    T::Continue,
+              T::Return, T::Accept, T::Assume, T::Assert, T::IntType,   T::RealType,    T::BoolType, T::BitsType,
+              T::Upper,  T::When,   T::Atomic, T::Idle,   T::Operation, T::Synchronized});
   bool ends = is(at - 1, {T::Lower, T::Upper, T::Integer, T::Decimal, T::RightParen, T::RightBracket, T::Break,
                           T::Continue, T::Return, T::Accept});
   bool isName = isUpper(at) || type(at) == T::Lower;

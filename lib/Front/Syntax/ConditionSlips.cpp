@@ -26,8 +26,8 @@ bool SyntaxErrorReporter::unmarkedDefinition() {
   // An upper-case name stands directly behind the end of the type.
   for (size_t i = first + 2; text(first) == "shared" && !atEnd(i) && !is(i - 1, {T::Semicolon, T::Equal}); ++i)
     if (isUpper(i) && is(i + 1, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket}) && !beginsLine(i) &&
-        (isUpper(i - 1) ||
-         is(i - 1, {T::Integer, T::IntType, T::RealType, T::BoolType, T::RightBracket, T::RightParen, T::Comma}))) {
+        (isUpper(i - 1) || is(i - 1, {T::Integer, T::IntType, T::RealType, T::BoolType, T::Mutex, T::RightBracket,
+                                      T::RightParen, T::Comma}))) {
       error(i, "the name of a variable must begin with a lower-case letter")
           .note("write `" + text(i).take_front().lower() + text(i).drop_front() + "` instead of `" + text(i) + "`");
       retype(i, T::Lower);

@@ -207,7 +207,7 @@ private:
       tokens.retype(i, T::Struct);
     else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
       tokens.retype(i, T::Invariant);
-    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower))
+    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower || isMutexType(i + 1)))
       markShared(i);
     else if (text(i) == "idle" && isLocalHeader(i + 1))
       tokens.retype(i, T::Idle);
@@ -264,10 +264,12 @@ private:
         markAsName(i);
   }
 
+  bool isMutexType(size_t i) const { return text(i) == "mutex" && type(i + 1) != T::Equal; }
+
   void markShared(size_t i) {
     tokens.retype(i, T::Shared);
     if (type(i + 1) == T::Lower)
-      tokens.retype(i + 1, typeWord(text(i + 1)));
+      tokens.retype(i + 1, isMutexType(i + 1) ? size_t(T::Mutex) : typeWord(text(i + 1)));
   }
 
   void markChannel(size_t i) {
@@ -387,6 +389,19 @@ private:
     return false;
   }
 
+  /// Whether a block, or a lock and a statement, follow token `i`. No statement can follow a call, and the definition
+  /// of a function has a type before its name and before each parameter.
+  bool governsStatement(size_t i) const {
+    if (type(i + 1) != T::LeftParen)
+      return type(i + 1) == T::LeftBrace;
+    bool mayFollowType = !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle});
+    if (mayFollowType && (type(i + 2) != T::Lower || typeWord(text(i + 2)) != T::Lower))
+      return false;
+    size_t next = closing(i + 1);
+    return isUpper(next) || isReservedWord(type(next)) ||
+           is(next, {T::Lower, T::Integer, T::LeftBrace, T::LeftBracket});
+  }
+
   void markWord(size_t i) {
     llvm::StringRef word = tokens.spelling(tokens.at(i));
     // A line may begin a statement where the `;` before it is missing.
@@ -409,6 +424,8 @@ private:
     }
     if (type(i + 1) == T::LeftParen && (word == "accept" || word == "select" || word == "break" || word == "continue"))
       return;
+    if (word == "synchronized" && governsStatement(i))
+      return tokens.retype(i, T::Synchronized);
     bool beforeStatement = isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::LeftBrace});
     tokens.retype(i, llvm::StringSwitch<size_t>(word)
                          .Case("idle", beforeStatement ? T::Idle : T::Lower)

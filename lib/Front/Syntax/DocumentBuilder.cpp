@@ -421,8 +421,7 @@ void DocumentBuilder::definition(const Definition &definition) {
   case Definition::Kind::Channel:
     return channel(cast<ChannelDefinition>(definition));
   case Definition::Kind::Shared:
-    word("shared");
-    declaration(cast<SharedDefinition>(definition).declaration);
+    shared(cast<SharedDefinition>(definition));
     return out.terminator(";");
   case Definition::Kind::Invariant:
     equation("invariant", definition.name);
@@ -1279,9 +1278,22 @@ void DocumentBuilder::declaration(const Declaration &declaration) {
   auto group = out.group();
   type(declaration.type);
   out.space();
+  declarators(declaration.items);
+}
+
+void DocumentBuilder::shared(const SharedDefinition &definition) {
+  word("shared");
+  if (!definition.isMutex)
+    return declaration(definition.declaration);
+  auto group = out.group();
+  word("mutex");
+  declarators(definition.declaration.items);
+}
+
+void DocumentBuilder::declarators(ArrayRef<Declarator> items) {
   auto indent = out.indent(2);
-  for (const Declarator &item : declaration.items) {
-    if (&item != declaration.items.begin()) {
+  for (const Declarator &item : items) {
+    if (&item != items.begin()) {
       out.terminator(",");
       out.fill();
     }
@@ -1502,6 +1514,18 @@ void DocumentBuilder::loop(const LoopStatement &loop) {
   substatement(*loop.body);
 }
 
+void DocumentBuilder::synchronizedStatement(const SynchronizedStatement &locked) {
+  auto group = out.group();
+  out.text("synchronized");
+  if (locked.lock) {
+    out.space();
+    out.text("(");
+    label(*locked.lock);
+    out.text(")");
+  }
+  substatement(*locked.body);
+}
+
 /// Alternatives stand below each other, `or` between them.
 void DocumentBuilder::select(const SelectStatement &select) {
   word("select");
@@ -1559,6 +1583,8 @@ void DocumentBuilder::statement(const Statement &statement) {
   case Statement::Kind::Step:
     simple(cast<StepStatement>(statement).step);
     return out.terminator(";");
+  case Statement::Kind::Synchronized:
+    return synchronizedStatement(cast<SynchronizedStatement>(statement));
   case Statement::Kind::Atomic: {
     auto group = out.group();
     word("atomic");

@@ -64,6 +64,8 @@ private:
   void shortBlock(llvm::ArrayRef<const ast::Statement *> items);
   void type(const ast::TypeName &type);
   void declaration(const ast::Declaration &declaration);
+  void declarators(llvm::ArrayRef<ast::Declarator> items);
+  void shared(const ast::SharedDefinition &definition);
   void function(const ast::FunctionStatement &function);
   void statements(llvm::ArrayRef<const ast::Statement *> items);
   void block(llvm::ArrayRef<const ast::Statement *> items);
@@ -72,6 +74,7 @@ private:
   void simple(const ast::SimpleStatement &simple);
   void ifStatement(const ast::IfStatement &statement);
   void loop(const ast::LoopStatement &loop);
+  void synchronizedStatement(const ast::SynchronizedStatement &locked);
   void select(const ast::SelectStatement &select);
   void keyword(llvm::StringRef word, const ast::Expr *condition);
 

@@ -84,7 +84,7 @@ private:
   /// `if`s and loops without braces nest up to the semicolon; with braces, up to their end (see close).
   size_t countStatement(size_t type, Level &level) {
     if (type == TokenType::If || type == TokenType::While || type == TokenType::For || type == TokenType::Do ||
-        type == TokenType::When || type == TokenType::Idle)
+        type == TokenType::When || type == TokenType::Idle || type == TokenType::Synchronized)
       add(level, 1);
     else if (type == TokenType::Semicolon)
       depth -= std::exchange(level.ifs, 0);

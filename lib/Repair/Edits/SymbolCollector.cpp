@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Edits/Symbols.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
@@ -54,6 +55,7 @@ private:
   };
   void bind(SymbolKind kind, const ast::Identifier &name, llvm::SMRange extent);
   const SymbolId *inScope(llvm::StringRef name) const;
+  bool beginsWithMutex(const ast::LabelElement *label) const;
 
   // Then everything.
   void visit(const ast::Definition &definition);
@@ -101,7 +103,8 @@ private:
   llvm::StringMap<const ast::SetDefinition *> setDefinitions;
   llvm::StringSet<> values;                      ///< The members of sets.
   std::map<SymbolId, llvm::StringRef> typeNames; ///< Of variables and of the members of records.
-  Names localNames;                              ///< Of the process at work.
+  llvm::DenseSet<SymbolId> mutexes;
+  Names localNames; ///< Of the process at work.
   std::optional<SymbolId> owner;
   std::vector<Scoped> scope;
 
@@ -197,6 +200,11 @@ const SymbolId *SymbolCollector::inScope(StringRef name) const {
   return global != shared.end() ? &global->second : nullptr;
 }
 
+bool SymbolCollector::beginsWithMutex(const ast::LabelElement *label) const {
+  const SymbolId *root = label ? inScope(label->parts.front().name) : nullptr;
+  return root && mutexes.contains(*root);
+}
+
 void SymbolCollector::declare(const ast::Definition &definition) {
   auto enter = [&](Names &names, SymbolKind kind) { define(names, kind, definition.name, definition.range); };
   switch (definition.kind()) {
@@ -239,8 +247,12 @@ void SymbolCollector::declare(const ast::Definition &definition) {
     return declareFunction(functions, *cast<ast::FunctionDefinition>(definition).function);
   case ast::Definition::Kind::Shared: {
     const ast::Declaration &declaration = cast<ast::SharedDefinition>(definition).declaration;
-    for (const ast::Declarator &item : declaration.items)
-      typeNames[define(shared, SymbolKind::SharedVariable, item.name, definition.range)] = declaration.type.name.name;
+    for (const ast::Declarator &item : declaration.items) {
+      SymbolId variable = define(shared, SymbolKind::SharedVariable, item.name, definition.range);
+      typeNames[variable] = declaration.type.name.name;
+      if (cast<ast::SharedDefinition>(definition).isMutex)
+        mutexes.insert(variable);
+    }
     return;
   }
   case ast::Definition::Kind::Invariant:
@@ -792,6 +804,8 @@ void SymbolCollector::callee(const ast::LabelElement *label) {
       return use(name, *own);
     if (useFirst(name, {&functions}))
       return;
+  } else if (beginsWithMutex(label)) {
+    return place(label);
   }
   visit(label);
 }
@@ -955,6 +969,10 @@ void SymbolCollector::visit(const ast::Statement *statement) {
     visit(guarded->step);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     visit(idle->marked);
+  } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
+    Region region(*this);
+    beginsWithMutex(locked->lock) ? place(locked->lock) : visit(locked->lock);
+    visit(locked->body);
   }
 }
 

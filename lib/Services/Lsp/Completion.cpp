@@ -507,9 +507,9 @@ void Completer::offer(Place place) {
     addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
     addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
-    return addWords({"int",    "real",   "bool",   "bits",   "void",  "if",        "else",   "while",
-                     "for",    "do",     "select", "or",     "break", "continue",  "return", "accept",
-                     "assume", "assert", "when",   "atomic", "idle",  "operation", "forall", "exists"});
+    return addWords({"int",  "real",   "bool", "bits",      "void",     "if",     "else",        "while",  "for",
+                     "do",   "select", "or",   "break",     "continue", "return", "accept",      "assume", "assert",
+                     "when", "atomic", "idle", "operation", "forall",   "exists", "synchronized"});
   case Place::Formula:
     addKinds({SymbolKind::Fluent, SymbolKind::Assertion}, '1');
     addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');
@@ -520,7 +520,7 @@ void Completer::offer(Place place) {
     return offerCondition();
   case Place::Type:
     addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
-    return addWords({"int", "real", "bool", "bits"});
+    return addWords({"int", "real", "bool", "bits", "mutex"});
   case Place::Values:
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');

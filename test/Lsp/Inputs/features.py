@@ -318,5 +318,16 @@ expect({"given", "put", "atomic", "Packet"} <= set(labels(PROTOCOL.replace("retu
 expect("library" in refused("Mutex", "Lock", PROTOCOL, p["uri"]))
 expect("operation void put(Packet p)" in hover("put({", **p))
 expect(renamed("put(", "store", PROTOCOL, p["uri"]) == PROTOCOL.replace("put", "store"))
+
+# Mutexes.
+LOCKS = """\
+shared mutex door[2];
+component Guest { 0..1 side = 0; synchronized (door[side]) side = 1; door[side].lock(); }
+"""
+client.open("file:///models/locks.fsp", LOCKS)
+expect(renamed("door", "gate", LOCKS, "file:///models/locks.fsp") == LOCKS.replace("door", "gate"))
+expect(renamed("side", "way", LOCKS, "file:///models/locks.fsp") == LOCKS.replace("side", "way"))
+expect({"synchronized", "door"} <= set(labels(LOCKS + "component New { @@")))
+expect("mutex" in labels(LOCKS + "shared @@"))
 client.finish()
 print("passed")

@@ -316,6 +316,7 @@ public:
   SharedDefinition(llvm::SMRange range, const Declaration &declaration)
       : Definition(Kind::Shared, range, Identifier()), declaration(declaration) {}
   Declaration declaration;
+  bool isMutex = false; ///< `shared mutex m;`. Its type is Bool, with the range of that word.
   static bool classof(const Definition *d) { return d->kind() == Kind::Shared; }
 };
 

@@ -41,7 +41,23 @@ struct Formal {
 
 class Statement {
 public:
-  enum class Kind { Block, Function, Declare, If, Loop, Select, Jump, Return, Claim, Step, Empty, Atomic, When, Idle };
+  enum class Kind {
+    Block,
+    Function,
+    Declare,
+    If,
+    Loop,
+    Select,
+    Jump,
+    Return,
+    Claim,
+    Step,
+    Empty,
+    Atomic,
+    When,
+    Idle,
+    Synchronized,
+  };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< With its semicolon.
 
@@ -199,6 +215,17 @@ public:
   IdleStatement(llvm::SMRange range, const Statement *marked) : Statement(Kind::Idle, range), marked(marked) {}
   const Statement *marked;
   static bool classof(const Statement *s) { return s->kind() == Kind::Idle; }
+};
+
+/// `synchronized (m[i]) statement`, or `synchronized { … }`
+class SynchronizedStatement : public Statement {
+public:
+  SynchronizedStatement(llvm::SMRange range, llvm::SMRange head, const LabelElement *lock, const Statement *body)
+      : Statement(Kind::Synchronized, range), head(head), lock(lock), body(body) {}
+  llvm::SMRange head;       ///< All that stands before the body.
+  const LabelElement *lock; ///< A mutex, or the prefix of a provider; null if there are no parentheses.
+  const Statement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Synchronized; }
 };
 
 /// `;`

@@ -117,7 +117,7 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add('Q', {"flag = !flag;", "cell[x] = $n;", "x = cell[cell[x]];", "if (flag && cell[x] == $n) $s;", "cell[0]++;",
               "when (!flag) atomic { flag = true; x = cell[x]; }", "assume(flag || cell[1] == x);",
               "r.id = answer(cell[0]) * x;", "while (exists [i:0..1] (cell[i] != x)) $s;",
-              "assert(forall [i:0..1] (cell[i] <= x) || flag);"});
+              "assert(forall [i:0..1] (cell[i] <= x) || flag);", "synchronized (door[x]) $s;"});
     add('t', {"cell[x] := 1-cell[0] -> $s", "[flag] -> $s", "when (cell[0] == x) flag := !flag -> $s"});
   }
   if (hasBuffer) {
@@ -155,6 +155,7 @@ set Color = {red, green}
 struct Pair { 0..1 id; Color k; }
 shared bool flag = false;
 shared 0..1 cell[2] = 0;
+shared mutex door[2];
 channel c, d : 0..1;
 channel v[0..1] : Pair;
 channel jobs, mail : 0..1 buffer $B;

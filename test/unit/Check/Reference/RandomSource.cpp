@@ -42,6 +42,8 @@ public:
 private:
   void addConstants();
   void addShared();
+  void addMutexes();
+  void addLockProvider();
   void addChannels();
   void addLibrary();
   void addFunctions();
@@ -91,6 +93,24 @@ void SystemWriter::addShared() {
         {"shared ", type.declaring(variable.name), isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     file.variables.push_back(variable);
   }
+}
+
+void SystemWriter::addMutexes() {
+  int indices = choices.pick<int>({0, 1, 1, 1, 2});
+  text += concat({"shared mutex door, fork", indices > 0 ? "[2]" : "", indices > 1 ? "[2]" : "", ";\n"});
+  file.locks = {{"door"}, {"fork", indices}};
+}
+
+void SystemWriter::addLockProvider() {
+  text = "include <mutex>\n" + text;
+  Lock lock{"", 0, /*isMutex=*/false};
+  if (!hasCopies && choices.percent(75)) {
+    lock.name = "gate";
+    lock.indices = choices.pick<int>({0, 1, 1});
+  }
+  parts.push_back({"Mutex"});
+  parts.back().prefix = lock.name + (lock.indices > 0 ? "[0..1]" : "");
+  file.locks.push_back(lock);
 }
 
 void SystemWriter::addChannels() {
@@ -353,6 +373,8 @@ std::string SystemWriter::write() {
     addConstants();
   if (choices.has(Feature::Shared))
     addShared();
+  if (choices.has(Feature::Locks))
+    addMutexes();
   if (choices.has(Feature::Channels))
     addChannels();
   addFunctions();
@@ -360,6 +382,8 @@ std::string SystemWriter::write() {
     addProvider();
   if (choices.has(Feature::Library))
     addLibrary();
+  else if (choices.has(Feature::Locks) && choices.percent(40))
+    addLockProvider();
   for (int number = 0; number < clientCount; ++number)
     addClient(number);
   addSystem();

@@ -36,6 +36,7 @@ static int chanceOf(Feature feature) {
   case Feature::Processes:
   case Feature::Prefixes:
   case Feature::Renaming:
+  case Feature::Locks:
     return 18;
   case Feature::Crashes:
     return 25;
@@ -47,11 +48,9 @@ static int chanceOf(Feature feature) {
 /// The translation treats each of these groups of features together. By chance alone, few models would have all of one.
 static std::vector<std::vector<Feature>> themes() {
   using enum Feature;
-  return {{Shared, Arrays, Atomic, Loops},
-          {Shared, Functions, Locals, Shadowing},
-          {Shared, Functions, Junctions, Assume},
-          {Operations, Functions, Junctions, Quantifiers},
-          {Idle, Select, Functions, Constants}};
+  return {{Shared, Arrays, Atomic, Loops},        {Shared, Functions, Locals, Shadowing},
+          {Shared, Functions, Junctions, Assume}, {Operations, Functions, Junctions, Quantifiers},
+          {Locks, Functions, Loops, Jumps},       {Idle, Select, Functions, Constants}};
 }
 
 Choices::Choices(uint64_t seed) : state(seed) {

@@ -41,6 +41,7 @@ enum class Feature {
   Idle,
   Assume,
   Shared,
+  Locks,
   Operations,
   Library,
   Channels,

@@ -49,7 +49,7 @@ std::string randomFunction(Draft &draft, Scope &scope, const std::string &name) 
       {3, [] { return Rights::computing(); }},
       {choices.has(Feature::Shared) ? 6 : 0, [] { return Rights::sharing(); }},
       {1, [] { return Rights::communicating(); }},
-      {3, [] { return Rights(); }},
+      {scope.locks.empty() ? 3 : 20, [] { return Rights(); }},
   });
   StatementWriter writer(draft, inner);
   writer.isPlain = inner.rights.isOneStep && !inner.rights.mayAct && choices.percent(55);

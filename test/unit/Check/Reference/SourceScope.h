@@ -75,12 +75,21 @@ struct Bracket {
   std::vector<Callable> within = {};
 };
 
+/// A mutex, or the prefix of a provider with `lock` and `unlock`, which may be empty.
+struct Lock {
+  std::string name;
+  /// Each index is from 0 to 1.
+  int indices = 0;
+  bool isMutex = true;
+};
+
 struct Scope {
   /// A later variable hides an earlier one of its name.
   std::vector<Variable> variables;
   std::vector<Callable> callables;
   std::vector<Channel> channels;
   std::vector<Bracket> brackets;
+  std::vector<Lock> locks;
   Rights rights;
   /// No other component has an action of this name.
   std::string ownAction;

@@ -44,6 +44,7 @@ std::string StatementWriter::statement(int depth) {
          return concat({"{\n  accept;\n  ", step(), ";\n}"});
        }},
       {scope.brackets.empty() ? 0 : 20 * nested * between, [&] { return bracket(depth); }},
+      {scope.locks.empty() ? 0 : 30 * nested * between, [&] { return locked(depth); }},
   });
 }
 
@@ -133,6 +134,27 @@ std::string StatementWriter::bracket(int depth) {
   scope.callables.resize(outer);
   scope.brackets = brackets;
   return braced(text);
+}
+
+/// Most bodies leave their own lock alone, because they would only wait for it.
+std::string StatementWriter::locked(int depth) {
+  std::vector<Lock> locks = scope.locks;
+  Lock lock = choices.pick(locks);
+  std::string head = lock.name.empty() ? "synchronized " : concat({"synchronized (", nameOf(lock), ") "});
+  if (choices.percent(85))
+    std::erase_if(scope.locks, [&](const Lock &other) { return other.name == lock.name; });
+  int inner = choices.percent(50) ? depth : depth - 1;
+  auto leaving = [&] {
+    std::string guard = withinStep([&] { return concat({"when (", expressions.guard(), ") ", jump()}); });
+    return braced(concat({"select {\n", indented(guard + "\n"), "or\n", indented(lines(inner, true)), "}\n"}));
+  };
+  std::string text = choices.oneOf({
+      {6, [&] { return braced(lines(inner, true)); }},
+      {lock.name.empty() ? 0 : 2, [&] { return statement(inner); }},
+      {isInLoop || result ? 3 : 0, leaving},
+  });
+  scope.locks = locks;
+  return head + (text == ";" ? "{}" : text);
 }
 
 //===----------------------------------------------------------------------===//

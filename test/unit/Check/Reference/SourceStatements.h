@@ -41,6 +41,8 @@ public:
 private:
   std::string action();
   std::string communication();
+  std::string nameOf(const Lock &lock);
+  std::string lockCall();
   std::string assignment();
   std::string update();
   std::string jump();
@@ -54,6 +56,7 @@ private:
   std::string branches(int depth);
   std::string select(int depth);
   std::string bracket(int depth);
+  std::string locked(int depth);
   std::string loop(int depth);
   std::string countingLoop(int depth);
   std::string loopBody(const std::string &first, int depth);

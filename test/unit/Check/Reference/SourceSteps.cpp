@@ -18,8 +18,21 @@ std::string StatementWriter::step() {
       {canAct ? 5 : 0, [&] { return action(); }},
       {usableChannels().empty() ? 0 : 12 * acts, [&] { return communication(); }},
       {expressions.canCallAny() ? 10 * acts : 0, [&] { return expressions.anyCall(); }},
+      {scope.locks.empty() || scope.rights.isOneStep ? 0 : 2 * acts, [&] { return lockCall(); }},
       {assigns != 0 || canAct ? 0 : 1, [] { return std::string(); }},
   });
+}
+
+std::string StatementWriter::nameOf(const Lock &lock) {
+  std::string name = lock.name;
+  for (int i = 0; i < lock.indices; ++i)
+    name += lock.isMutex ? concat({"[", expressions.numberIn(0, 1, 1), "]"}) : expressions.labelIndex(1);
+  return name;
+}
+
+std::string StatementWriter::lockCall() {
+  std::string name = nameOf(choices.pick(scope.locks));
+  return concat({name, name.empty() ? "" : ".", expressions.takesRisk() ? "unlock()" : "lock()"});
 }
 
 std::string StatementWriter::action() {

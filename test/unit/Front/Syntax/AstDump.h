@@ -69,6 +69,7 @@ public:
       expr(llvm::cast<ast::InvariantDefinition>(d).condition);
       break;
     case Kind::Shared:
+      os << llvm::cast<ast::SharedDefinition>(d).isMutex;
       declaration(llvm::cast<ast::SharedDefinition>(d).declaration);
       break;
     case Kind::Formula: {
@@ -402,6 +403,10 @@ private:
       break;
     case Kind::Step:
       simple(llvm::cast<ast::StepStatement>(s)->step);
+      break;
+    case Kind::Synchronized:
+      label(llvm::cast<ast::SynchronizedStatement>(s)->lock);
+      statement(llvm::cast<ast::SynchronizedStatement>(s)->body);
       break;
     case Kind::Atomic:
       statement(llvm::cast<ast::AtomicStatement>(s)->body);

@@ -9,7 +9,8 @@ const reserved = new Set(`const property range if then else forall when set prog
 /** These are also allowed as the names of actions. */
 const contextual = new Set(`component struct channel shared observer invariant given check repair interface satisfies refines simulates
   reaches deadlockfree errorfree stuckfree using expect holds violated vacuous fair int real bool bits void while for in do select or break
-  continue return accept reject assume atomic idle operation buffer lossy duplicating reordering controllerSpec ltl_property def`.split(/\s+/));
+  continue return accept reject assume atomic idle operation buffer lossy duplicating reordering controllerSpec ltl_property def
+  mutex synchronized`.split(/\s+/));
 
 const language = StreamLanguage.define({
   name: 'fsp',
@@ -26,7 +27,7 @@ const language = StreamLanguage.define({
     if (stream.match(/^(STOP|END|ERROR)\b/)) return 'atom';
     if (stream.match(/^[A-Z]\w*/)) return 'typeName';
     if (!stream.match(/^\w+/)) return (stream.next(), null);
-    const isAction = stream.string[stream.start - 1] === '.' || stream.match(/^(\s*(->|[,}/?!:])|[.])/, false);
+    const isAction = stream.string[stream.start - 1] === '.' || stream.match(/^(\s*(->|[,}/?!:>])|[.])/, false);
     return reserved.has(stream.current()) || (contextual.has(stream.current()) && !isAction) ? 'keyword' : null;
   },
   languageData: { commentTokens: { line: '//', block: { open: '/*', close: '*/' } } },

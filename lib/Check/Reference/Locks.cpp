@@ -1,0 +1,119 @@
+//===- Locks.cpp - Mutexes and `synchronized` -----------------------------===//
+//
+// The comments quote docs/data.md and docs/protocols.md. A mutex is a shared variable that is true while it is held.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// Whether a label begins with the name of a mutex that no variable hides.
+bool Machine::isMutex(const ast::LabelElement &lock) const {
+  return file().isMutex(lock.parts.front().name) && !find(lock.parts.front().name);
+}
+
+/// `m.lock();` "waits until `m` is free, and takes it". "Unlocking a free mutex is an ERROR." The first values of the
+/// frame are the indices. It returns whether the access is done.
+bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes) {
+  Path steps = pathOf(mutex);
+  if (!hasIndices(frame, steps, 0) || !beginsAccess())
+    return false;
+  Place place = locate({mutex.parts.front().name, mutex.parts.front().range}, steps, frame.values);
+  Datum isHeld = load(place).value_or(Datum());
+  if (takes && !waitsUntil(apply(ast::UnaryOperator::Not, isHeld)))
+    return false;
+  if (!takes && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
+    fail();
+  hasGuessed |= isBlind;
+  store(place, Datum::ofBool(takes));
+  return true;
+}
+
+void Machine::callMutex(Frame &frame, const ast::LabelElement &callee) {
+  if (!useMutex(frame, {callee.range, callee.parts.drop_back()}, callee.parts.back().name == "lock"))
+    return;
+  drop();
+  endStep();
+}
+
+/// "The lock can also be the prefix of a provider", which is then the first value of the frame. "`synchronized { … }`
+/// calls these two without a prefix", apart from that of the function in which it stands.
+bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
+  static const ast::LabelElement noPrefix;
+  if (lock && isMutex(*lock))
+    return useMutex(frame, *lock, takes);
+  if (frame.values.empty()) {
+    push(lock ? lock : &noPrefix);
+    return false;
+  }
+  StringRef name = takes ? "lock" : "unlock";
+  Datum arguments = fitted(Datum::ofParts({}), parametersOf(*file().operation(name)));
+  Datum label = joined(frame.values.front(), Datum::ofLabel(name));
+  return communicate({Communication::Kind::Call, std::move(label), std::move(arguments)}).has_value();
+}
+
+/// "Taking a lock is one step, and so is releasing it." "The indices of the lock are evaluated once", so they stay in
+/// the frame. Its `count` is the way out of the body, and its last value is that of a `return`.
+void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statement) {
+  enum { Before, Taking, Holding, Releasing, Released };
+  auto exit = static_cast<Exit>(frame.count);
+  switch (frame.phase) {
+  case Before:
+  case Holding:
+    endScope(frame);
+    if (beginsStep())
+      ++frame.phase;
+    return;
+  case Taking:
+    if (!useLock(frame, statement.lock, /*takes=*/true))
+      return;
+    frame.phase = Holding;
+    endStep();
+    push(statement.body);
+    return;
+  case Releasing:
+    if (!useLock(frame, statement.lock, /*takes=*/false))
+      return;
+    frame.phase = Released;
+    return endStep();
+  default:
+    if (exit != Exit::ReturnValue) {
+      drop();
+      return exit == Exit::End ? void() : leave(exit);
+    }
+    // A `return` "hands the value to the caller in one more step".
+    if (Datum value = frame.values.back(); !returnsUnderLock(value) && beginsStep())
+      handOver(std::move(value));
+  }
+}
+
+/// "A jump releases the locks of all `synchronized` statements that it leaves, the innermost first." If the innermost
+/// frame is such a statement, that takes over the jump.
+bool Machine::releasesFirst(Exit exit) {
+  Frame &frame = thread.frames.back();
+  if (!frame.asStatement<ast::SynchronizedStatement>())
+    return false;
+  frame.count = static_cast<uint32_t>(exit);
+  return true;
+}
+
+/// "A `return` with a value computes it in a step under the locks, then releases them." If the function has a
+/// `synchronized` around the innermost frame, that takes over the value, and the step ends.
+bool Machine::returnsUnderLock(const Datum &value) {
+  const Frame *called = activation(), *innermost = &thread.frames.back();
+  if (std::none_of(called, innermost,
+                   [](const Frame &frame) { return frame.asStatement<ast::SynchronizedStatement>(); }))
+    return false;
+  drop();
+  while (!releasesFirst(Exit::ReturnValue))
+    drop();
+  const Type &type = *resultOf(*called->as<ast::FunctionStatement>());
+  thread.frames.back().values.push_back(isBlind ? Datum::filled(type, Datum::Kind::Undefined) : value);
+  endStep();
+  return true;
+}
+
+} // namespace tenon::reference
