@@ -104,7 +104,9 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
-      wait.obstacle = obstacleTo(t.action, i, system, state, nameOf);
+      // Of the accesses to shared variables, only those to a mutex have a remark.
+      bool isLock = t.action.isAccess() && !t.remark.empty();
+      wait.obstacle = isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf);
       wait.source.range = t.range;
     }
     // A step whose condition is constantly false has no transition, but its location is at its statement. The location
