@@ -363,6 +363,16 @@ bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramT
     addStep(user, provider, step, rule,
             {asEvent(halves.caller, arguments, results, terms), asEvent(halves.provider, results, arguments, terms)});
   });
+  // A step fails even where its guard does not hold, so a failure of the user's own must not wait for the provider.
+  if (halves.caller.defined && halves.provider.guardAfter) {
+    ProgramAction failure;
+    failure.label = action;
+    failure.isCompound = true;
+    failure.guard = terms.boolean(false);
+    failure.defined = halves.caller.defined;
+    failure.causes = halves.caller.causes;
+    programs.components[user].transitions.emplace_back(step).action = std::move(failure);
+  }
   return true;
 }
 
