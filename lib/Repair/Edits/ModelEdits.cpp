@@ -2,7 +2,7 @@
 
 #include "tenon/Repair/Edits/ModelEdits.h"
 
-#include "Outline.h"
+#include "EditText.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 
@@ -21,21 +21,6 @@ namespace tenon {
 namespace {
 
 using Texts = SetVector<std::string, std::vector<std::string>, StringSet<>>;
-
-template <typename... Parts> std::string cat(const Parts &...parts) {
-  return join_items("", parts...);
-}
-StringRef between(const char *begin, const char *end) {
-  return {begin, static_cast<size_t>(end - begin)};
-}
-
-/// On one line, and short.
-std::string quote(StringRef text) {
-  constexpr size_t MaxWords = 12;
-  SmallVector<StringRef, 16> words;
-  SplitString(text, words);
-  return cat("`", join(ArrayRef(words).take_front(MaxWords), " "), words.size() > MaxWords ? " ...`" : "`");
-}
 
 /// `text` one more or less.
 std::string shifted(StringRef text, int by) {
@@ -92,11 +77,11 @@ SmallVector<StringRef> wordsOf(const Outline::Row &row) {
 }
 
 /// The edits of one definition.
-class EditMaker {
+class EditMaker : EditText {
 public:
   EditMaker(const EditWords &words, const std::deque<Outline> &system, const Outline &own,
             std::vector<ModelEdit> &edits)
-      : words(words), system(system), own(own), name(nameOf(own.definition)),
+      : EditText(words.text), words(words), system(system), own(own), name(nameOf(own.definition)),
         hasData(!isa<ast::ProcessDefinition, ast::CompositeDefinition>(own.definition)), edits(edits) {
     for (const TextToken &token : tokenize(spellingOf(own.definition.range))) {
       if (token.kind == TextToken::Kind::Number || isa_and_nonnull<ast::ConstDefinition>(find(token.text)))
@@ -187,9 +172,6 @@ private:
   using Scope = Outline::Scope;
   static constexpr size_t MaxConstants = 6;
 
-  SourceEdit edit(StringRef old, std::string text) const {
-    return {static_cast<size_t>(old.data() - words.text.data()), old.size(), std::move(text)};
-  }
   void add(EditKind kind, std::vector<SourceEdit> changes, std::string description,
            std::optional<SourceEdit> probe = {}) {
     // A statement cannot be moved to a place within itself.
@@ -679,32 +661,6 @@ private:
   // Steps
   //===--------------------------------------------------------------------===//
 
-  /// What stands between a statement and the one before it.
-  std::string gapBefore(StringRef statement) const {
-    StringRef before = between(words.text.begin(), statement.begin()), line = before.substr(before.rfind('\n') + 1);
-    return line.trim().empty() ? cat("\n", line) : " ";
-  }
-
-  SourceEdit insertion(const Outline::Row &row, size_t at, StringRef step) const {
-    StringRef next = row.steps[at].text, end = step.ends_with("}") && step.contains(';') ? "" : ";";
-    if (row.alternative)
-      return edit(next.take_front(0), cat(step, " -> "));
-    step = step.rtrim(';');
-    if (StringRef only = row.steps.front().text; row.lacksBraces)
-      return edit(only, at == 0 ? cat("{ ", step, end, " ", only, " }") : cat("{ ", only, " ", step, end, " }"));
-    return edit(next.take_front(0), next.empty() ? cat(gapBefore(row.steps[at - (at > 0)].text), step, end)
-                                                 : cat(step, end, gapBefore(next)));
-  }
-
-  SourceEdit removal(const Outline::Row &row, size_t at) const {
-    StringRef step = row.steps[at].text, after = between(step.end(), row.steps[at + 1].text.begin());
-    if (row.lacksBraces)
-      return edit(step, "{}");
-    if (after.empty() && !words.text.substr(step.end() - words.text.begin()).ltrim(" \t").starts_with("}"))
-      return edit(between(between(words.text.begin(), step.begin()).rtrim().end(), step.end()), "");
-    return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
-  }
-
   bool beginsSibling(const Outline::Row &row, StringRef step) const {
     return any_of(own.choices, [&](const Outline::Choice &choice) {
       return choice.body && is_contained(choice.body->alternatives, row.alternative) &&
@@ -840,16 +796,6 @@ private:
     }
   }
 
-  /// A text of several lines, indented as if it began where `place` does.
-  std::string movedTo(StringRef text, StringRef place) const {
-    auto marginOf = [&](StringRef part) {
-      StringRef before = between(words.text.begin(), part.begin());
-      return cat("\n",
-                 words.text.substr(before.rfind('\n') + 1).take_while([](char c) { return c == ' ' || c == '\t'; }));
-    };
-    return join(split(text, marginOf(text)), marginOf(place));
-  }
-
   /// The tests of the model with what they guard, as in `if (closed) return;`.
   std::vector<StringRef> guardedBlocks() const {
     std::vector<StringRef> blocks;
@@ -947,14 +893,10 @@ private:
               cat(quote(step.plain), " is moved to ", nameOf(other.definition), placeIn(target, to)));
   }
 
-  static std::string placeIn(const Outline::Row &row, size_t at) {
-    return row.steps.size() == 1       ? ""
-           : at + 1 < row.steps.size() ? " before " + quote(row.steps[at].text)
-                                       : " after " + quote(row.steps[at - 1].text);
-  }
-
   /// Notes how familiar the last edit makes a row, by which `count` steps from `at` become these.
   void weigh(const Outline::Row &row, size_t at, size_t count, ArrayRef<StringRef> steps) {
+    for (StringRef step : steps)
+      edits.back().actions.push_back(assigns(step) ? "" : lastPartOf(step).str());
     SmallVector<StringRef> all = wordsOf(row);
     for (int sign : {-1, 1}) {
       for (auto [first, second] : zip(all, drop_begin(all)))
@@ -1276,6 +1218,7 @@ private:
             {edit(all, singledOut(operand, callee, fresh)),
              edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},
             cat("one ", callee, " becomes a ", fresh, ", in which ", edits[i].description));
+        edits.back().actions = edits[i].actions;
         edits.back().ownWeight = SmallWeight;
       }
   }

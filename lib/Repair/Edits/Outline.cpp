@@ -187,7 +187,7 @@ void Outline::addRow(ArrayRef<const ast::Statement *> statements, Scope scope, b
     return;
   Row row{{}, nullptr, lacksBraces};
   for (const ast::Statement *statement : statements)
-    add(*statement, scope, row.steps.emplace_back(Step{spellingOf(statement->range), scope, false, {}}));
+    add(*statement, scope, row.steps.emplace_back(Step{spellingOf(statement->range), scope, false, {}, statement}));
   row.steps.push_back({row.steps.back().text.take_back(0), scope, false, {}});
   rows.push_back(std::move(row));
 }
@@ -260,6 +260,8 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
   } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {
     inner.isAtomic = true;
     addBody(atomic->body, inner);
+  } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&statement)) {
+    addBody(locked->body, scope);
   } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
     add(claim->condition, scope, /*isCondition=*/true);
   } else if (const auto *result = dyn_cast<ast::ReturnStatement>(&statement)) {

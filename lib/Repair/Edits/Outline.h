@@ -22,9 +22,10 @@ struct Outline {
   };
   struct Step {
     llvm::StringRef text;
-    Scope scope;           ///< In front of it.
-    bool isSimple = true;  ///< No declaration, test, loop or choice.
-    llvm::StringRef plain; ///< Of a simple one: without `idle`, its guard and its semicolon.
+    Scope scope;                               ///< In front of it.
+    bool isSimple = true;                      ///< No declaration, test, loop or choice.
+    llvm::StringRef plain;                     ///< Of a simple one: without `idle`, its guard and its semicolon.
+    const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
   };
   /// The actions of an alternative, or statements one after the other. The last step is an empty one at the end.
   struct Row {

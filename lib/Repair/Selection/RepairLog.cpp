@@ -29,10 +29,10 @@ void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
 }
 
 static StringRef editKindName(EditKind kind) {
-  static constexpr StringLiteral Names[] = {"operator", "exchange", "number",  "sibling", "guard",    "leave out",
-                                            "insert",   "borrow",   "narrow",  "remove",  "operand",  "next state",
-                                            "widen",    "move",     "enclose", "copy",    "alphabet", "invent",
-                                            "turns",    "reshape",  "replace", "offer",   "recast"};
+  static constexpr StringLiteral Names[] = {"operator",   "exchange", "respell", "number",  "sibling", "guard",
+                                            "leave out",  "insert",   "borrow",  "narrow",  "remove",  "operand",
+                                            "next state", "widen",    "move",    "enclose", "copy",    "alphabet",
+                                            "invent",     "turns",    "reshape", "replace", "offer",   "recast"};
   static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
   return Names[static_cast<size_t>(kind)];
 }

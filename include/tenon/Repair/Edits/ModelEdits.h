@@ -18,6 +18,7 @@ namespace tenon {
 enum class EditKind {
   Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
   Exchange, ///< Two neighboring steps change places.
+  Respell,  ///< An action gets the spelling that a partner or a goal has.
   Number,   ///< A number goes up or down by one.
   Sibling,  ///< Another operation of the same provider, `while` for `if`, another capacity, or another relabelling.
   Guard,    ///< A `when` where there was none.
@@ -62,6 +63,9 @@ inline bool restricts(EditKind kind) {
 /// An action that no model has. Put at a place, it shows whether a run gets there.
 constexpr llvm::StringLiteral ProbeAction = "probe_";
 
+/// What Tenon can say for a repair (docs/repair.md).
+enum class RepairKind : uint8_t { Synchronization, Condition, Slip, Guess };
+
 struct ModelEdit {
   EditKind kind = EditKind::Operator;
   llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
@@ -79,6 +83,13 @@ struct ModelEdit {
 
   bool isComputed = false;                ///< A game has found its condition.
   std::optional<unsigned> ownWeight = {}; ///< It is set where the kind does not tell the weight.
+
+  /// These are the last words of the action or call that is put in, of the two that change places, or of the old and
+  /// the new spelling. A step that is neither has an empty word.
+  std::vector<std::string> actions = {};
+  /// The form of the edit allows this claim, which still has to be proved.
+  RepairKind claim = RepairKind::Guess;
+  std::string evidence = {}; ///< For a slip, this says what in the model points to it.
 
   unsigned weight() const { return ownWeight.value_or(weightOf(isAbduced ? EditKind::Guard : kind)); }
 };
