@@ -2,25 +2,87 @@
 
 #include "EditText.h"
 
-#include "tenon/Front/Syntax/Tokens.h"
-
 using namespace llvm;
 
 namespace tenon {
 
-std::string quote(StringRef text) {
-  constexpr size_t MaxWords = 12;
+std::vector<TextToken> codeTokensOf(StringRef text) {
+  std::vector<TextToken> tokens = tokenize(text);
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  return tokens;
+}
+
+bool hasComments(StringRef code) {
+  return code.contains("//") || code.contains("/*");
+}
+
+std::string withoutComments(StringRef code) {
+  if (!hasComments(code))
+    return code.str();
+  std::string text;
+  const char *rest = code.begin();
+  for (const TextToken &token : tokenize(code))
+    if (token.kind == TextToken::Kind::Comment) {
+      text += between(rest, token.text.begin()).rtrim();
+      rest = token.text.end();
+      if (rest != code.end() && !isSpace(*rest))
+        text += ' ';
+    }
+  return cat(text, between(rest, code.end()));
+}
+
+std::string oneLineOf(StringRef code) {
+  std::string text = withoutComments(code);
   SmallVector<StringRef, 16> words;
   SplitString(text, words);
+  return join(words, " ");
+}
+
+StringRef withoutSemicolon(StringRef statement) {
+  if (!statement.consume_back(";") || !hasComments(statement))
+    return statement.rtrim();
+  return between(statement.begin(), codeTokensOf(statement).back().text.end());
+}
+
+std::string groupedIfHas(StringRef condition, StringRef sign) {
+  std::string code = withoutComments(condition);
+  return StringRef(code).contains(sign) || is_contained(code, '?') ? cat("(", condition, ")") : condition.str();
+}
+
+std::string shiftedByOne(const ast::Expr &expression, int by) {
+  StringRef text = spellingOf(expression.range);
+  int64_t number = 0;
+  if (!isa<ast::IntegerExpr>(expression) || text.getAsInteger(0, number) || number == INT64_MAX)
+    return cat(text, by < 0 ? "-1" : "+1");
+  return std::to_string(number + by);
+}
+
+std::string quote(StringRef text) {
+  constexpr size_t MaxWords = 12;
+  std::string code = withoutComments(text);
+  SmallVector<StringRef, 16> words;
+  SplitString(code, words);
   return cat("`", join(ArrayRef(words).take_front(MaxWords), " "), words.size() > MaxWords ? " ...`" : "`");
 }
 
 std::string keyOf(StringRef text) {
-  std::string key;
-  for (const TextToken &token : tokenize(text))
-    if (token.kind != TextToken::Kind::Comment)
-      key += cat(token.text, " ");
-  return key;
+  return CodeKeys().of(text).str();
+}
+
+const CodeKeys::Entry &CodeKeys::lookUp(StringRef text) {
+  auto [found, isNew] = known.try_emplace(text);
+  Entry &entry = found->second;
+  if (!isNew)
+    return entry;
+  for (const TextToken &token : codeTokensOf(text)) {
+    bool isNumber = token.kind == TextToken::Kind::Number;
+    entry.key += token.text;
+    entry.key += ' ';
+    ++entry.size.tokens;
+    entry.size.signs += isNumber || token.kind == TextToken::Kind::Operator ? std::ssize(token.text) : 0;
+    entry.size.hasNumber |= isNumber && token.text != "0";
+  }
+  return entry;
 }
 
 std::string placeIn(const Outline::Row &row, size_t at) {
@@ -30,11 +92,21 @@ std::string placeIn(const Outline::Row &row, size_t at) {
 }
 
 SourceEdit EditText::edit(StringRef old, std::string text) const {
+  auto runTogether = [](StringRef left, StringRef right) {
+    auto isOfWord = [](char c) { return isAlnum(c) || c == '_'; };
+    return !left.empty() && !right.empty() &&
+           ((isOfWord(left.back()) && isOfWord(right.front())) || (left.back() == '/' && right.front() == '/'));
+  };
+  StringRef before = between(file.begin(), old.begin()), after = between(old.end(), file.end());
+  if (runTogether(before, text.empty() ? after : StringRef(text)))
+    text.insert(0, " ");
+  if (runTogether(text, after))
+    text += ' ';
   return {static_cast<size_t>(old.data() - file.data()), old.size(), std::move(text)};
 }
 
 SourceEdit EditText::insertion(const Outline::Row &row, size_t at, StringRef step) const {
-  StringRef next = row.steps[at].text, end = step.ends_with("}") && step.contains(';') ? "" : ";";
+  StringRef next = row.steps[at].text, end = step.ends_with("}") && is_contained(withoutComments(step), ';') ? "" : ";";
   if (row.alternative)
     return edit(next.take_front(0), cat(step, " -> "));
   step = step.rtrim(';');
@@ -48,8 +120,12 @@ SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
   StringRef step = row.steps[at].text, after = between(step.end(), row.steps[at + 1].text.begin());
   if (row.lacksBraces)
     return edit(step, "{}");
-  if (after.empty() && !file.substr(step.end() - file.begin()).ltrim(" \t").starts_with("}"))
-    return edit(between(between(file.begin(), step.begin()).rtrim().end(), step.end()), "");
+  // The last step of a row takes the gap before it along, unless that ends a comment and more follows on its line.
+  StringRef before = between(file.begin(), step.begin()).rtrim();
+  StringRef rest = between(step.end(), file.end()).split('\n').first.trim();
+  bool endsComment = !rest.empty() && hasComments(before.substr(before.rfind('\n') + 1));
+  if (!row.alternative && at + 2 == row.steps.size() && !rest.starts_with("}") && !endsComment)
+    return edit(between(before.end(), step.end()), "");
   return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
 }
 

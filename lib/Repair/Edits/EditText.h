@@ -9,6 +9,8 @@
 
 #include "Outline.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 namespace tenon {
@@ -21,11 +23,57 @@ inline llvm::StringRef between(const char *begin, const char *end) {
   return {begin, static_cast<size_t>(end - begin)};
 }
 
+/// Whether one text points into another.
+inline bool isPartOf(llvm::StringRef part, llvm::StringRef whole) {
+  return whole.begin() <= part.begin() && part.end() <= whole.end();
+}
+
+inline std::string withPartReplaced(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef text) {
+  return cat(between(whole.begin(), part.begin()), text, between(part.end(), whole.end()));
+}
+
+/// Returns the tokens of a text that are no comments.
+std::vector<TextToken> codeTokensOf(llvm::StringRef text);
+bool hasComments(llvm::StringRef code);
+std::string withoutComments(llvm::StringRef code);
+/// Returns some code without its comments and line breaks.
+std::string oneLineOf(llvm::StringRef code);
+/// Returns a statement up to the last token before its semicolon, or all of it if it has none.
+llvm::StringRef withoutSemicolon(llvm::StringRef statement);
+/// Puts parentheses around a condition that has this operator or a `?`, so that it can be joined with another.
+std::string groupedIfHas(llvm::StringRef condition, llvm::StringRef sign);
+/// Returns the text of an expression plus `by`, which is 1 or -1.
+std::string shiftedByOne(const ast::Expr &expression, int by);
+
 /// Returns a text in backquotes, on one line and shortened.
 std::string quote(llvm::StringRef text);
 
 /// Returns the tokens of a text without white space and comments, so that equal code compares equal.
 std::string keyOf(llvm::StringRef text);
+
+/// Remembers the results of keyOf(), which is slow. They are valid as long as this object.
+class CodeKeys {
+public:
+  /// It does not depend on the layout, or on the lengths of names.
+  struct Size {
+    ptrdiff_t tokens = 0;
+    ptrdiff_t signs = 0;    ///< The characters of the operators and numbers.
+    bool hasNumber = false; ///< A 0 does not count.
+  };
+
+  llvm::StringRef of(llvm::StringRef text) { return lookUp(text).key; }
+  Size sizeOf(llvm::StringRef text) { return lookUp(text).size; }
+  bool areSame(llvm::StringRef one, llvm::StringRef other) { return of(one) == of(other); }
+
+private:
+  struct Entry {
+    std::string key;
+    Size size;
+  };
+  const Entry &lookUp(llvm::StringRef text);
+
+  llvm::StringMap<Entry> known;
+};
 
 /// Names the place in front of a step, as in " before `eat`".
 std::string placeIn(const Outline::Row &row, size_t at);
@@ -35,6 +83,7 @@ class EditText {
 public:
   explicit EditText(llvm::StringRef file) : file(file) {}
 
+  /// The text gets a space where it would run into a word beside it.
   SourceEdit edit(llvm::StringRef old, std::string text) const;
   /// Puts a step, with or without its semicolon, in front of the step `at`.
   SourceEdit insertion(const Outline::Row &row, size_t at, llvm::StringRef step) const;

@@ -2,6 +2,10 @@
 
 #include "Outline.h"
 
+#include "Contents.h"
+#include "EditText.h"
+#include "SparedTests.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -11,16 +15,52 @@ bool isErrorBody(const ast::ProcessBody *body) {
   return reference && reference->target.name == "ERROR";
 }
 
-Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definition *> system) : definition(definition) {
+bool hasElseAlternative(const ast::ChoiceBody &choice) {
+  return any_of(choice.alternatives, [](const ast::Alternative *alternative) {
+    return alternative->actions.front()->kind == ast::Action::Kind::Else;
+  });
+}
+
+const Outline::Variable *Outline::Scope::find(StringRef name) const {
+  for (const Variable &variable : reverse(variables))
+    if (variable.name == name)
+      return &variable;
+  return nullptr;
+}
+
+StringRef Outline::Row::text() const {
+  return between(steps.front().text.begin(), steps.back().text.end());
+}
+
+std::vector<const Outline::Step *> Outline::simpleSteps() const {
+  std::vector<const Step *> simple;
+  for (const Row &row : rows)
+    for (const Step &step : row.steps)
+      if (step.isSimple)
+        simple.push_back(&step);
+  return simple;
+}
+
+/// Returns the range of `P[i:0..N]`.
+static SMRange headOfState(const ast::LocalProcess &local) {
+  if (local.indices.empty())
+    return local.name.range;
+  StringRef bracket = codeTokensOf(spellingOf({local.indices.back().range.End, local.body->range.Start})).front().text;
+  return {local.name.range.Start, SMLoc::getFromPointer(bracket.end())};
+}
+
+Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definition *> system)
+    : definition(definition), system(system) {
   Scope scope;
   for (const ast::Definition *other : isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition)
                                           ? system
                                           : ArrayRef<const ast::Definition *>())
-    if (const auto *shared = dyn_cast<ast::SharedDefinition>(other))
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(other); shared && !shared->isMutex)
       add(shared->declaration, scope);
   expressions.clear(); // Their initial values are not part of this definition.
   auto begin = [&](const auto &own) {
     for (const ast::Parameter &parameter : own.parameters) {
+      subject = {parameter.name.range.Start, parameter.defaultValue->range.End};
       add(parameter.defaultValue, {});
       scope.variables.push_back({parameter.name.name, {}});
     }
@@ -35,8 +75,7 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
     extension = component->extension;
     ArrayRef<const ast::Statement *> items = component->items;
     auto isHead = [](const ast::Statement *item) {
-      return isa<ast::FunctionStatement>(item) ||
-             (isa<ast::DeclareStatement>(item) && !spellingOf(item->range).contains('('));
+      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && Contents(item).calls.empty());
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
@@ -52,6 +91,7 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
   }
   for (const ast::LocalProcess &local : locals) {
     Scope inner = scope;
+    subject = headOfState(local);
     for (const ast::IndexSpec &index : local.indices)
       add(index, inner);
     add(local.body, inner, &local);
@@ -60,7 +100,8 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
 
 void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondition) {
   if (expression)
-    expressions.push_back({expression, scope, isCondition});
+    expressions.push_back(
+        {.root = expression, .scope = scope, .isCondition = isCondition, .subject = spellingOf(subject)});
 }
 
 void Outline::add(const ast::IndexSpec &index, Scope &scope) {
@@ -68,8 +109,10 @@ void Outline::add(const ast::IndexSpec &index, Scope &scope) {
   add(index.high, scope);
   if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
     expressions.back().isSize = expressions.end()[-2].isSize = true;
-  if (index.variable)
-    scope.variables.push_back({index.variable->name, spellingOf(index.range).split(':').second.trim()});
+  if (!index.variable)
+    return;
+  StringRef type = spellingOf({index.set ? index.set->range.Start : index.low->range.Start, index.range.End});
+  scope.variables.push_back({index.variable->name, type, ResolvedType::of(index, system)});
 }
 
 void Outline::add(const ast::LabelElement *label, Scope &scope) {
@@ -87,6 +130,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
     return;
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(body)) {
     references.emplace_back(reference, scope);
+    subject = reference->range;
     for (const ast::Expr *index : reference->indices)
       add(index, scope);
     for (const ast::SequentialCall &call : reference->calls)
@@ -110,42 +154,48 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
   Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, scope};
   for (const ast::Alternative *alternative : choice.body->alternatives) {
     choice.branches.push_back(spellingOf(alternative->range));
-    if (isErrorBody(alternative->body))
-      continue;
-    add(alternative->guard, scope, /*isCondition=*/true);
-    Row row{{}, alternative};
-    Scope inner = scope;
-    for (const ast::Action *action : alternative->actions) {
-      StringRef text = spellingOf(action->range);
-      bool isConstraint = isa<ast::ComponentDefinition>(definition) && text.starts_with("[") &&
-                          (!action->label || action->label->parts.size() == 1);
-      Step step = row.steps.emplace_back(Step{text, inner, !isConstraint, text});
-      if (isConstraint && action->label && action->label->parts.front().index.low)
-        expressions.push_back({action->label->parts.front().index.low, inner, true, choice.text.contains("else")});
-      else
-        add(action->label, inner);
-      add(action->place, inner);
-      add(action->value, inner);
-      if (action->statement)
-        add(*action->statement, inner, step);
-    }
-    row.steps.push_back({spellingOf(alternative->body->range).take_front(0), inner, false, {}});
-    rows.push_back(std::move(row));
-    add(alternative->body, inner);
+    if (!isErrorBody(alternative->body))
+      add(*alternative, *choice.body, scope);
   }
   choices.push_back(std::move(choice));
+}
+
+void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, Scope scope) {
+  add(alternative.guard, scope, /*isCondition=*/true);
+  Row row{.steps = {}, .alternative = &alternative, .choice = &choice};
+  for (const ast::Action *action : alternative.actions) {
+    StringRef text = spellingOf(action->range);
+    const ast::Expr *constraint = hasData() ? constraintIn(*action) : nullptr;
+    bool isSimple = !constraint && action->kind != ast::Action::Kind::Else;
+    Step &step = row.steps.emplace_back(Step{text, scope, isSimple, text, nullptr, action});
+    subject = action->range;
+    if (constraint)
+      expressions.push_back({constraint, scope, true, hasElseAlternative(choice)});
+    else
+      add(action->label, scope);
+    add(action->place, scope);
+    add(action->value, scope);
+    if (action->statement)
+      add(*action->statement, scope, step);
+  }
+  row.steps.push_back({spellingOf(alternative.body->range).take_front(0), scope, false, {}});
+  rows.push_back(std::move(row));
+  add(alternative.body, scope);
 }
 
 void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel) {
   if (const auto *conditional = dyn_cast_or_null<ast::CompositeIf>(body)) {
     for (const ast::CompositeIf::Branch &branch : conditional->branches) {
+      subject = branch.condition->range;
       add(branch.condition, scope);
       add(branch.body, scope);
     }
     add(conditional->otherwise, scope);
   } else if (const auto *forall = dyn_cast_or_null<ast::CompositeForall>(body)) {
-    for (const ast::IndexSpec &index : forall->indices)
+    for (const ast::IndexSpec &index : forall->indices) {
+      subject = index.range;
       add(index, scope);
+    }
     add(forall->body, scope);
   } else if (body) {
     const auto *instance = dyn_cast<ast::CompositeInstance>(body);
@@ -154,16 +204,20 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
     if (instance)
       operands.push_back({instance, scope, isInParallel});
     for (const ast::RelabelClause *clause : decoration.relabels) {
+      subject = clause->range;
       Scope inner = scope;
       for (const ast::IndexSpec &index : clause->indices)
         add(index, inner);
       for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause)) {
         for (const ast::LabelElement *label : {one->newLabel, one->oldLabel})
           add(label, inner);
-        if (one->newLabel && one->oldLabel)
-          relabels.emplace_back(spellingOf(one->newLabel->range), spellingOf(one->oldLabel->range));
+        if (one->isForall())
+          continue;
+        relabelClauses.push_back(one);
+        relabels.emplace_back(spellingOf(one->newLabel->range), spellingOf(one->oldLabel->range));
       }
     }
+    subject = body->range;
     add(decoration.share, scope);
     add(decoration.prefix, scope);
     for (const ast::Expr *argument : instance ? instance->arguments : ArrayRef<const ast::Expr *>())
@@ -176,9 +230,12 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
 
 void Outline::add(const ast::Declaration &declaration, Scope &scope) {
   for (const ast::Declarator &item : declaration.items) {
+    if (item.initial)
+      subject = {item.name.range.Start, item.initial->range.End};
     add(item.initial, scope);
     if (item.sizes.empty())
-      scope.variables.push_back({item.name.name, spellingOf(declaration.type.range)});
+      scope.variables.push_back(
+          {item.name.name, spellingOf(declaration.type.range), ResolvedType::of(declaration.type, system)});
   }
 }
 
@@ -200,71 +257,105 @@ void Outline::addBody(const ast::Statement *body, const Scope &scope) {
     addRow(block ? block->items : ArrayRef(body), scope, /*lacksBraces=*/!block);
 }
 
-void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
+void Outline::add(const ast::SimpleStatement &step, const Scope &scope) {
+  subject = step.range;
   Scope inner = scope;
+  for (const ast::LabelElement *label : {step.target, step.place})
+    add(label, inner);
+  add(step.value, scope);
+  if (step.kind == ast::SimpleStatement::Kind::Call) {
+    callees.push_back(spellingOf(step.target->range));
+    calledLabels.push_back(step.target);
+  }
+  for (const ast::Expr *argument : step.arguments)
+    add(argument, scope);
+}
+
+void Outline::addFunction(const ast::FunctionStatement &function, Scope scope) {
+  functions.push_back(&function);
+  scope.function = function.name.name;
+  scope.isAtomic = function.isOperation;
+  for (const ast::Formal &formal : function.formals)
+    scope.variables.push_back({formal.name.name, spellingOf(formal.type.range), ResolvedType::of(formal.type, system)});
+  add(function.guard, scope, /*isCondition=*/true);
+  addBody(function.body, scope);
+}
+
+void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
+  bool asserts = hasAssertion(&conditional);
+  for (const ast::IfStatement::Branch &branch : conditional.branches) {
+    expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
+    addBody(branch.body, scope);
+    for (const ast::Statement *way : {branch.body, conditional.otherwise}) {
+      if (way)
+        tested.emplace_back(spellingOf(branch.condition->range), spellingOf(way->range));
+      if (way && !asserts)
+        branches.emplace_back(spellingOf(conditional.range), spellingOf(way->range));
+    }
+  }
+  addBody(conditional.otherwise, scope);
+}
+
+void Outline::addLoop(const ast::LoopStatement &loop, Scope scope) {
+  if (loop.declaration)
+    add(*loop.declaration, scope);
+  if (loop.initial) {
+    subject = loop.initial->range;
+    add(loop.initial->value, scope);
+  }
+  if (!isEndlessLoop(loop))
+    expressions.push_back({loop.condition, scope, true, /*hasOtherWay=*/true});
+  addBody(loop.body, scope);
+}
+
+void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle) {
+  Choice choice{spellingOf(select.range), {}, nullptr, nullptr, scope, isIdle};
+  for (ArrayRef<const ast::Statement *> branch : select.branches) {
+    if (branch.empty())
+      continue;
+    addRow(branch, scope);
+    rows.back().isBranch = true;
+    choice.branches.push_back(rows.back().text());
+  }
+  choices.push_back(std::move(choice));
+}
+
+void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
+  step.core = &statement;
   if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
-    step.plain = spellingOf(statement.range).rtrim("; ");
-    step.isSimple = step.plain != "accept" && !step.plain.contains("assert");
+    step.plain = withoutSemicolon(spellingOf(statement.range));
+    step.isSimple = !judgesRun(statement);
   }
   if (const auto *simple = dyn_cast<ast::StepStatement>(&statement)) {
-    for (const ast::LabelElement *label : {simple->step.target, simple->step.place})
-      add(label, inner);
-    add(simple->step.value, scope);
-    if (simple->step.kind == ast::SimpleStatement::Kind::Call)
-      callees.push_back(spellingOf(simple->step.target->range));
-    for (const ast::Expr *argument : simple->step.arguments)
-      add(argument, scope);
+    add(simple->step, scope);
   } else if (const auto *declare = dyn_cast<ast::DeclareStatement>(&statement)) {
     add(declare->declaration, scope);
   } else if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
-    functions.push_back(function);
-    inner.function = function->name.name;
-    inner.isAtomic = function->isOperation;
-    for (const ast::Formal &formal : function->formals)
-      inner.variables.push_back({formal.name.name, spellingOf(formal.type.range)});
-    add(function->guard, inner, /*isCondition=*/true);
-    addBody(function->body, inner);
+    addFunction(*function, scope);
   } else if (const auto *conditional = dyn_cast<ast::IfStatement>(&statement)) {
-    for (const ast::IfStatement::Branch &branch : conditional->branches) {
-      expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
-      addBody(branch.body, scope);
-      for (const ast::Statement *way : {branch.body, conditional->otherwise}) {
-        if (way)
-          tested.emplace_back(spellingOf(branch.condition->range), spellingOf(way->range));
-        if (way && !step.text.contains("assert"))
-          branches.emplace_back(spellingOf(statement.range), spellingOf(way->range));
-      }
-    }
-    addBody(conditional->otherwise, scope);
+    addIf(*conditional, scope);
   } else if (const auto *loop = dyn_cast<ast::LoopStatement>(&statement)) {
-    if (loop->declaration)
-      add(*loop->declaration, inner);
-    add(loop->initial ? loop->initial->value : nullptr, inner);
-    if (loop->condition && spellingOf(loop->condition->range) != "true")
-      expressions.push_back({loop->condition, inner, true, /*hasOtherWay=*/true});
-    addBody(loop->body, inner);
+    addLoop(*loop, scope);
   } else if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
-    Choice choice{spellingOf(statement.range), {}, nullptr, nullptr, scope};
-    for (ArrayRef<const ast::Statement *> branch : select->branches) {
-      addRow(branch, scope);
-      if (!branch.empty())
-        choice.branches.push_back(spellingOf({branch.front()->range.Start, branch.back()->range.End}));
-    }
-    choices.push_back(std::move(choice));
+    addSelect(*select, scope, step.isIdle);
   } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
+    step.isGuarded = true;
     add(guarded->condition, scope, /*isCondition=*/true);
     branches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
     add(*guarded->step, scope, step);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {
+    step.isIdle = true;
     add(*idle->marked, scope, step);
   } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {
+    Scope inner = scope;
     inner.isAtomic = true;
     addBody(atomic->body, inner);
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&statement)) {
     addBody(locked->body, scope);
   } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
     add(claim->condition, scope, /*isCondition=*/true);
-  } else if (const auto *result = dyn_cast<ast::ReturnStatement>(&statement)) {
+  } else if (const auto *result = dyn_cast<ast::ReturnStatement>(&statement); result && result->value) {
+    subject = {statement.range.Start, result->value->range.End};
     add(result->value, scope);
   } else if (isa<ast::BlockStatement>(statement)) {
     addBody(&statement, scope);

@@ -3,22 +3,28 @@
 #ifndef TENON_LIB_REPAIR_EDITS_OUTLINE_H
 #define TENON_LIB_REPAIR_EDITS_OUTLINE_H
 
-#include "tenon/Repair/Edits/ModelEdits.h"
+#include "ResolvedType.h"
 
 namespace tenon {
 
 /// A definition of any kind as flat lists. All texts point into the source.
 struct Outline {
-  /// The shared variables among `system` are in scope in components and functions.
+  /// The shared variables among `system` are in scope in components and functions. A mutex is not.
   Outline(const ast::Definition &definition, llvm::ArrayRef<const ast::Definition *> system);
 
   struct Variable {
     llvm::StringRef name, type; ///< `0..N`, `R`, `bool`; empty for a parameter.
+    ResolvedType resolved = {};
+
+    bool isParameter() const { return type.empty(); }
   };
   struct Scope {
     std::vector<Variable> variables;
     llvm::StringRef function;
     bool isAtomic = false;
+
+    /// Returns the innermost variable of this name, or null.
+    const Variable *find(llvm::StringRef name) const;
   };
   struct Step {
     llvm::StringRef text;
@@ -26,12 +32,19 @@ struct Outline {
     bool isSimple = true;                      ///< No declaration, test, loop or choice.
     llvm::StringRef plain;                     ///< Of a simple one: without `idle`, its guard and its semicolon.
     const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
+    const ast::Action *action = nullptr;       ///< It is set for the actions of an alternative.
+    const ast::Statement *core = nullptr;      ///< The statement of either, without `idle` and its guard.
+    bool isIdle = false, isGuarded = false;
   };
   /// The actions of an alternative, or statements one after the other. The last step is an empty one at the end.
   struct Row {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
+    bool isBranch = false;                   ///< It is a branch of a `select`.
+    const ast::ChoiceBody *choice = nullptr; ///< The alternative belongs to it.
+
+    llvm::StringRef text() const;
   };
   struct Choice {
     llvm::StringRef text;
@@ -39,19 +52,24 @@ struct Outline {
     const ast::ChoiceBody *body = nullptr;    ///< Null for a `select`.
     const ast::LocalProcess *local = nullptr; ///< Whose whole body it is, if any.
     Scope scope;
+    bool isIdle = false;
   };
   struct Expression {
     const ast::Expr *root;
     Scope scope;
     bool isCondition;
-    bool hasOtherWay = false; ///< Where the condition fails, something else happens.
-    bool isSize = false;      ///< It says how many take part in a composition.
+    bool hasOtherWay = false;     ///< Where the condition fails, something else happens.
+    bool isSize = false;          ///< It says how many take part in a composition.
+    llvm::StringRef subject = {}; ///< The statement, declarator, action or next state that a value belongs to.
   };
   struct Operand {
     const ast::CompositeInstance *instance;
     Scope scope;
     bool isInParallel;
   };
+
+  bool hasData() const { return !llvm::isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition); }
+  std::vector<const Step *> simpleSteps() const;
 
   const ast::Definition &definition;
   llvm::ArrayRef<ast::LocalProcess> locals;
@@ -65,7 +83,9 @@ struct Outline {
   std::vector<const ast::FunctionStatement *> functions;
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> relabels; ///< Each has the new and the old label.
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> tested;   ///< Each has the condition of an `if`, and a way.
-  std::vector<llvm::StringRef> callees; ///< Of each call, with the prefixes: `cond[i].signal`.
+  std::vector<llvm::StringRef> callees;                   ///< Of each call, with the prefixes: `cond[i].signal`.
+  std::vector<const ast::LabelElement *> calledLabels;    ///< The nodes of `callees`.
+  std::vector<const ast::RelabelClause *> relabelClauses; ///< The nodes of `relabels`.
 
 private:
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);
@@ -77,10 +97,22 @@ private:
   void add(const ast::Statement &statement, Scope &scope, Step &step);
   void addRow(llvm::ArrayRef<const ast::Statement *> statements, Scope scope, bool lacksBraces = false);
   void addBody(const ast::Statement *body, const Scope &scope);
+  void add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, Scope scope);
+  void add(const ast::SimpleStatement &step, const Scope &scope);
+  void addFunction(const ast::FunctionStatement &function, Scope scope);
+  void addIf(const ast::IfStatement &conditional, const Scope &scope);
+  void addLoop(const ast::LoopStatement &loop, Scope scope);
+  void addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle);
+
+  // These are used only by the constructor.
+  llvm::ArrayRef<const ast::Definition *> system;
+  llvm::SMRange subject; ///< Of the next expressions.
 };
 
 /// Whether a body is ERROR itself.
 bool isErrorBody(const ast::ProcessBody *body);
+/// Whether an alternative begins with `[else]`.
+bool hasElseAlternative(const ast::ChoiceBody &choice);
 
 } // namespace tenon
 

@@ -40,10 +40,32 @@ struct GameAtom {
   }
 };
 
-std::string withoutSpaces(std::string text) {
-  std::erase_if(text, isSpace);
-  return text;
-}
+/// The tokens of a file in one row, in which code is found whatever its layout is.
+class WrittenCode {
+public:
+  explicit WrittenCode(StringRef file) : file(file) {
+    for (const TextToken &token : tokenize(file))
+      if (token.kind != TextToken::Kind::Comment) {
+        row += token.text;
+        borders.insert(row.size());
+      }
+  }
+
+  /// Whether some whole tokens make up this code, which must have no comments.
+  bool has(std::string code) const {
+    std::erase_if(code, isSpace);
+    for (size_t at = row.find(code); at != std::string::npos; at = row.find(code, at + 1))
+      if (borders.contains(at) && borders.contains(at + code.size()))
+        return true;
+    return false;
+  }
+
+  StringRef file;
+
+private:
+  std::string row;
+  std::set<size_t> borders{0};
+};
 
 /// The comparisons of a site's terms, those that a person would rather write first.
 class GameAtoms {
@@ -195,8 +217,8 @@ struct GameWinner {
 
 class SiteGame {
 public:
-  SiteGame(const ConditionSite &site, GameArena &arena, StringRef file, const Budget &budget, uint64_t maxWork)
-      : site(site), arena(arena), file(file), budget(budget), maxWork(maxWork) {
+  SiteGame(const ConditionSite &site, GameArena &arena, const WrittenCode &code, const Budget &budget, uint64_t maxWork)
+      : site(site), arena(arena), code(code), budget(budget), maxWork(maxWork) {
     if (site.form != ConditionSite::Form::Written)
       return;
     uses = {Use::Narrowing, Use::Widening, Use::Alone}; // Of those that agree, the first is kept.
@@ -380,7 +402,7 @@ private:
       if (!agrees({}, decision))
         learned.push_back(decision);
     }
-    GameWinner winner{site.editWith(text, strategy.use, file),
+    GameWinner winner{site.editWith(text, strategy.use, code.file),
                       strategy,
                       {},
                       BitVector(written.done).reset(result.done).count(),
@@ -403,7 +425,6 @@ private:
     // Skipping can get around many a goal, so it takes a plain reason.
     if (site.form == ConditionSite::Form::NewIf)
       std::erase_if(atoms, [](const GameAtom &atom) { return atom.style != GameAtom::Plain; });
-    std::string spelled = withoutSpaces(file.str());
 
     std::vector<GameAtom> distinct;
     std::map<std::vector<bool>, std::pair<size_t, bool>> classes;
@@ -415,8 +436,7 @@ private:
       auto &[position, isSpelled] = entry->second;
       if (isNew)
         distinct.push_back(atom);
-      if (!isSpelled && atom.style == GameAtom::Plain &&
-          (isSpelled = spelled.find(withoutSpaces(atom.text)) != std::string::npos))
+      if (!isSpelled && atom.style == GameAtom::Plain && (isSpelled = code.has(atom.text)))
         distinct[position] = std::move(atom);
     }
     return distinct;
@@ -479,7 +499,7 @@ private:
 
   const ConditionSite &site;
   GameArena &arena;
-  StringRef file;
+  const WrittenCode &code;
   const Budget &budget;
   uint64_t maxWork, steps = 0;
   SmallVector<Use, 3> uses{Use::Alone};
@@ -504,6 +524,7 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
   const SystemModel *data = base.theModel().findSystem(aims.front().system);
   uint64_t share = maxWork / (data && !whyInfinite(*data).empty() ? 32 : 4);
   std::vector<GameWinner> winners;
+  WrittenCode code(words.text);
   size_t leastLost = SIZE_MAX; // By a winner that is not partial.
   for (const ConditionSite &site : conditionSitesOf(words)) {
     // There are many ways to skip statements. They get little work once a repair is in sight.
@@ -529,7 +550,7 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
     }
     uint64_t own = std::min(share, maxWork - std::min(maxWork, result.work));
     arena->maxWork = own / 2;
-    SiteGame game(site, *arena, words.text, budget, own);
+    SiteGame game(site, *arena, code, budget, own);
     for (GameWinner &winner : game.solve(aims.front().kind == Goal::Kind::DeadlockFree, leastLost > 0)) {
       leastLost = std::min(leastLost, winner.isPartial ? SIZE_MAX : winner.lost);
       winners.emplace_back(std::move(winner)).skips = isOptional;

@@ -71,7 +71,8 @@ private:
   bool canWin(unsigned weight) const { return !leader || weight <= leader->weight; }
 
   static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Operand, EditKind::NextState};
-  static constexpr EditKind Moving[] = {EditKind::Exchange, EditKind::Move, EditKind::Enclose, EditKind::Copy};
+  static constexpr EditKind Moving[] = {EditKind::Exchange, EditKind::Move, EditKind::Enclose, EditKind::Bracket,
+                                        EditKind::Copy};
 
   /// Each further place that a reader has to look at adds to the size.
   static unsigned weightAfter(const Revision &parent, unsigned more) {

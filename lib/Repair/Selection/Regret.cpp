@@ -227,7 +227,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     return count_if(make_first_range(behavior.possible),
                     [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
   };
-  bool mayRename = revision.has(EditKind::Sibling) && countJoint(after) >= countJoint(all);
+  bool mayRename = revision.has({EditKind::Sibling, EditKind::Relabel}) && countJoint(after) >= countJoint(all);
   for (BehaviorChange *change : {&told, &lost})
     for (auto *actions : {&change->impossible, &change->ceasing, &change->abandoned, &change->endangered})
       erase_if(*actions, [&](LabelId action) {
@@ -268,7 +268,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
         [&](const std::string &name) { return before.allowed.wantsNoneStuck || !all.stuck.contains(name); },
         "this can get stuck while others go on: ");
     // Atomic steps are other calls of the shared variables, so these cannot be compared.
-    if (!revision.has(EditKind::Reshape) || revision.kinds.size() > 1)
+    if (!revision.has({EditKind::Reshape, EditKind::AtomicStore, EditKind::Mirror}) || revision.kinds.size() > 1)
       blame(revision.harms, after.displaced, std::not_fn(isNot(all.restored)),
             "this is no longer back in its first state when its users are done: ");
   }

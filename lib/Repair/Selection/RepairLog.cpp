@@ -29,10 +29,11 @@ void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
 }
 
 static StringRef editKindName(EditKind kind) {
-  static constexpr StringLiteral Names[] = {"operator",   "exchange", "respell", "number",  "sibling", "guard",
-                                            "leave out",  "insert",   "borrow",  "narrow",  "remove",  "operand",
-                                            "next state", "widen",    "move",    "enclose", "copy",    "alphabet",
-                                            "invent",     "turns",    "reshape", "replace", "offer",   "recast"};
+  static constexpr StringLiteral Names[] = {
+      "operator", "exchange",    "respell", "number",  "sibling", "guard",  "leave out", "atomic store",
+      "join",     "other guard", "insert",  "borrow",  "narrow",  "remove", "operand",   "next state",
+      "widen",    "bracket",     "mirror",  "relabel", "skip",    "move",   "enclose",   "copy",
+      "alphabet", "invent",      "turns",   "reshape", "replace", "offer",  "recast"};
   static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
   return Names[static_cast<size_t>(kind)];
 }

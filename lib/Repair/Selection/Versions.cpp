@@ -10,6 +10,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 
+#include <map>
 #include <set>
 
 using namespace llvm;
@@ -18,12 +19,17 @@ namespace tenon {
 
 Mentions::Mentions(const LoadedModel &loaded) {
   for (const ast::Definition *definition : loaded.definitions()) {
+    std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
+    erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+    tokenCounts[definition] = tokens.size();
+    for (const TextToken &token : tokens)
+      positions.try_emplace(token.text, positions.size());
     if (definition->name.name.empty())
       continue;
     StringSet<> &own = mentioned[definition->name.name];
     const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
     const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
-    for (const TextToken &token : tokenize(spellingOf(definition->range)))
+    for (const TextToken &token : tokens)
       own.insert(token.text);
     for (const ast::LocalProcess &local : process     ? process->locals
                                           : component ? component->locals
@@ -40,6 +46,11 @@ Mentions::Mentions(const LoadedModel &loaded) {
     if (process || component)
       mentioned["DEFAULT"].insert(definition->name.name);
   }
+}
+
+size_t Mentions::positionOf(StringRef word) const {
+  auto found = positions.find(word);
+  return found == positions.end() ? positions.size() : found->second;
 }
 
 StringSet<> Mentions::partsOf(StringRef name) const {
@@ -94,7 +105,9 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     for (const SourceEdit &change : changes)
       if (liesIn(change, *definition, base.text()))
         own.emplace_back(change).offset -= start;
-    work += own.empty() ? text.size() / 2 : 8 * text.size();
+    // A definition that has not changed is only analyzed again, and not parsed.
+    size_t tokens = mentions.countTokens(*definition);
+    work += own.empty() ? 3 * tokens / 2 : 24 * tokens;
     if (own.empty()) {
       files.back().definitions.push_back(definition);
       continue;
@@ -119,8 +132,24 @@ std::string ModelVersion::firstError() const {
   return "";
 }
 
+/// Sorts labels by where their words first stand in the text, and by their numbers.
+static std::vector<std::string> inOrderOfText(const std::set<std::string> &labels, const Mentions &mentions) {
+  std::multimap<std::vector<std::pair<size_t, int64_t>>, std::string> sorted;
+  for (const std::string &label : labels) {
+    std::vector<std::pair<size_t, int64_t>> key;
+    for (StringRef part : split(label, '.')) {
+      int64_t number = 0;
+      bool isWord = part.getAsInteger(10, number);
+      key.emplace_back(isWord ? mentions.positionOf(part) + 1 : 0, number);
+    }
+    sorted.emplace(std::move(key), label);
+  }
+  auto texts = make_second_range(sorted);
+  return {texts.begin(), texts.end()};
+}
+
 /// The labels that a leaf could write to take part in one of these, or that it has already.
-static std::vector<std::string> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
+static std::set<std::string> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
   std::set<std::string> names;
   for (LabelId action : actions)
     names.insert(labels.text(action).split('#').first.str());
@@ -138,7 +167,7 @@ static std::vector<std::string> namesFor(const SystemLeaf &leaf, const std::set<
     return none_of(labelsInSystem(labels.intern(name), leaf, labels),
                    [&](LabelId label) { return actions.contains(label); });
   });
-  return {names.begin(), names.end()};
+  return names;
 }
 
 Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
@@ -198,7 +227,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     auto who = find_if(participants,
                        [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
     if (who != participants.end())
-      words.labels[name] = namesFor(who->leaf, actions, *model.labels);
+      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, *model.labels), mentions);
   }
   if (named.empty() || !words.editable.empty())
     return words;

@@ -28,10 +28,11 @@ struct ConditionSite {
   llvm::StringRef definition, function;
   /// The condition as it is written, what the guard would stand before, or the statements that the `if` would skip.
   llvm::StringRef text;
-  llvm::StringRef name;     ///< What a description calls the guarded step or operation.
-  bool hasOtherWay = false; ///< Where the condition fails, something else happens. Otherwise the step waits.
-  bool isRun = false;       ///< NewIf: the text is several statements.
-  bool lacksBraces = false; ///< NewIf: an `else` may follow the text.
+  llvm::StringRef name;       ///< What a description calls the guarded step or operation.
+  bool hasOtherWay = false;   ///< Where the condition fails, something else happens. Otherwise the step waits.
+  bool isRun = false;         ///< NewIf: the text is several statements.
+  bool lacksBraces = false;   ///< NewIf: an `else` may follow the text.
+  bool handlesValues = false; ///< NewIf: the text stores, sends or receives.
   std::vector<ConditionTerm> terms;
 
   /// Each of these changes makes the condition a free choice and reveals the terms. The first that compiles is the
@@ -50,7 +51,7 @@ struct ConditionSite {
 
 /// The sites of the editable definitions that have something to look at: by form, the shorter of two new `if`s first,
 /// and then in the order of the text. An `assert`, and a way that leads straight to ERROR, are tests and have none.
-/// The time is linear in the text for each site.
+/// No new `if` spans two statements with calls. The time is linear in the text for each site.
 std::vector<ConditionSite> conditionSitesOf(const EditWords &words);
 
 } // namespace tenon

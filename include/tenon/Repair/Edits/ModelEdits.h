@@ -20,9 +20,14 @@ enum class EditKind {
   Exchange, ///< Two neighboring steps change places.
   Respell,  ///< An action gets the spelling that a partner or a goal has.
   Number,   ///< A number goes up or down by one.
-  Sibling,  ///< Another operation of the same provider, `while` for `if`, another capacity, or another relabelling.
+  Sibling,  ///< Another operation of the same provider, `while` for `if`, or a larger buffer.
   Guard,    ///< A `when` where there was none.
   LeaveOut, ///< An alternative or a branch is removed.
+
+  AtomicStore, ///< One assignment becomes atomic.
+  Join,        ///< Alternatives that begin alike are joined.
+
+  OtherGuard, ///< A `when` with a guessed condition, where abduction has found some.
 
   Insert,    ///< A step is put in.
   Borrow,    ///< A process gets an alternative that its partner has, or a step the branch of a `select`.
@@ -33,15 +38,20 @@ enum class EditKind {
 
   Widen, ///< A guard gets another case, or a condition that chooses between two ways gets a part or a case.
 
+  Bracket, ///< Two calls of one provider go around steps, as `lock()` and `unlock()` do.
+  Mirror,  ///< One of several copies of a thread exchanges two steps.
+
+  Relabel,  ///< A relabelling is turned around, or gets another word.
+  Skip,     ///< Statements get an `if` around them.
   Move,     ///< A statement goes further than its neighbor.
-  Enclose,  ///< A pair of steps goes around others, as `lock` and `unlock` do, or is left out.
+  Enclose,  ///< Any other pair of steps goes around others, or a pair is left out.
   Copy,     ///< A guarded block of the model is put in once more.
   Alphabet, ///< An alphabet extension gains or loses a label.
   Invent,   ///< A store or a step that the model has nowhere is put in, or a step is doubled.
 
   Turns, ///< Alternatives take turns, one ends in STOP, or an event of what is given has to wait.
 
-  Reshape, ///< Alternatives that begin alike are joined, steps become atomic, or an operand of a composition changes.
+  Reshape, ///< A condition is left out, steps become atomic, or an operand of a composition changes.
   Replace, ///< A step is replaced by another, or an action goes further than its neighbor.
   Offer,   ///< One more alternative.
   Recast,  ///< A composition gets another size, or loses a process for another.
@@ -50,14 +60,15 @@ enum class EditKind {
 /// The weight says how much larger an edit is than a typo. Two of the lightest edits weigh less than one of the
 /// heaviest.
 inline unsigned weightOf(EditKind kind) {
-  return kind <= EditKind::LeaveOut ? 2 : kind <= EditKind::Widen ? 3 : kind <= EditKind::Invent ? 4 : 5;
+  return kind <= EditKind::Join ? 2 : kind <= EditKind::Mirror ? 3 : kind <= EditKind::Invent ? 4 : 5;
 }
 /// Edits up to this weight change one word or one step.
 constexpr unsigned SmallWeight = 3;
 
 /// Whether such an edit only takes behavior away.
 inline bool restricts(EditKind kind) {
-  return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
+  return kind == EditKind::Guard || kind == EditKind::OtherGuard || kind == EditKind::LeaveOut ||
+         kind == EditKind::Narrow || kind == EditKind::Turns;
 }
 
 /// An action that no model has. Put at a place, it shows whether a run gets there.
@@ -109,8 +120,9 @@ struct EditWords {
   bool guessesConditions = true;        ///< Simple comparisons are tried as conditions, too.
 };
 
-/// All edits, by weight, by kind, by length and then in the order of the text. Some give a text that does not compile.
-/// An `assert`, and an alternative that leads straight to ERROR, are tests and stay as they are.
+/// All edits, by weight, by kind, by the number of tokens and then in the order of the text. Layout and comments have
+/// no influence, and names only on Respell. Some edits give a text that does not compile. An `assert`, a condition
+/// around nothing but assertions, and an alternative that leads straight to ERROR are tests and stay as they are.
 std::vector<ModelEdit> editsOf(const EditWords &words);
 
 /// Removes the edits that would switch a test of a component off. `if (freed) crash;` is as much a test as an `assert`,

@@ -7,6 +7,8 @@
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Repair/Selection/RepairGoals.h"
 
+#include "llvm/ADT/DenseMap.h"
+
 namespace tenon {
 
 /// Which definitions of a model mention which.
@@ -21,7 +23,13 @@ public:
   /// Returns the users of the definitions in which these changes lie.
   llvm::StringSet<> changedBy(LoadedModel &loaded, llvm::ArrayRef<SourceEdit> changes);
 
+  size_t countTokens(const ast::Definition &definition) const { return tokenCounts.lookup(&definition); }
+  /// Numbers the words of the model in the order in which they first occur. Any other word comes last.
+  size_t positionOf(llvm::StringRef word) const;
+
 private:
+  llvm::DenseMap<const ast::Definition *, size_t> tokenCounts;
+  llvm::StringMap<size_t> positions;
   llvm::StringMap<llvm::StringSet<>> mentioned, users;
 };
 

@@ -1,0 +1,167 @@
+//===- CompositionEdits.cpp - How the parts of a system are joined --------===//
+
+#include "EditFamilies.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class CompositionEditor : DefinitionEditor {
+public:
+  explicit CompositionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
+
+  void run() {
+    for (const Outline::Operand &operand : own.operands)
+      if (!system.words.fixed.contains(operand.instance->name.name))
+        editOperand(operand);
+    for (const ast::RelabelClause *clause : own.relabelClauses)
+      editRelabel(*clause);
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&own.definition))
+      enlargeBuffer(*channel);
+  }
+
+private:
+  /// A buffer never gets smaller, since that would hide a fault and not mend it.
+  void enlargeBuffer(const ast::ChannelDefinition &channel) {
+    StringRef all = withoutSemicolon(spellingOf(channel.range));
+    if (channel.capacity)
+      replace(EditKind::Sibling, spellingOf(channel.capacity->range), shiftedByOne(*channel.capacity, 1), all);
+    else
+      replace(EditKind::Sibling, all.take_back(0), " buffer 1", all);
+  }
+
+  void editRelabel(const ast::RelabelClause &clause) {
+    StringRef renamed = spellingOf(clause.newLabel->range), old = spellingOf(clause.oldLabel->range);
+    StringRef both = between(renamed.begin(), old.end());
+    add(EditKind::Relabel, {edit(renamed, old.str()), edit(old, renamed.str())}, cat(quote(both), " is turned around"));
+    SetVector<StringRef> known;
+    for (const Outline &other : system.outlines)
+      for (const Outline::Step *step : other.simpleSteps())
+        if (!system[*step].word.empty())
+          known.insert(system[*step].word);
+    for (const ast::LabelElement *label : {clause.newLabel, clause.oldLabel})
+      if (const ast::LabelPart &last = lastWordIn(*label); known.contains(last.name))
+        for (StringRef word : known)
+          replace(EditKind::Relabel, spellingOf(last.range), word, both);
+  }
+
+  /// Returns the text of an operand that stands for several copies, with `part` changed in the first. The text is empty
+  /// if there is only one copy.
+  std::string singledOut(const Outline::Operand &operand, StringRef part, StringRef changed) const {
+    StringRef all = spellingOf(operand.instance->range);
+    auto two = [&](StringRef several, StringRef first, StringRef rest) {
+      StringRef head = between(all.begin(), several.begin()), tail = between(several.end(), all.end());
+      std::string both = cat(head, first, withPartReplaced(tail, part, changed), " || ", head, rest, tail);
+      return operand.isInParallel ? both : cat("(", both, ")");
+    };
+    const ast::LabelElement *prefix = operand.instance->decoration.prefix;
+    for (const ast::LabelPart &piece : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
+      if (piece.set && piece.set->elements.size() > 1) {
+        ArrayRef<const ast::LabelElement *> members = piece.set->elements;
+        StringRef rest = spellingOf({members[1]->range.Start, members.back()->range.End});
+        return two(spellingOf(piece.set->range), spellingOf(members[0]->range),
+                   members.size() > 2 ? cat("{", rest, "}") : rest.str());
+      }
+      if (ResolvedType range = ResolvedType::of(piece.index, system.words.system); range.low) {
+        StringRef low = spellingOf(range.low->range);
+        return two(spellingOf({piece.index.low->range.Start, piece.index.range.End}),
+                   piece.index.variable ? cat(low, "..", low) : low.str(),
+                   cat(shiftedByOne(*range.low, 1), "..", spellingOf(range.high->range)));
+      }
+    }
+    for (const Outline::Variable &variable : operand.scope.variables)
+      if (const ast::Expr *low = variable.resolved.low)
+        return cat("if (", variable.name, " == ", spellingOf(low->range), ") then ",
+                   withPartReplaced(all, part, changed), " else ", all);
+    return {};
+  }
+
+  /// Two prefixes make equally many copies if this is the same for both.
+  std::vector<std::string> factorsOf(const ast::LabelElement *prefix) const {
+    std::vector<std::string> factors;
+    for (const ast::LabelPart &part : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
+      ResolvedType type = ResolvedType::of(part.index, system.words.system);
+      if (const ast::LabelSet *set = part.set ? part.set : type.set)
+        factors.push_back(set->elements.empty() ? keyOf(spellingOf(set->range)) : std::to_string(set->elements.size()));
+      else if (type.low)
+        factors.push_back(keyOf(cat(spellingOf(type.low->range), "..", spellingOf(type.high->range))));
+    }
+    return factors;
+  }
+
+  /// An operand gets the labels that stand before another.
+  void takePrefix(const ast::CompositeInstance &instance, const ast::CompositeInstance &other) {
+    StringRef all = spellingOf(instance.range), old = spellingOf({instance.range.Start, instance.name.range.Start});
+    const ast::LabelElement *last = other.decoration.prefix ? other.decoration.prefix : other.decoration.share;
+    if (!last) {
+      replace(EditKind::Recast, old, "", all);
+      return;
+    }
+    StringRef theirs = spellingOf({other.range.Start, last->range.End});
+    // What is shared stays shared, and copies become one only where others remain to share it.
+    if (instance.decoration.share) {
+      replace(EditKind::Reshape, old, cat(theirs, "::"), all);
+      return;
+    }
+    bool keepsCopies = factorsOf(instance.decoration.prefix) == factorsOf(last);
+    replace(keepsCopies ? EditKind::Reshape : EditKind::Recast, old, cat(theirs, ":"), all);
+    if (&other != &instance && !other.decoration.share)
+      replace(EditKind::Recast, old, cat(theirs, "::"), all);
+  }
+
+  void editOperand(const Outline::Operand &operand) {
+    const ast::CompositeInstance &instance = *operand.instance;
+    StringRef all = spellingOf(instance.range), callee = spellingOf(instance.name.range);
+    for (const ast::Definition *other : system.words.system)
+      if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(other) &&
+          !system.words.fixed.contains(other->name.name))
+        replace(EditKind::Recast, callee, other->name.name, all);
+    for (const Outline::Operand &other : own.operands)
+      takePrefix(instance, *other.instance);
+    if (singledOut(operand, callee, callee).empty())
+      return;
+    if (const ast::LabelElement *prefix = instance.decoration.prefix; prefix && !instance.decoration.share) {
+      StringRef colon = codeTokensOf(spellingOf({prefix->range.End, instance.name.range.Start})).front().text;
+      replace(EditKind::Recast, colon, "::", all);
+    }
+    for (const ast::Expr *argument : instance.arguments)
+      for (int by : {-1, 1})
+        replace(EditKind::Number, all, singledOut(operand, spellingOf(argument->range), shiftedByOne(*argument, by)));
+    std::vector<ModelEdit> exchanges;
+    copy_if(edits, std::back_inserter(exchanges), [&](const ModelEdit &made) {
+      return made.kind == EditKind::Exchange && made.definition == instance.name.name;
+    });
+    for (const ModelEdit &exchange : exchanges)
+      mirror(operand, exchange);
+  }
+
+  /// One of several that are alike may have to differ, to break a circle of waiting.
+  void mirror(const Outline::Operand &operand, const ModelEdit &exchange) {
+    StringRef callee = spellingOf(operand.instance->name.range);
+    StringRef original = spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.words.system)->range);
+    std::string fresh = system.freshName(callee);
+    std::vector<SourceEdit> changes = exchange.changes;
+    for (const TextToken &token : codeTokensOf(original))
+      if (token.text == callee)
+        changes.push_back(edit(token.text, fresh));
+    for (SourceEdit &change : changes)
+      change.offset -= original.begin() - system.words.text.begin();
+    ModelEdit &made = add(EditKind::Mirror,
+                          {edit(spellingOf(operand.instance->range), singledOut(operand, callee, fresh)),
+                           edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},
+                          cat("one ", callee, " becomes a ", fresh, ", in which ", exchange.description));
+    made.actions = exchange.actions;
+  }
+};
+
+} // namespace
+
+void addCompositionEdits(const DefinitionEditor &editor) {
+  CompositionEditor(editor).run();
+}
+
+} // namespace tenon

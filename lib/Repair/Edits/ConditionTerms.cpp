@@ -1,0 +1,202 @@
+//===- ConditionTerms.cpp - What a computed condition can see -------------===//
+
+#include "ConditionTerms.h"
+
+#include "SystemCode.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SiteTermFinder::SiteTermFinder(const EditWords &words, const ast::Definition &own)
+    : words(words), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
+  for (Outline outline(own, words.system); const Outline::Expression &expression : outline.expressions)
+    collectFormulas(*expression.root);
+  for (const ast::Definition *other : words.system)
+    if (other != &own && isa<ast::ComponentDefinition, ast::FunctionDefinition>(other))
+      ofOthers.add(other);
+}
+
+std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCall) {
+  constexpr size_t MaxFormulas = 4;
+  constexpr size_t MaxTerms = 16; // No call is borrowed beyond these.
+  StringSet<> seen;               // The innermost variable of a name hides the others.
+  for (const SiteScope::Variable &variable : reverse(scope.variables)) {
+    if (!seen.insert(variable.name).second || (variable.isShared && !scope.seesShared))
+      continue;
+    if (variable.sizes.empty())
+      addTerm(variable.name, variable.type, variable.isParameter ? Role::Parameter : Role::Variable);
+    else
+      addElements(variable, scope);
+  }
+  if (mayCall) {
+    source = SiteTerm::Source::Call;
+    for (const Contents::Call &call : contents.calls)
+      addCallsLike(call, scope);
+    source = SiteTerm::Source::BorrowedCall;
+    for (const Contents::Call &call : ofOthers.calls)
+      if (terms.size() < MaxTerms)
+        addCallsLike(call, scope);
+    source = SiteTerm::Source::Data;
+  }
+  for (size_t most = terms.size() + MaxFormulas; const ast::Expr *formula : formulas)
+    if (terms.size() < most)
+      addFormula(*formula);
+  addConstants();
+  return std::exchange(terms, {});
+}
+
+/// Processes have no truth values. They use a range between two constants that are 0 and 1.
+bool SiteTermFinder::standsForTruth(const ResolvedType &type) const {
+  auto isConstant = [&](const ast::Expr *bound, int32_t value) {
+    const auto *name = dyn_cast_or_null<ast::NameExpr>(bound);
+    const auto *constant = name ? definitionNamed<ast::ConstDefinition>(name->name, words.system) : nullptr;
+    return constant && isNumberLiteral(*constant->value, value);
+  };
+  return hasData ? type.isTruth() : isConstant(type.low, 0) && isConstant(type.high, 1);
+}
+
+/// `isDefined` is the condition under which the term has a value, if there is one.
+void SiteTermFinder::addTerm(StringRef text, const ResolvedType &type, Role role, StringRef isDefined) {
+  if (type.record) {
+    for (const ast::Declaration &member : type.record->members)
+      for (const ast::Declarator &item : member.items)
+        if (item.sizes.empty() && source == SiteTerm::Source::Data)
+          addTerm(cat(text, ".", item.name.name), ResolvedType::of(member.type, words.system), role, isDefined);
+    return;
+  }
+  if (type.kind == ResolvedType::Kind::Real || type.kind == ResolvedType::Kind::Array ||
+      any_of(terms, [&](const SiteTerm &term) { return keys.areSame(term.text, text); }))
+    return;
+  SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, standsForTruth(type)}, source});
+  auto isOneLabel = [](const ast::LabelElement *member) {
+    return all_of(member->parts, [](const ast::LabelPart &part) { return part.kind == ast::LabelPart::Kind::Name; });
+  };
+  if (type.set && all_of(type.set->elements, isOneLabel))
+    for (const ast::LabelElement *member : type.set->elements) {
+      auto names = map_range(member->parts, std::mem_fn(&ast::LabelPart::name));
+      term.members.push_back(cat(hasData ? "" : "'", join(names, ".")));
+    }
+  term.value = term.isTruth ? cat("(", term.text, " ? 1 : 0)") : cat("int(", term.text, ")");
+  if (!isDefined.empty())
+    term.value = cat(isDefined, " ? ", term.value, " : 0");
+  for (const ast::Expr *bound : {type.low, type.high})
+    if (bound && !isa<ast::IntegerExpr>(bound) && Contents(bound).freeNames().empty())
+      bounds.push_back(bound);
+}
+
+/// Whether some indices or arguments use only plain variables of the scope.
+static bool usesOnlyPlainVariables(const Contents &used, const SiteScope &scope) {
+  return used.calls.empty() && all_of(used.freeNames(), [&](StringRef name) {
+           return any_of(scope.variables, [&](const SiteScope::Variable &variable) {
+             return variable.name == name && variable.sizes.empty() && !variable.isShared;
+           });
+         });
+}
+
+/// Adds the elements of an array that the definition uses.
+void SiteTermFinder::addElements(const SiteScope::Variable &array, const SiteScope &scope) {
+  for (const Contents::Name &use : contents.names) {
+    if (use.name != array.name || use.indices.size() < array.sizes.size())
+      continue;
+    std::string isDefined = "true";
+    Contents indices;
+    for (auto [size, index] : zip(array.sizes, use.indices)) {
+      indices.add(index.first);
+      if (StringRef text = spellingOf(index.first->range); !ResolvedType::namedBy(*size, words.system).isRangeOrSet())
+        isDefined += cat(" && (", text, ") >= 0 && (", text, ") < (", spellingOf(size->range), ")");
+    }
+    if (usesOnlyPlainVariables(indices, scope))
+      addTerm(spellingOf({use.start, use.indices[array.sizes.size() - 1].second}), array.type, Role::Variable,
+              isDefined);
+  }
+}
+
+bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation, const ast::Definition &provider) const {
+  if (operation.guard || operation.result.kind == ast::TypeName::Kind::Void)
+    return false;
+  Contents body(operation.body);
+  return EffectFinder(words.system).of(*operation.body, provider).writes.empty() && body.calls.empty() &&
+         none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
+}
+
+/// Adds the operations of the same provider that only read and need no new arguments.
+void SiteTermFinder::addCallsLike(const Contents::Call &call, const SiteScope &scope) {
+  Contents used(call.callee);
+  if (!usesOnlyPlainVariables(used, scope))
+    return;
+  for (const ast::Expr *argument : call.arguments)
+    used.add(argument);
+  auto isCalled = [&](const ast::FunctionStatement *one) { return one->name.name == lastWordIn(*call.callee).name; };
+  for (const ast::Definition *definition : words.system) {
+    const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
+    if (!provider || provider == &own || none_of(operationsOf(*provider), isCalled))
+      continue;
+    for (const ast::FunctionStatement *operation : operationsOf(*provider)) {
+      if (!onlyReads(*operation, *provider))
+        continue;
+      ResolvedType type = ResolvedType::of(operation->result, words.system);
+      if (operation->formals.empty())
+        addTerm(cat(labelPrefixOf(*call.callee), operation->name.name, "()"), type, Role::Variable);
+      else if (isCalled(operation) && usesOnlyPlainVariables(used, scope))
+        addTerm(spellingOf(call.range), type, Role::Variable);
+    }
+  }
+}
+
+/// Notes the arithmetic of the definition that is more than a step up or down, such as `(tail+1)%N` or `1-Me`.
+void SiteTermFinder::collectFormulas(const ast::Expr &expression) {
+  using Op = ast::BinaryOperator;
+  const auto *binary = dyn_cast<ast::BinaryExpr>(&expression);
+  if (isa<ast::ParenExpr, ast::UnaryExpr>(expression) || (binary && binary->op < Op::Add))
+    for (const ast::Expr *part : subexpressionsOf(expression))
+      collectFormulas(*part);
+  else if (binary && (binary->op > Op::Subtract || !isa<ast::IntegerExpr>(binary->rhs)))
+    formulas.push_back(&expression);
+}
+
+/// Adds a formula if it uses only terms of the site, and cannot divide by zero.
+void SiteTermFinder::addFormula(const ast::Expr &formula) {
+  Role role = Role::Constant;
+  bool divides = false;
+  for (std::vector pending{&formula}; !pending.empty();) {
+    const ast::Expr *part = pending.back();
+    pending.pop_back();
+    append_range(pending, subexpressionsOf(*part));
+    if (const auto *binary = dyn_cast<ast::BinaryExpr>(part)) {
+      bool isDivision = binary->op == ast::BinaryOperator::Divide || binary->op == ast::BinaryOperator::Remainder;
+      if (isDivision && !Contents(binary->rhs).freeNames().empty())
+        return;
+      divides |= isDivision;
+    } else if (const auto *name = dyn_cast<ast::NameExpr>(part)) {
+      auto term = find_if(terms, [&](const SiteTerm &one) { return one.text == name->name; });
+      if (term != terms.end())
+        role = std::min(role, term->role);
+      else if (!Contents(part).freeNames().empty())
+        return;
+    } else if (!isa<ast::IntegerExpr, ast::ParenExpr, ast::UnaryExpr, ast::ConditionalExpr, ast::SetSizeExpr>(part)) {
+      return;
+    }
+  }
+  // A remainder is no bound, so it is compared like a variable.
+  addTerm(spellingOf(formula.range), {}, role == Role::Parameter && divides ? Role::Variable : role);
+}
+
+/// Adds the bounds of the terms, the constants that the definition uses, and a few others.
+void SiteTermFinder::addConstants() {
+  constexpr size_t MaxConstants = 6;
+  size_t most = terms.size() + MaxConstants;
+  for (const ast::Expr *bound : std::exchange(bounds, {}))
+    addTerm(spellingOf(bound->range), {}, Role::Constant);
+  for (bool mustBeUsed : {true, false})
+    for (const ast::Definition *other : words.system) {
+      const auto *constant = dyn_cast<ast::ConstDefinition>(other);
+      if (!constant || Contents(constant->value).quotesLabel)
+        continue;
+      auto isUse = [&](const Contents::Name &use) { return use.name == constant->name.name; };
+      if (mustBeUsed ? any_of(contents.names, isUse) : terms.size() < most)
+        addTerm(constant->name.name, {}, Role::Constant);
+    }
+}
+
+} // namespace tenon

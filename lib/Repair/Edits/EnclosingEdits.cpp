@@ -1,0 +1,96 @@
+//===- EnclosingEdits.cpp - What goes around steps ------------------------===//
+
+#include "EditFamilies.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class EnclosingEditor : DefinitionEditor {
+public:
+  explicit EnclosingEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {
+    for (const Outline &other : system.outlines)
+      for (const Outline::Row &row : other.rows)
+        for (auto [i, first] : enumerate(row.steps))
+          for (const Outline::Step &second : drop_begin(row.steps, i + 1))
+            noteBrackets(system[first], system[second]);
+  }
+
+  void run() {
+    for (const Outline::Row &row : own.rows)
+      for (auto [at, step] : enumerate(row.steps)) {
+        function = step.scope.function;
+        for (size_t end = at + 1; end < row.steps.size(); ++end) {
+          enclose(row, at, end);
+          makeAtomic(row, at, end);
+        }
+      }
+  }
+
+private:
+  bool mayBeBracket(const StepForm &step) const {
+    if (step.kind == StepForm::Kind::Compound || step.stores)
+      return false;
+    return step.isPlainCall ? !system.siblingsOf(step.word).empty() : vocabulary.timesWritten(step.key) == 0;
+  }
+
+  /// A component takes two plain calls of one provider, in the order in which some row has them. A process takes two
+  /// steps that another definition has, and that it has not.
+  void noteBrackets(const StepForm &first, const StepForm &second) {
+    if (mayBeBracket(first) && mayBeBracket(second) && first.key != second.key &&
+        system.siblingsOf(first.word) == system.siblingsOf(second.word) &&
+        (first.kind != StepForm::Kind::Call || system.keys.areSame(first.prefix, second.prefix)))
+      brackets.insert({{first.key, second.key}, {&first, &second}});
+  }
+
+  void enclose(const Outline::Row &row, size_t at, size_t end) {
+    const Outline::Step &step = row.steps[at], &last = row.steps[end - 1];
+    const Vocabulary::List<StepForm> &known = vocabulary.stepsIn(step.scope);
+    StringRef inner = between(step.text.begin(), last.text.end());
+    std::string quoted = quote(inner);
+    auto around = [&](EditKind kind, StringRef first, StringRef second) {
+      add(kind,
+          row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
+                          : std::vector{insertion(row, at, first), insertion(row, end, second)},
+          cat(quote(first), " and ", quote(second), " are put around ", quoted));
+    };
+    for (auto [first, second] : make_second_range(brackets)) {
+      if (!known.contains(first->key) || !known.contains(second->key))
+        continue;
+      around(first->isPlainCall ? EditKind::Bracket : EditKind::Enclose, first->text(), second->text());
+      // A lock can also be let go for one step.
+      if (end == at + 1 && vocabulary.timesWritten(first->key) > 0 && vocabulary.timesWritten(second->key) > 0)
+        around(EditKind::Enclose, second->text(), first->text());
+      if (end > at + 2 && first->key == system[step].key && second->key == system[last].key)
+        add(EditKind::Enclose, {removal(row, at), removal(row, end - 1)},
+            cat(quote(first->text()), " and ", quote(second->text()), " are left out"));
+    }
+  }
+
+  void makeAtomic(const Outline::Row &row, size_t at, size_t end) {
+    constexpr size_t MaxSteps = 3;
+    const Outline::Step &step = row.steps[at], &last = row.steps[end - 1];
+    if (row.alternative || step.scope.isAtomic || end > at + MaxSteps || !system[step].usesShared() ||
+        !system[last].usesShared())
+      return;
+    // People take `n++` for one step. A `when` would make it one too, but would not say so.
+    bool isOneStore = end == at + 1 && system[step].stores;
+    StringRef inner = between(step.text.begin(), last.text.end());
+    ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
+                          {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
+    made.familiarity = isOneStore ? 1 : 0;
+  }
+
+  /// These pairs of steps could go around others. They are found by their keys.
+  MapVector<std::pair<StringRef, StringRef>, std::pair<const StepForm *, const StepForm *>> brackets;
+};
+
+} // namespace
+
+void addEnclosingEdits(const DefinitionEditor &editor) {
+  EnclosingEditor(editor).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,208 @@
+//===- ExpressionEdits.cpp - Other operators, numbers and names -----------===//
+
+#include "EditFamilies.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ExpressionEditor : DefinitionEditor {
+public:
+  explicit ExpressionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
+
+  void run() {
+    for (const Outline::Expression &expression : own.expressions) {
+      where = &expression;
+      function = expression.scope.function;
+      top = dyn_cast<ast::BinaryExpr>(&withoutParentheses(*expression.root));
+      change(*expression.root, /*isTight=*/false);
+    }
+    for (const Outline::Step *step : own.simpleSteps())
+      countTheOtherWay(*step);
+    // The later places come first, because it is the bound of a comparison that people would change.
+    for (const auto &[code, alike] : reverse(typos))
+      if (alike.size() > 1)
+        changeEverywhere(alike);
+  }
+
+private:
+  using Op = ast::BinaryOperator;
+  struct Typo {
+    size_t edit;
+    StringRef shown;
+  };
+
+  static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
+
+  /// Replaces a part of the present expression. `node` is that part, unless it is only an operator.
+  void put(EditKind kind, StringRef old, StringRef text, const ast::Expr *node = nullptr) {
+    StringRef root = spellingOf(where->root->range);
+    StringRef shown = where->isCondition || where->subject.empty() ? root : where->subject;
+    ModelEdit &made = replace(where->isSize ? EditKind::Recast : kind, old, text, shown);
+    if (where->isCondition)
+      made.condition = withPartReplaced(spellingOf(withoutParentheses(*where->root).range), old, text);
+    made.changesValues = own.hasData() && !where->isCondition && !(top && isComparisonOperator(top->op));
+    if (made.changesValues && !(node && isTruthLiteral(*node)))
+      noteOtherValues(made);
+    if (node && givesUpPurpose(made.kind, *node))
+      --made.familiarity;
+    if (made.kind == EditKind::Operator || made.kind == EditKind::Number)
+      noteTypo(root, withPartReplaced(root, old, text), shown);
+  }
+
+  void put(EditKind kind, const ast::Expr &old, StringRef text) { put(kind, spellingOf(old.range), text, &old); }
+
+  /// A 0 is seldom a typo, and a variable or a call in a condition has its purpose.
+  bool givesUpPurpose(EditKind kind, const ast::Expr &old) const {
+    if (kind != EditKind::Operand || !where->isCondition)
+      return kind == EditKind::Number && isNumberLiteral(old, 0);
+    Contents contents(&old);
+    return !contents.freeNames().empty() || !contents.calls.empty();
+  }
+
+  /// `isTight` says that a sum needs parentheses here.
+  void change(const ast::Expr &e, bool isTight) {
+    StringRef text = spellingOf(e.range);
+    if (isa<ast::IntegerExpr, ast::NameExpr>(e))
+      return changeOperand(e, isTight);
+    if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
+      return changeBinary(*binary);
+    if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
+      put(EditKind::Operator, e, spellingOf(unary->operand->range));
+    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
+      put(EditKind::Operator, codeTokensOf(text).front().text, quantifier->universal ? "exists" : "forall");
+    if (where->isCondition && isa<ast::CallExpr, ast::PathExpr>(e))
+      put(EditKind::Operand, e, cat("!", text));
+    for (const ast::Expr *part : subexpressionsOf(e))
+      change(*part, isa<ast::UnaryExpr>(e));
+  }
+
+  void changeBinary(const ast::BinaryExpr &binary) {
+    // The operators of a group stand in pairs, which are confused most often.
+    static const std::vector<std::vector<Op>> Groups = {
+        {Op::Less, Op::LessEqual, Op::Greater, Op::GreaterEqual, Op::Equal, Op::NotEqual},
+        {Op::Add, Op::Subtract},
+        {Op::And, Op::Or},
+        {Op::Divide, Op::Remainder, Op::Multiply},
+        {Op::BitAnd, Op::BitOr, Op::BitXor},
+        {Op::ShiftLeft, Op::ShiftRight}};
+    bool isLogical = binary.op == Op::And || binary.op == Op::Or;
+    for (const std::vector<Op> &group : Groups)
+      for (auto [i, other] : enumerate(group)) {
+        if (other == binary.op || !is_contained(group, binary.op))
+          continue;
+        bool isTypo = !isLogical && (i ^ 1) < group.size() && group[i ^ 1] == binary.op;
+        put(isTypo ? EditKind::Operator : EditKind::Operand, spellingOf(binary.opRange), signOf(other));
+      }
+    for (const ast::Expr *side : {binary.lhs, binary.rhs}) {
+      bool isOffByOne = isSum(binary.op) && side == binary.lhs && isNumberLiteral(*binary.rhs, 1);
+      if (!isComparisonOperator(binary.op))
+        put(isOffByOne ? EditKind::Number : EditKind::Operand, binary, spellingOf(side->range));
+      change(*side, binary.op >= (side == binary.lhs ? Op::Multiply : Op::Subtract));
+    }
+  }
+
+  ResolvedType typeOfConstant(const ast::Expr &operand) const {
+    if (isTruthLiteral(operand))
+      return {ResolvedType::Kind::Truth};
+    for (const ast::Definition *definition : reverse(system.words.system))
+      if (const auto *set = dyn_cast<ast::SetDefinition>(definition)) {
+        ResolvedType type{.kind = ResolvedType::Kind::Set, .set = set->value};
+        if (is_contained(vocabulary.valuesOf(type), spellingOf(operand.range)))
+          return type;
+      }
+    return {};
+  }
+
+  void changeOperand(const ast::Expr &operand, bool isTight) {
+    if (ResolvedType::namedBy(operand, system.words.system).isRangeOrSet())
+      return;
+    const auto *name = dyn_cast<ast::NameExpr>(&operand);
+    const Outline::Variable *variable = name ? where->scope.find(name->name) : nullptr;
+    ResolvedType type = variable ? variable->resolved : typeOfConstant(operand);
+    if (!variable)
+      for (StringRef value : vocabulary.valuesOf(type))
+        put(EditKind::Number, operand, value);
+    for (const Outline::Variable &other : where->scope.variables)
+      if (type.goesWith(other.resolved))
+        put(EditKind::Operand, operand, other.name);
+    if (where->isCondition && variable && !variable->isParameter() && (type.isTruth() || !own.hasData()))
+      put(EditKind::Operand, operand, cat("!", variable->name));
+    if (type.isNumeric())
+      changeNumber(operand, isTight);
+  }
+
+  void changeNumber(const ast::Expr &operand, bool isTight) {
+    bool isLiteral = isa<ast::IntegerExpr>(operand);
+    bool isBound = top && top->op >= Op::Less && top->op <= Op::GreaterEqual;
+    // Beside a number, it is the number that changes.
+    bool facesNumber = isBound && operand.range.Start == top->lhs->range.Start && isa<ast::IntegerExpr>(top->rhs);
+    // People count in steps of one, so that another step is a new design.
+    bool isStep = top && isSum(top->op) && &operand == top->rhs && isNumberLiteral(operand, 1);
+    for (int by : {-1, 1}) {
+      bool isTypo = (isLiteral || isBound) && (by > 0 || !isNumberLiteral(operand, 0));
+      EditKind kind = isStep && by > 0 ? EditKind::Invent : isTypo ? EditKind::Number : EditKind::Operand;
+      std::string text = shiftedByOne(operand, by);
+      if (!facesNumber)
+        put(kind, operand, isTight && !isLiteral ? cat("(", text, ")") : text);
+    }
+    // A process may have set a counter where it should have counted.
+    if (!own.hasData() && !where->isCondition && !top && isLiteral)
+      for (const Outline::Variable &variable : where->scope.variables)
+        for (StringRef step : {"-1", "+1"})
+          if (!variable.isParameter())
+            put(EditKind::Operand, operand, cat(variable.name, step));
+    for (StringRef constant : vocabulary.constants)
+      put(isStep ? EditKind::Invent : EditKind::Operand, operand, constant);
+  }
+
+  void countTheOtherWay(const Outline::Step &step) {
+    const std::optional<ast::SimpleStatement> &store = system[step].simple;
+    if (!store || !store->op || !isSum(*store->op))
+      return;
+    function = step.scope.function;
+    StringRef sign = signOf(store->op == Op::Add ? Op::Subtract : Op::Add);
+    // The range of the operator has only the first sign of `++` or `+=`.
+    StringRef old = spellingOf({store->opRange.Start, store->value ? store->opRange.End : store->range.End});
+    std::string text = cat(sign, store->value ? "" : sign);
+    noteOtherValues(replace(EditKind::Operator, old, text, step.plain));
+    noteTypo(step.plain, withPartReplaced(step.plain, old, text), step.plain);
+  }
+
+  /// Files the last edit with those that make the same of the same code.
+  void noteTypo(StringRef before, StringRef after, StringRef shown) {
+    std::vector<Typo> &alike = typos[{system.keys.of(before), system.keys.of(after)}];
+    if (alike.empty() || edits[alike.back().edit].changes.front().offset != edits.back().changes.front().offset)
+      alike.push_back({edits.size() - 1, shown});
+  }
+
+  /// A slip is often copied with its line.
+  void changeEverywhere(ArrayRef<Typo> alike) {
+    ModelEdit first = edits[alike.front().edit];
+    std::vector<SourceEdit> changes;
+    std::vector<std::string> others;
+    StringSet<> seen{system.keys.of(alike.front().shown)};
+    for (const Typo &typo : alike) {
+      append_range(changes, edits[typo.edit].changes);
+      if (seen.insert(system.keys.of(typo.shown)).second)
+        others.push_back(quote(typo.shown));
+    }
+    function = first.function;
+    std::string rest = others.empty() ? " everywhere" : cat(", and ", join(others, " and "), " likewise");
+    add(EditKind::Operand, changes, first.description + rest).changesValues = first.changesValues;
+  }
+
+  const Outline::Expression *where = nullptr;
+  const ast::BinaryExpr *top = nullptr; ///< The outermost operator of that expression, if it has one.
+  MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;
+};
+
+} // namespace
+
+void addExpressionEdits(const DefinitionEditor &editor) {
+  ExpressionEditor(editor).run();
+}
+
+} // namespace tenon

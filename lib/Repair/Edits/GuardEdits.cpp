@@ -1,0 +1,191 @@
+//===- GuardEdits.cpp - The conditions under which steps happen -----------===//
+
+#include "EditFamilies.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class GuardEditor : DefinitionEditor {
+public:
+  explicit GuardEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {
+    for (const Outline &other : system.outlines)
+      if (other.definition.given && own.hasData())
+        for (const Outline::Step *step : other.simpleSteps())
+          if (!system[*step].callee())
+            givenEvents.insert(system[*step].key);
+  }
+
+  void run() {
+    for (const Outline::Expression &expression : own.expressions) {
+      function = expression.scope.function;
+      if (expression.isCondition)
+        extend(expression);
+    }
+    for (const Outline::Row &row : own.rows)
+      for (size_t at = 0; at + 1 < row.steps.size(); ++at) {
+        function = row.steps[at].scope.function;
+        guard(row, at);
+        testAgain(row.steps[at]);
+        joinAssumption(row.steps[at], row.steps[at + 1]);
+      }
+    function = {};
+    for (auto [whole, way] : own.branches)
+      replace(EditKind::Reshape, whole, way);
+  }
+
+private:
+  using Condition = Vocabulary::Condition;
+
+  void extend(const Outline::Expression &written) {
+    StringRef text = spellingOf(withoutParentheses(*written.root).range);
+    auto narrow = [&](const Condition &more) {
+      replace(written.hasOtherWay ? EditKind::Widen : EditKind::Narrow, text,
+              cat(groupedIfHas(text, "||"), " && ", groupedIfHas(more.text, "||")))
+          .condition = more.text;
+    };
+    Contents contents(written.root);
+    for (const Condition &found : vocabulary.abduced) {
+      size_t first = edits.size();
+      // A condition about other variables has its own purpose, which no goal may tell.
+      auto isKept = [&](StringRef name) { return is_contained(found.operands, name); };
+      if (contents.calls.empty() && all_of(contents.freeNames(), isKept) && all_of(contents.fields, isKept))
+        replace(EditKind::Operand, text, found.text);
+      narrow(found);
+      replace(EditKind::Widen, text, cat(text, " || ", found.opposite));
+      for (ModelEdit &made : drop_begin(edits, first)) {
+        made.isAbduced = true;
+        made.condition = found.text;
+      }
+    }
+    for (const auto &[key, more] : vocabulary.conditionsIn(written.scope)) {
+      narrow(more);
+      std::string wider = cat(text, " || ", more.text);
+      replace(EditKind::Widen, text, wider).condition = wider;
+    }
+  }
+
+  /// Returns the operation without a guard that begins with this step, or null.
+  const ast::FunctionStatement *operationBegunBy(const Outline::Step &step) const {
+    for (const ast::FunctionStatement *operation : own.functions)
+      if (operation->isOperation && !operation->guard && operation->body && !operation->body->items.empty() &&
+          operation->body->items.front() == step.statement)
+        return operation;
+    return nullptr;
+  }
+
+  /// A thread does not wait for a condition just to store a value, unless it chooses there. Where it is idle, no check
+  /// would notice that it waits for ever.
+  EditKind kindOfGuard(const Outline::Row &row, size_t at) const {
+    const Outline::Step &step = row.steps[at];
+    bool chooses = row.alternative || (row.isBranch && at == 0) || operationBegunBy(step);
+    bool isOdd = givenEvents.contains(system[step].key) || step.isIdle || (system[step].stores && !chooses);
+    return isOdd ? EditKind::Turns : EditKind::Guard;
+  }
+
+  Vocabulary::List<Condition> guardsIn(const Outline::Scope &scope) const {
+    Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope);
+    if (!system.words.guessesConditions)
+      return conditions;
+    // A lock with several counters is free when all of them are at their least.
+    std::vector<Condition> least;
+    for (const Outline::Variable &variable : scope.variables) {
+      std::vector<StringRef> values = vocabulary.valuesOf(variable.resolved);
+      if (values.empty())
+        continue;
+      Condition last{cat(variable.name, " == ", oneLineOf(values.front())), {variable.name, values.front()}};
+      for (Condition both : least) {
+        both.text += " && " + last.text;
+        append_range(both.operands, last.operands);
+        conditions.insert({system.keys.of(both.text), both});
+      }
+      least.push_back(last);
+    }
+    return conditions;
+  }
+
+  void guard(const Outline::Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    if (row.alternative && at == 0 && row.alternative->guard) {
+      add(EditKind::Reshape, {edit(between(row.alternative->range.Start.getPointer(), step.text.begin()), "")},
+          cat("the guard of ", quote(step.text), " is left out"));
+      return;
+    }
+    const ast::FunctionStatement *operation = operationBegunBy(step);
+    if (!operation && (!step.isSimple || step.isGuarded || step.scope.isAtomic || (at > 0 && !own.hasData())))
+      return;
+    EditKind kind = kindOfGuard(row, at);
+    for (ModelEdit &computed : MutableArrayRef(edits).take_front(system.words.computed.size()))
+      if (computed.kind == EditKind::Guard &&
+          system.words.text.begin() + computed.changes.front().offset == step.plain.begin())
+        computed.kind = kind;
+    StringRef place = (operation ? spellingOf(operation->body->range) : step.plain).take_front(0);
+    bool opensChoice = row.alternative && at > 0, maySkip = !row.alternative && !operation && !row.lacksBraces;
+    std::string subject = quote(operation ? function : step.plain);
+    SourceEdit probe = insertion(row, at, ProbeAction);
+    for (const auto &[key, condition] : guardsIn(step.scope)) {
+      ModelEdit &made = add(kind, {edit(place, cat(opensChoice ? "(" : "", "when (", condition.text, ") "))},
+                            cat(subject, " gets the guard ", quote(condition.text)));
+      if (opensChoice)
+        made.changes.push_back(edit(spellingOf(row.alternative->range).take_back(0), ")"));
+      made.probe = probe;
+      made.condition = condition.text;
+      made.isAbduced = condition.isAbduced;
+      // Beside conditions that are known to prevent the error, a guess is second best.
+      if (kind == EditKind::Guard && !vocabulary.abduced.empty() && !condition.isAbduced)
+        made.kind = EditKind::OtherGuard;
+      if (maySkip && (condition.isAbduced || system[step].stores))
+        skip(step, condition).probe = probe;
+    }
+  }
+
+  /// A step that is skipped holds nobody up.
+  ModelEdit &skip(const Outline::Step &step, const Condition &condition) {
+    ModelEdit &made = add(EditKind::Skip, {edit(step.text.take_front(0), cat("if (", condition.text, ") "))},
+                          cat(quote(step.plain), " is done only if ", quote(condition.text)));
+    made.condition = condition.text;
+    // The likeliest tests compare what is stored with what it replaces, or stand elsewhere in the definition.
+    auto isCompared = [&](SMRange range) {
+      return any_of(condition.operands,
+                    [&](StringRef operand) { return system.keys.areSame(operand, spellingOf(range)); });
+    };
+    const std::optional<ast::SimpleStatement> &store = system[step].simple;
+    bool overwrites = store && store->kind == ast::SimpleStatement::Kind::Assign && !store->op;
+    made.familiarity =
+        condition.isWritten || (overwrites && isCompared(store->target->range) && isCompared(store->value->range));
+    return made;
+  }
+
+  /// Turns `if` into `while`, where the body could end the loop.
+  void testAgain(const Outline::Step &step) {
+    const auto *conditional = dyn_cast_or_null<ast::IfStatement>(step.statement);
+    if (!conditional || conditional->otherwise || conditional->branches.size() > 1)
+      return;
+    const ast::IfStatement::Branch &branch = conditional->branches.front();
+    Effects body = system.effects.of(*branch.body, own.definition);
+    if (body.isShared() || !body.writes.empty())
+      replace(EditKind::Sibling, codeTokensOf(spellingOf(branch.head)).front().text, "while", step.text);
+  }
+
+  /// Makes one step of an `assume` and the step behind it.
+  void joinAssumption(const Outline::Step &step, const Outline::Step &next) {
+    const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.statement);
+    if (!claim || claim->isAssert || !next.isSimple)
+      return;
+    StringRef condition = spellingOf(claim->condition->range);
+    replace(EditKind::Guard, between(step.text.begin(), next.text.begin()), cat("when (", condition, ") ")).condition =
+        condition;
+  }
+
+  StringSet<> givenEvents; ///< To hold up what the surroundings do is no small edit.
+};
+
+} // namespace
+
+void addGuardEdits(const DefinitionEditor &editor) {
+  GuardEditor(editor).run();
+}
+
+} // namespace tenon

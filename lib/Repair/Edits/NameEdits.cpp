@@ -1,0 +1,122 @@
+//===- NameEdits.cpp - Another operation, or another spelling -------------===//
+
+#include "EditFamilies.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class NameEditor : DefinitionEditor {
+public:
+  explicit NameEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
+
+  void run() {
+    for (const Outline::Expression &expression : own.expressions)
+      for (Contents contents(expression.root); const Contents::Call &call : contents.calls)
+        changeCallee(*call.callee);
+    for (const ast::LabelElement *callee : own.calledLabels)
+      changeCallee(*callee);
+    function = {};
+    if (!own.rows.empty())
+      respell();
+  }
+
+private:
+  using Operation = SystemCode::Operation;
+
+  /// One that waits gives way only to another that waits.
+  static bool mayStandFor(const ast::FunctionStatement &other, const ast::FunctionStatement &old) {
+    return other.name.name != old.name.name && other.formals.size() == old.formals.size() &&
+           other.result.kind == old.result.kind && !other.guard == !old.guard;
+  }
+
+  static const Operation *findCalled(ArrayRef<Operation> siblings, const ast::LabelElement &callee) {
+    for (const Operation &sibling : siblings)
+      if (sibling.function->name.name == lastWordIn(callee).name)
+        return &sibling;
+    return nullptr;
+  }
+
+  /// An operation that never waits gives back what a waiting one takes, if both write the same variable.
+  bool givesBack(const Operation &closing, const Operation &opening) const {
+    if (!opening.function->guard || closing.function->guard || !opening.function->body || !closing.function->body)
+      return false;
+    Effects taken = system.effects.of(*opening.function->body, *opening.provider);
+    return any_of(system.effects.of(*closing.function->body, *closing.provider).writes,
+                  [&](StringRef variable) { return taken.writes.contains(variable); });
+  }
+
+  /// Returns the next call of the same provider that gives back what this one takes, or null.
+  const ast::LabelElement *closingOf(const ast::LabelElement &callee, ArrayRef<Operation> siblings) const {
+    for (const ast::LabelElement *later : own.calledLabels)
+      if (const Operation *called = findCalled(siblings, *later);
+          called && later->range.Start.getPointer() > callee.range.Start.getPointer() &&
+          system.keys.areSame(labelPrefixOf(*later), labelPrefixOf(callee)) &&
+          givesBack(*called, *findCalled(siblings, callee)))
+        return later;
+    return nullptr;
+  }
+
+  SourceEdit calling(const ast::LabelElement &callee, const Operation &other) const {
+    return edit(spellingOf(lastWordIn(callee).range), other.function->name.name.str());
+  }
+
+  void changeCallee(const ast::LabelElement &callee) {
+    function = {};
+    for (const ast::FunctionStatement *around : own.functions)
+      if (isPartOf(spellingOf(callee.range), spellingOf(around->range)))
+        function = around->name.name;
+    std::vector<Operation> siblings = system.siblingsOf(lastWordIn(callee).name);
+    const ast::LabelElement *closing = closingOf(callee, siblings);
+    for (const Operation &sibling : siblings) {
+      if (!mayStandFor(*sibling.function, *findCalled(siblings, callee)->function))
+        continue;
+      StringRef arguments = sibling.function->formals.empty() ? "()" : "";
+      std::string description = cat(quote(cat(spellingOf(callee.range), arguments)), " becomes ",
+                                    quote(cat(labelPrefixOf(callee), sibling.function->name.name, arguments)));
+      add(EditKind::Sibling, {calling(callee, sibling)}, description);
+      for (const Operation &release : siblings)
+        if (closing && mayStandFor(*release.function, *findCalled(siblings, *closing)->function) &&
+            givesBack(release, sibling))
+          add(EditKind::Sibling, {calling(callee, sibling), calling(*closing, release)},
+              cat(description, ", and ", quote(spellingOf(closing->range)), " likewise"));
+    }
+  }
+
+  /// A word of an action that nobody else has may be a misspelling of one that a partner or a goal has.
+  void respell() {
+    MapVector<StringRef, StringRef> owners;
+    for (const ast::Definition *other : system.words.system)
+      if (other != &own.definition)
+        for (Contents theirs(other); const ast::LabelPart *word : theirs.actionWords)
+          owners.insert({word->name, nameOf(*other)});
+    MapVector<StringRef, std::vector<StringRef>> lone;
+    for (Contents contents(&own.definition); const ast::LabelPart *word : contents.actionWords)
+      if (!owners.contains(word->name))
+        lone[word->name].push_back(spellingOf(word->range));
+    for (const auto &[old, places] : lone)
+      for (auto [word, owner] : owners) {
+        if (suggestion(old, word).empty())
+          continue;
+        ModelEdit &made = add(EditKind::Respell, {},
+                              cat(quote(old), " becomes ", quote(word), places.size() > 1 ? " everywhere" : ""));
+        for (StringRef place : places)
+          made.changes.push_back(edit(place, word.str()));
+        made.actions = {old.str(), word.str()};
+        made.claim = RepairKind::Slip;
+        made.evidence = cat(owner, " has ", quote(word));
+      }
+  }
+};
+
+} // namespace
+
+void addNameEdits(const DefinitionEditor &editor) {
+  NameEditor(editor).run();
+}
+
+} // namespace tenon

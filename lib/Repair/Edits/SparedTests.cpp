@@ -1,0 +1,189 @@
+//===- SparedTests.cpp - Code that is only there to detect a fault --------===//
+
+#include "SparedTests.h"
+
+#include "SystemCode.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool isAssertion(const ast::Statement *statement) {
+  const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(statement);
+  return claim && claim->isAssert;
+}
+
+bool hasAssertion(const ast::Statement *statement) {
+  return any_of(Contents(statement).statements, isAssertion);
+}
+
+bool onlyAsserts(const ast::Statement *statement) {
+  return hasAssertion(statement) && all_of(Contents(statement).statements, [](const ast::Statement *inner) {
+           return isAssertion(inner) || isa<ast::BlockStatement, ast::IfStatement, ast::LoopStatement,
+                                            ast::WhenStatement, ast::AtomicStatement, ast::EmptyStatement>(inner);
+         });
+}
+
+bool judgesRun(const ast::Statement &statement) {
+  return any_of(Contents(&statement).statements, [](const ast::Statement *inner) {
+    const auto *jump = dyn_cast<ast::JumpStatement>(inner);
+    return isAssertion(inner) || (jump && jump->word == ast::JumpStatement::Word::Accept);
+  });
+}
+
+namespace {
+
+/// The parts of the editable definitions that are tests.
+class SparedTests {
+public:
+  explicit SparedTests(const SystemCode &system) : system(system) {
+    for (const Outline &outline : system.outlines)
+      if (is_contained(system.words.editable, &outline.definition))
+        editable.push_back(&outline);
+  }
+
+  void addAssertions() {
+    for (const Outline *outline : editable)
+      for (Contents all(&outline->definition); const ast::Statement *statement : all.statements) {
+        if (!onlyAsserts(statement) && !callsOnlyAssertions(*statement, *outline))
+          continue;
+        StringRef text = spellingOf(statement->range);
+        tests.push_back({text, /*mayBeEnclosed=*/true});
+        // An assertion that looks at nothing says that its place must not be reached.
+        Contents contents(statement);
+        bool forbidsPlace = isAssertion(statement) && contents.freeNames().empty() && contents.calls.empty();
+        auto [condition, way] = innermostCondition(text, all);
+        if (condition && (forbidsPlace || way == statement))
+          tests.push_back({spellingOf(condition->range), /*mayBeEnclosed=*/true});
+        if (condition && forbidsPlace)
+          addCallees(Contents(condition));
+      }
+  }
+
+  /// A forbidden step without a condition is a fault of the model, and may go.
+  void addAlarms(const StringSet<> &forbidden) {
+    for (const Outline *outline : editable)
+      for (Contents all(&outline->definition); const Outline::Step *step : outline->simpleSteps()) {
+        const WrittenStep &form = system[*step];
+        if (!step->statement || form.handlesValues() || !forbidden.contains(form.word))
+          continue;
+        if (const ast::Expr *condition = innermostCondition(step->text, all).first) {
+          tests.push_back({step->text});
+          tests.push_back({spellingOf(condition->range)});
+          addCallees(Contents(condition));
+          addCallees(form.contents);
+        }
+      }
+  }
+
+  /// A variable that is only declared and stored to says to the goals where a thread is.
+  void addMarks() {
+    Contents code, goals;
+    for (const Outline &outline : system.outlines)
+      if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(outline.definition))
+        for (const Outline::Expression &expression : outline.expressions)
+          code.add(expression.root);
+      else
+        goals.add(&outline.definition);
+    auto reads = [](const Contents &reader, StringRef name) {
+      return any_of(reader.names, [&](const Contents::Name &use) { return use.name == name; });
+    };
+    for (const Outline *outline : editable)
+      for (const Outline::Step *step : outline->simpleSteps()) {
+        const WrittenStep &form = system[*step];
+        if (!step->statement || form.kind != StepForm::Kind::Store)
+          continue;
+        StringRef target = form.simple->target->parts.front().name;
+        Contents value(form.simple->value);
+        bool isWatched = reads(goals, target) || is_contained(goals.fields, target);
+        if (isWatched && !reads(code, target) && value.freeNames().empty() && value.calls.empty())
+          tests.push_back({step->text});
+      }
+  }
+
+  void spare(std::vector<ModelEdit> &edits) const {
+    erase_if(edits, [&](const ModelEdit &edit) {
+      return any_of(tests, [&](const Test &test) {
+        return any_of(edit.changes, [&](const SourceEdit &change) { return harms(edit, change, test); });
+      });
+    });
+  }
+
+private:
+  struct Test {
+    StringRef text;
+    bool mayBeEnclosed = false; ///< It still works inside of `atomic` or a lock, which a mark need not.
+  };
+
+  bool callsOnlyAssertions(const ast::Statement &statement, const Outline &caller) const {
+    const auto *call = dyn_cast<ast::StepStatement>(&statement);
+    if (!call || call->step.kind != ast::SimpleStatement::Kind::Call)
+      return false;
+    for (const Outline &outline : system.outlines)
+      for (const ast::FunctionStatement *function : outline.functions)
+        if (function->name.name == lastWordIn(*call->step.target).name && !function->isOperation &&
+            (&outline == &caller || isa<ast::FunctionDefinition>(outline.definition)))
+          return onlyAsserts(function->body);
+    return false;
+  }
+
+  /// Returns the condition of the innermost `if` around some code, and the way in which the code lies.
+  static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code, const Contents &all) {
+    for (const ast::Statement *statement : reverse(all.statements))
+      if (const auto *conditional = dyn_cast<ast::IfStatement>(statement))
+        for (const ast::IfStatement::Branch &branch : reverse(conditional->branches))
+          for (const ast::Statement *way : {branch.body, conditional->otherwise})
+            if (way && isPartOf(code, spellingOf(way->range)))
+              return {branch.condition, way};
+    return {};
+  }
+
+  /// What a test calls is part of it.
+  void addCallees(const Contents &test) {
+    for (const Contents::Call &call : test.calls)
+      for (const Outline *outline : editable)
+        for (const ast::FunctionStatement *function : outline->functions)
+          if (function->body && function->name.name == lastWordIn(*call.callee).name)
+            tests.push_back({spellingOf(function->body->range)});
+  }
+
+  bool harms(const ModelEdit &edit, const SourceEdit &change, const Test &test) const {
+    StringRef old = system.words.text.substr(change.offset, change.length);
+    bool holdsBack = restricts(edit.kind) || edit.kind == EditKind::Skip;
+    if (old.empty() && old.begin() == test.text.begin())
+      return holdsBack;
+    if (old.end() <= test.text.begin() || old.begin() >= test.text.end())
+      return false;
+    if (!isPartOf(test.text, old))
+      return true;
+    // A test may change places with its neighbor, or go with the block that it is in.
+    if (edit.kind == EditKind::Exchange || (edit.kind == EditKind::Move && !system.keys.areSame(old, test.text)))
+      return false;
+    bool isKept = test.mayBeEnclosed && system.keys.of(change.text).contains(system.keys.of(test.text));
+    bool isAvoidable = !edit.condition.empty() || edit.kind == EditKind::Offer;
+    return !isKept || isAvoidable;
+  }
+
+  const SystemCode &system;
+  std::vector<const Outline *> editable;
+  std::vector<Test> tests;
+};
+
+} // namespace
+
+void spareAssertions(std::vector<ModelEdit> &edits, const SystemCode &system) {
+  SparedTests tests(system);
+  tests.addAssertions();
+  tests.spare(edits);
+}
+
+void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const StringSet<> &forbidden) {
+  SystemCode system(words);
+  SparedTests tests(system);
+  tests.addAssertions();
+  tests.addAlarms(forbidden);
+  tests.addMarks();
+  tests.spare(edits);
+}
+
+} // namespace tenon

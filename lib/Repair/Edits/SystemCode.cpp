@@ -1,0 +1,165 @@
+//===- SystemCode.cpp - The steps and operations of a whole system --------===//
+
+#include "SystemCode.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string labelPrefixOf(const ast::LabelElement &label) {
+  return oneLineOf(spellingOf({label.range.Start, lastWordIn(label).range.Start}));
+}
+
+const ast::LabelElement *WrittenStep::callee() const {
+  if (kind == Kind::Call)
+    return simple->target;
+  const auto *call = kind == Kind::Store ? dyn_cast_or_null<ast::CallExpr>(simple->value) : nullptr;
+  return call ? call->label : nullptr;
+}
+
+SystemCode::SystemCode(const EditWords &words) : words(words), effects(words.system) {
+  for (const ast::Definition *definition : words.system) {
+    const Outline &outline = outlines.emplace_back(*definition, words.system);
+    for (const Outline::Row &row : outline.rows)
+      add(row, outline);
+  }
+}
+
+void SystemCode::add(const Outline::Row &row, const Outline &owner) {
+  for (const Outline::Step &step : row.steps) {
+    written[&step] = describe(step, owner.definition);
+    stepKeys.insert(written[&step].key);
+  }
+  // The next state ends the sequence of an alternative.
+  if (row.alternative && isa<ast::ReferenceBody>(row.alternative->body)) {
+    WrittenStep &end = written[&row.steps.back()];
+    end.key = end.keyOfRest = keys.of(spellingOf(row.alternative->body->range));
+  }
+  // A mere pair, as a lock has it, does not say what its users do in between.
+  if (row.steps.size() <= 3 && owner.rows.size() == 1)
+    return;
+  for (auto [step, next] : zip(row.steps, drop_begin(row.steps))) {
+    const StepForm &first = written[&step], &second = written[&next];
+    if (first.key.empty() || second.key.empty())
+      continue;
+    Sequence sequence{&owner, &row, step.text.begin()};
+    neighbors[{first.key, second.key}].push_back(sequence);
+    neighbors[{first.keyOfRest, second.keyOfRest}].push_back(sequence);
+  }
+}
+
+static StepForm::Kind stepKindOf(const ast::SimpleStatement &step) {
+  switch (step.kind) {
+  case ast::SimpleStatement::Kind::Label:
+    return StepForm::Kind::Action;
+  case ast::SimpleStatement::Kind::Read:
+  case ast::SimpleStatement::Kind::Write:
+    return StepForm::Kind::Message;
+  case ast::SimpleStatement::Kind::Call:
+    return StepForm::Kind::Call;
+  default:
+    return StepForm::Kind::Store;
+  }
+}
+
+WrittenStep SystemCode::describe(const Outline::Step &step, const ast::Definition &owner) const {
+  WrittenStep found;
+  if (const ast::Statement *whole = step.statement ? step.statement : step.core) {
+    found.contents.add(whole);
+    found.effects = effects.of(*whole, owner);
+    if (const auto *simple = dyn_cast<ast::StepStatement>(step.core))
+      found.simple = simple->step;
+  } else if (step.action && step.action->label) {
+    found.simple = asSimpleStatement(*step.action);
+    found.contents.add(&*found.simple);
+    found.effects = effects.of(ast::StepStatement(step.action->range, *found.simple), owner);
+    found.effects.stores.clear(); // They would point into the temporary statement.
+  }
+  if (!step.isSimple)
+    return found;
+  found.stores = found.contents.stores;
+  found.communicates = found.contents.communicates;
+  found.rest = withoutComments(step.plain);
+  if (found.simple)
+    found.kind = stepKindOf(*found.simple);
+  else
+    found.kind = isa_and_nonnull<ast::AtomicStatement>(step.core) ? StepForm::Kind::Atomic : StepForm::Kind::Jump;
+  if (found.simple && !found.stores) {
+    const ast::LabelPart &last = lastWordIn(*found.simple->target);
+    found.prefix = labelPrefixOf(*found.simple->target);
+    found.rest = oneLineOf(between(last.range.Start.getPointer(), step.plain.end()));
+    found.word = last.name;
+    found.isPlainCall = found.kind == StepForm::Kind::Call && found.simple->arguments.empty();
+  }
+  static_cast<StepForm &>(found) = keyed(found);
+  return found;
+}
+
+StepForm SystemCode::keyed(StepForm step) const {
+  step.key = keys.of(step.text());
+  step.keyOfRest = keys.of(step.rest);
+  return step;
+}
+
+bool SystemCode::isUsers(const Outline &outline) const {
+  return isPartOf(spellingOf(outline.definition.range), words.text);
+}
+
+std::vector<SystemCode::Operation> SystemCode::siblingsOf(StringRef operation) const {
+  auto isCalled = [&](const ast::FunctionStatement *function) {
+    return function->isOperation && function->name.name == operation;
+  };
+  std::vector<Operation> siblings;
+  for (const Outline &provider : outlines) {
+    if (none_of(provider.functions, isCalled))
+      continue;
+    for (const ast::FunctionStatement *function : provider.functions)
+      if (function->isOperation)
+        siblings.push_back({function, &provider.definition});
+  }
+  return siblings;
+}
+
+/// Each pair of neighbors is looked up as it is, and without its prefixes.
+std::vector<SystemCode::Sequence> SystemCode::sequencesLike(ArrayRef<const StepForm *> steps,
+                                                            const Outline::Row &except) const {
+  std::vector<Sequence> found;
+  for (auto [first, second] : zip(steps, drop_begin(steps)))
+    for (auto pair : {std::pair(first->key, second->key), std::pair(first->keyOfRest, second->keyOfRest)}) {
+      auto known = neighbors.find(pair);
+      if (known == neighbors.end())
+        continue;
+      auto other = find_if(known->second, [&](const Sequence &sequence) { return sequence.row != &except; });
+      if (other != known->second.end())
+        found.push_back(*other);
+    }
+  return found;
+}
+
+SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, size_t count,
+                                            ArrayRef<const StepForm *> steps) const {
+  SmallVector<const StepForm *> before, after(steps);
+  for (size_t i = at > 0 ? at - 1 : 0; i <= at + count; ++i)
+    before.push_back(&written.at(&row.steps[i]));
+  if (at > 0)
+    after.insert(after.begin(), before.front());
+  after.push_back(before.back());
+  std::vector<Sequence> gained = sequencesLike(after, row);
+  auto gain = static_cast<int>(std::ssize(gained) - std::ssize(sequencesLike(before, row)));
+  if (gain <= 0)
+    return {gain, {}};
+  const Sequence &model = gained.front();
+  std::string place = isUsers(*model.owner)
+                          ? "line " + std::to_string(between(words.text.begin(), model.start).count('\n') + 1)
+                          : nameOf(model.owner->definition).str();
+  return {gain, place + " has the same sequence"};
+}
+
+std::string SystemCode::freshName(StringRef base) const {
+  std::string tokens = cat(" ", keys.of(words.text));
+  for (unsigned number = 2;; ++number)
+    if (std::string name = cat(base, "_", std::to_string(number)); !StringRef(tokens).contains(cat(" ", name, " ")))
+      return name;
+}
+
+} // namespace tenon

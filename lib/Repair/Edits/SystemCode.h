@@ -1,0 +1,98 @@
+//===- SystemCode.h - The steps and operations of a whole system ----------===//
+
+#ifndef TENON_LIB_REPAIR_EDITS_SYSTEMCODE_H
+#define TENON_LIB_REPAIR_EDITS_SYSTEMCODE_H
+
+#include "Contents.h"
+#include "EditText.h"
+#include "Effects.h"
+
+#include "llvm/ADT/DenseMap.h"
+
+#include <deque>
+#include <map>
+
+namespace tenon {
+
+/// A step without its guard. It stands in the model, or an edit could put it there.
+struct StepForm {
+  /// A step that is not simple is a Compound, and has no text and no keys.
+  enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
+  Kind kind = Kind::Compound;
+  std::string prefix = {}, rest = {}; ///< `cond[i].` and `signal()`. They have no comments.
+  llvm::StringRef word = {};          ///< It names the action, channel or callee, as `signal` does.
+  bool isPlainCall = false;           ///< It is a call without arguments.
+  bool stores = false, communicates = false;
+  llvm::StringRef key = {}, keyOfRest = {};
+
+  std::string text() const { return prefix + rest; }
+  bool handlesValues() const { return stores || communicates; }
+};
+
+/// What is known about a step that stands in the model.
+struct WrittenStep : StepForm {
+  std::optional<ast::SimpleStatement> simple; ///< It is there for an action, a message, a call and a store.
+  Contents contents;                          ///< They include the guard, and so do the effects.
+  Effects effects;
+
+  bool usesShared() const { return effects.readsShared || effects.writesShared; }
+  /// Returns the callee of `f(x)` or of `y = f(x)`, and null for other steps.
+  const ast::LabelElement *callee() const;
+};
+
+/// Outlines all definitions of a system once, for the edits of each.
+class SystemCode {
+public:
+  explicit SystemCode(const EditWords &words);
+
+  const WrittenStep &operator[](const Outline::Step &step) const { return written.at(&step); }
+  /// Returns the step with its keys filled in.
+  StepForm keyed(StepForm step) const;
+  /// Whether a definition stands in the edited file. The library is no place to copy from.
+  bool isUsers(const Outline &outline) const;
+  bool hasStep(const StepForm &step) const { return stepKeys.contains(step.key); }
+
+  struct Operation {
+    const ast::FunctionStatement *function;
+    const ast::Definition *provider;
+    bool operator==(const Operation &) const = default;
+  };
+  /// Returns all operations of the providers that have one with this name.
+  std::vector<Operation> siblingsOf(llvm::StringRef operation) const;
+
+  struct Likeness {
+    int gain = 0;         ///< As ModelEdit::familiarity.
+    std::string evidence; ///< If the gain is positive, this says where the new order stands.
+  };
+  /// Compares a row with all others, before and after `count` steps from `at` give way to `steps`.
+  Likeness likenessOf(const Outline::Row &row, size_t at, size_t count, llvm::ArrayRef<const StepForm *> steps) const;
+
+  /// Returns a name like `base` that the file does not have.
+  std::string freshName(llvm::StringRef base) const;
+
+  const EditWords &words;
+  const EffectFinder effects;
+  std::deque<Outline> outlines;
+  mutable CodeKeys keys;
+
+private:
+  struct Sequence {
+    const Outline *owner;
+    const Outline::Row *row;
+    const char *start;
+  };
+  WrittenStep describe(const Outline::Step &step, const ast::Definition &owner) const;
+  void add(const Outline::Row &row, const Outline &owner);
+  std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
+
+  std::map<const Outline::Step *, WrittenStep> written;
+  llvm::StringSet<> stepKeys;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
+};
+
+/// Returns `cond[i].` for `cond[i].signal[2]`.
+std::string labelPrefixOf(const ast::LabelElement &label);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_EDITS_SYSTEMCODE_H

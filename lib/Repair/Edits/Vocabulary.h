@@ -1,0 +1,92 @@
+//===- Vocabulary.h - What edits can write into a definition --------------===//
+
+#ifndef TENON_LIB_REPAIR_EDITS_VOCABULARY_H
+#define TENON_LIB_REPAIR_EDITS_VOCABULARY_H
+
+#include "SystemCode.h"
+
+#include "llvm/ADT/MapVector.h"
+
+namespace tenon {
+
+/// All lists are in the order of the text. Each maps the key of some code to that code, so that it is there only once.
+class Vocabulary {
+public:
+  template <typename Code> using List = llvm::MapVector<llvm::StringRef, Code>;
+  using Scope = Outline::Scope;
+
+  struct Condition {
+    std::string text;
+    std::vector<llvm::StringRef> operands = {}; ///< The names and values that it compares.
+    std::string opposite = {};                  ///< It is known for those that are written or abduced.
+    bool isAbduced = false;
+    bool isWritten = false; ///< The definition has it, or its opposite.
+  };
+  struct State {
+    std::string text;
+    llvm::StringRef name;
+  };
+  /// A branch for a `select`.
+  struct Way {
+    std::string text;
+    llvm::StringRef firstKey; ///< Of the step with which it begins.
+  };
+
+  Vocabulary(const SystemCode &system, const Outline &own);
+
+  /// Returns the bounds of a range, the members of a set, or the truth values.
+  std::vector<llvm::StringRef> valuesOf(const ResolvedType &type) const;
+  /// Returns the conditions of abduction, simple comparisons, and the conditions that the definition has.
+  List<Condition> conditionsIn(const Scope &scope) const;
+  List<State> statesIn(const Scope &scope) const;
+
+  /// Returns the steps that could stand here, those of the definition first.
+  const List<StepForm> &stepsIn(const Scope &scope);
+  /// Returns the actions of the system, with the indices that could stand here in the place of their numbers.
+  List<StepForm> actionsIn(const Scope &scope) const;
+  /// Says how often the definition has the step with this key.
+  unsigned timesWritten(llvm::StringRef key) const { return ownSteps.lookup(key); }
+
+  std::vector<llvm::StringRef> constants; ///< The numbers and constants of the definition, and a few of the system.
+  std::vector<Condition> abduced;
+  List<Way> waysOut; ///< What else a component could wait for.
+
+private:
+  /// An action, in which each part is a name or has the numbers that occur there.
+  struct ActionPart {
+    llvm::StringRef name;
+    std::set<int64_t> numbers;
+  };
+
+  void findConstants();
+  void readAbduced();
+  bool fits(const Contents &contents, const Scope &scope) const;
+  void addComparisons(List<Condition> &all, const Scope &scope) const;
+  void addRelations(List<Condition> &all, const Scope &scope) const;
+  void add(List<Condition> &all, const Condition &condition) const;
+
+  // These are in VocabularyOfSteps.cpp.
+  void add(List<StepForm> &all, StepForm step) const;
+  std::vector<std::vector<ActionPart>> actionFamilies() const;
+  std::vector<std::string> indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const;
+  bool mayJoinIn(const StepForm &action) const;
+  std::vector<llvm::StringRef> operandsOf(const ResolvedType &type, const Scope &scope) const;
+  StepForm storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
+  void addStores(List<StepForm> &all, const Scope &scope) const;
+  void addPlainCalls(List<StepForm> &all, bool onlyWaiting) const;
+  void addMessages(List<StepForm> &all, const ast::ChannelDefinition &channel, const Scope &scope) const;
+  void addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const;
+  void addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const;
+  bool dependsOnOthers(const Outline::Step &step) const;
+  void findWaysOut();
+
+  const SystemCode &system;
+  const Outline &own;
+  llvm::StringMap<unsigned> ownSteps;
+  llvm::StringSet<> setMembers, abducedNames;
+  std::map<std::pair<const char *, bool>, List<StepForm>> knownSteps;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_EDITS_VOCABULARY_H

@@ -1,0 +1,295 @@
+//===- VocabularyOfSteps.cpp - The steps that edits can put in ------------===//
+
+#include "Vocabulary.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Vocabulary::add(List<StepForm> &all, StepForm step) const {
+  step = system.keyed(std::move(step));
+  all.insert({step.key, step});
+}
+
+const Vocabulary::List<StepForm> &Vocabulary::stepsIn(const Scope &scope) {
+  const char *innermost = scope.variables.empty() ? nullptr : scope.variables.back().name.data();
+  auto [entry, isNew] = knownSteps.try_emplace({innermost, scope.isAtomic});
+  List<StepForm> &all = entry->second;
+  if (!isNew)
+    return all;
+  for (const Outline::Step *step : own.simpleSteps())
+    if (fits(system[*step].contents, scope))
+      add(all, system[*step]);
+  if (!scope.isAtomic)
+    for (const auto &[key, action] : actionsIn(scope))
+      if (mayJoinIn(action))
+        add(all, action);
+  if (!own.hasData())
+    return all;
+  addStores(all, scope);
+  if (!scope.isAtomic)
+    addPlainCalls(all, /*onlyWaiting=*/false);
+  for (const Outline &other : system.outlines)
+    addStepsOf(all, other, scope);
+  return all;
+}
+
+//===----------------------------------------------------------------------===//
+// Actions
+//===----------------------------------------------------------------------===//
+
+/// Groups the labels that differ only in their numbers.
+std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() const {
+  auto labels = system.words.labels.find(nameOf(own.definition));
+  if (labels == system.words.labels.end())
+    return {};
+  std::vector<std::vector<ActionPart>> families;
+  std::map<std::vector<StringRef>, size_t> positions;
+  for (StringRef label : labels->second) {
+    std::vector<ActionPart> parts;
+    std::vector<StringRef> names;
+    for (StringRef part : split(label, '.')) {
+      int64_t number = 0;
+      parts.push_back(part.getAsInteger(10, number) ? ActionPart{part, {}} : ActionPart{{}, {number}});
+      names.push_back(parts.back().name);
+    }
+    auto [entry, isNew] = positions.try_emplace(names, families.size());
+    if (isNew)
+      families.push_back(parts);
+    for (auto [known, part] : zip(families[entry->second], parts))
+      known.numbers.merge(part.numbers);
+  }
+  return families;
+}
+
+/// Returns the indices that could stand for a part. A variable may also stand for a member of a set.
+std::vector<std::string> Vocabulary::indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const {
+  constexpr size_t FewValues = 4;
+  const std::set<int64_t> &numbers = part.numbers;
+  std::vector<std::string> indices;
+  if (!numbers.empty() || setMembers.contains(part.name))
+    for (const Outline::Variable &variable : scope.variables)
+      indices.push_back(variable.name.str());
+  if (numbers.size() > 1)
+    indices.push_back(cat(std::to_string(*numbers.begin()), "..", std::to_string(*numbers.rbegin())));
+  for (int64_t number : numbers)
+    if (numbers.size() <= FewValues || number == *numbers.begin())
+      indices.push_back(std::to_string(number));
+  if (isLast && !numbers.empty())
+    for (const Outline::Variable &variable : scope.variables)
+      for (StringRef step : {"+1", "-1"})
+        indices.push_back(cat(variable.name, step));
+  return indices;
+}
+
+Vocabulary::List<StepForm> Vocabulary::actionsIn(const Scope &scope) const {
+  constexpr size_t MaxSpellings = 24;
+  List<StepForm> all;
+  for (const std::vector<ActionPart> &family : actionFamilies()) {
+    std::vector<StepForm> actions{{StepForm::Kind::Action}};
+    for (auto [i, part] : enumerate(family)) {
+      std::vector<std::string> indices;
+      if (i > 0 || part.name.empty())
+        indices = indicesFor(part, scope, i + 1 == family.size());
+      for (const StepForm &start : std::exchange(actions, {})) {
+        if (!part.name.empty())
+          actions.push_back({start.kind, i == 0 ? "" : start.text() + ".", part.name.str(), part.name});
+        for (const std::string &index : indices)
+          actions.emplace_back(start).rest += cat("[", index, "]");
+      }
+      actions.resize(std::min(actions.size(), MaxSpellings));
+    }
+    for (StepForm &action : actions)
+      add(all, std::move(action));
+  }
+  return all;
+}
+
+/// A thread may join in what others do together, but it does not do another's work or empty a buffer.
+bool Vocabulary::mayJoinIn(const StepForm &action) const {
+  auto doesIt = [&](const Outline &thread) {
+    return thread.locals.empty() &&
+           any_of(thread.simpleSteps(), [&](const Outline::Step *step) { return system[*step].word == action.word; });
+  };
+  if (!own.hasData() || !own.locals.empty() || doesIt(own))
+    return true;
+  auto isBuffer = [](const ast::Definition *definition) {
+    const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+    return channel && channel->capacity;
+  };
+  // The language gives each buffer an action of this name.
+  bool emptiesBuffer = action.word == "clear" && !action.prefix.empty() && any_of(system.words.system, isBuffer);
+  return !emptiesBuffer && count_if(system.outlines, doesIt) != 1;
+}
+
+//===----------------------------------------------------------------------===//
+// Statements
+//===----------------------------------------------------------------------===//
+
+std::vector<StringRef> Vocabulary::operandsOf(const ResolvedType &type, const Scope &scope) const {
+  std::vector<StringRef> operands = valuesOf(type);
+  if (operands.empty() && type.isNumeric())
+    operands = {"0"};
+  for (const Outline::Variable &variable : scope.variables)
+    if (type.goesWith(variable.resolved))
+      operands.push_back(variable.name);
+  return operands;
+}
+
+StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
+  StringRef sign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
+  return {.kind = StepForm::Kind::Store, .rest = oneLineOf(cat(place, sign, value)), .stores = true};
+}
+
+static void collectElementsAndFields(const ast::Expr &expression, std::vector<StringRef> &places) {
+  if (isa<ast::PathExpr>(expression))
+    places.push_back(spellingOf(expression.range));
+  for (const ast::Expr *part : subexpressionsOf(expression))
+    collectElementsAndFields(*part, places);
+}
+
+void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
+  for (const Outline::Variable &variable : scope.variables) {
+    if (variable.isParameter())
+      continue;
+    for (StringRef sign : {"+", "-"}) {
+      StepForm count = storeOf(variable.name, cat(variable.name, sign, "1"), scope);
+      if (own.locals.empty() || scope.isAtomic)
+        count.rest = cat(variable.name, sign, sign);
+      if (variable.resolved.isNumeric())
+        add(all, count);
+    }
+    for (StringRef value : operandsOf(variable.resolved, scope))
+      if (value != variable.name)
+        add(all, storeOf(variable.name, value, scope));
+  }
+  std::vector<StringRef> places, values = operandsOf({ResolvedType::Kind::Truth}, scope);
+  values.insert(values.end(), {"0", "1"});
+  append_range(values, operandsOf({}, scope));
+  for (const Outline::Expression &expression : own.expressions)
+    collectElementsAndFields(*expression.root, places);
+  for (StringRef place : places)
+    for (StringRef value : values)
+      add(all, storeOf(place, value, scope));
+}
+
+/// Adds the calls without arguments and results that the system could make of the providers that it calls.
+void Vocabulary::addPlainCalls(List<StepForm> &all, bool onlyWaiting) const {
+  for (const Outline &other : system.outlines)
+    for (const ast::LabelElement *callee : other.calledLabels)
+      for (auto [sibling, provider] : system.siblingsOf(lastWordIn(*callee).name))
+        if (StringRef name = sibling->name.name; sibling->formals.empty() &&
+                                                 sibling->result.kind == ast::TypeName::Kind::Void &&
+                                                 (sibling->guard || !onlyWaiting))
+          add(all, {StepForm::Kind::Call, labelPrefixOf(*callee), cat(name, "()"), name, /*isPlainCall=*/true});
+}
+
+static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
+  const Outline::Variable *variable = scope.find(operand);
+  return variable && !variable->isParameter();
+}
+
+void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &channel, const Scope &scope) const {
+  for (const ast::LabelElement *label : channel.names) {
+    const ast::LabelPart &last = lastWordIn(*label);
+    auto addMessage = [&](StringRef direction, StringRef value) {
+      add(all, {.kind = StepForm::Kind::Message,
+                .prefix = labelPrefixOf(*label),
+                .rest = oneLineOf(cat(spellingOf({last.range.Start, label->range.End}), direction, value)),
+                .word = last.name,
+                .communicates = true});
+    };
+    for (StringRef value : operandsOf(ResolvedType::of(channel.type, system.words.system), scope)) {
+      addMessage("!", value);
+      if (isAssignableIn(scope, value))
+        addMessage("?", value);
+    }
+  }
+}
+
+void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const {
+  std::vector<StringRef> arguments(1);
+  if (!callee.formals.empty())
+    arguments = operandsOf(ResolvedType::of(callee.formals.front().type, system.words.system), scope);
+  for (StringRef argument : arguments) {
+    std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
+    if (callee.result.kind == ast::TypeName::Kind::Void) {
+      add(all, {StepForm::Kind::Call, "", call, callee.name.name, callee.formals.empty()});
+      continue;
+    }
+    for (StringRef target : operandsOf(ResolvedType::of(callee.result, system.words.system), scope))
+      if (isAssignableIn(scope, target))
+        add(all, storeOf(target, call, scope));
+  }
+}
+
+/// Adds the uses of what a definition declares, and those of its steps that others can notice.
+void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const {
+  std::vector<const Outline::Step *> steps;
+  if (system.isUsers(other))
+    steps = other.simpleSteps();
+  for (const Outline::Step *step : steps)
+    if (const WrittenStep &form = system[*step];
+        !step->scope.isAtomic && form.usesShared() && form.kind != StepForm::Kind::Action)
+      add(all, form);
+  if (scope.isAtomic)
+    return;
+  if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition))
+    addMessages(all, *channel, scope);
+  for (const ast::FunctionStatement *callee : other.functions)
+    if (callee->formals.size() <= 1 && (!callee->isOperation || &other != &own))
+      addCalls(all, *callee, scope);
+  for (const Outline::Step *step : steps) {
+    const WrittenStep &form = system[*step];
+    bool onlyReceives = form.simple && form.simple->kind == ast::SimpleStatement::Kind::Read;
+    if (form.callee() || (form.communicates && !onlyReceives))
+      add(all, form);
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Ways out
+//===----------------------------------------------------------------------===//
+
+/// A call that never waits is the component's own choice. So is a plain action, unless a process such as a timer
+/// offers it.
+bool Vocabulary::dependsOnOthers(const Outline::Step &step) const {
+  const WrittenStep &form = system[step];
+  if (step.isGuarded || form.effects.waits || form.effects.communicates)
+    return true;
+  if (!form.contents.calls.empty())
+    return any_of(form.effects.calls,
+                  [](const OperationCall &call) { return !call.operation || call.operation->guard; });
+  return any_of(system.outlines, [&](const Outline &process) {
+    return isa<ast::ProcessDefinition>(process.definition) &&
+           any_of(process.simpleSteps(), [&](const Outline::Step *offer) { return system[*offer].key == form.key; });
+  });
+}
+
+/// These are the branches of the model's `select` statements, and the operations with a guard.
+void Vocabulary::findWaysOut() {
+  auto note = [&](const std::string &text, StringRef firstKey) {
+    waysOut.insert({system.keys.of(text), {text, firstKey}});
+  };
+  List<StepForm> calls;
+  addPlainCalls(calls, /*onlyWaiting=*/true);
+  std::vector<Way> firsts;
+  for (const auto &[key, call] : calls)
+    firsts.push_back({call.text() + ";", key});
+  for (const Outline &other : system.outlines)
+    for (const Outline::Row &row : other.rows) {
+      const Outline::Step &first = row.steps.front();
+      if (!row.isBranch || !system.isUsers(other) || !dependsOnOthers(first))
+        continue;
+      StringRef key = first.isGuarded ? "" : system[first].key;
+      if (none_of(row.steps, [&](const Outline::Step &step) { return system[step].effects.asserts; }))
+        note(oneLineOf(row.text()), key);
+      if (first.isSimple)
+        firsts.push_back({oneLineOf(first.text), key});
+    }
+  for (const Way &first : firsts)
+    for (StringRef rest : {"", " return;", " break;"})
+      note(cat(first.text, rest), first.firstKey);
+}
+
+} // namespace tenon
