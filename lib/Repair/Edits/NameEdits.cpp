@@ -87,20 +87,28 @@ private:
     }
   }
 
-  /// A word of an action that nobody else has may be a misspelling of one that a partner or a goal has.
+  /// A word of an action that nobody else has may be a misspelling of the nearest that a partner or a goal has.
   void respell() {
+    StringSet<> known;
     MapVector<StringRef, StringRef> owners;
-    for (const ast::Definition *other : system.words.system)
-      if (other != &own.definition)
-        for (Contents theirs(other); const ast::LabelPart *word : theirs.actionWords)
+    for (const ast::Definition *other : system.words.system) {
+      if (other == &own.definition)
+        continue;
+      for (Contents theirs(other); const ast::LabelPart *word : theirs.actionWords) {
+        known.insert(word->name);
+        // A composition gives names to copies, and does no action itself.
+        if (!isa<ast::CompositeDefinition>(other))
           owners.insert({word->name, nameOf(*other)});
+      }
+    }
     MapVector<StringRef, std::vector<StringRef>> lone;
     for (Contents contents(&own.definition); const ast::LabelPart *word : contents.actionWords)
-      if (!owners.contains(word->name))
+      if (!known.contains(word->name))
         lone[word->name].push_back(spellingOf(word->range));
+    SmallVector<StringRef> candidates(make_first_range(owners));
     for (const auto &[old, places] : lone)
-      for (auto [word, owner] : owners) {
-        if (suggestion(old, word).empty())
+      for (std::string nearest = suggestion(old, candidates); auto [word, owner] : owners) {
+        if (nearest.empty() || suggestion(old, word) != nearest)
           continue;
         ModelEdit &made = add(EditKind::Respell, {},
                               cat(quote(old), " becomes ", quote(word), places.size() > 1 ? " everywhere" : ""));
