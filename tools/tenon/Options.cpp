@@ -390,6 +390,8 @@ cl::opt<bool> allowTrivial(
     "allow-trivial",
     cl::desc("If every repair makes an action impossible or breaks another goal, take the best of them anyway"),
     cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> noGuess("no-guess", cl::desc("Take only repairs that Tenon can vouch for, and leave out guesses"),
+                      cl::sub(repairCommand), cl::cat(category));
 cl::opt<unsigned> alternatives(
     "alternatives",
     cl::desc("Show up to N repairs, best first (default: 1; 3 in view, all for repair by mutation, 5 with --tests)"),
@@ -547,7 +549,7 @@ static void noteRepairOptions(Options &options) {
       given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior), count(headerFolders),
              count(testFolder), count(reference), count(exactOutput), count(freeFunctions)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
-                                 count(emitAssumption), count(allowTrivial)});
+                                 count(emitAssumption), count(allowTrivial), count(noGuess)});
   options.hasPlace = place.getNumOccurrences();
   for (const cl::opt<std::string> *name : {&componentName, &systemName, &propertyName})
     options.hasNoNames |= name->getNumOccurrences() && name->empty();
@@ -651,6 +653,7 @@ static void readRepairOptions(Options &options) {
     options.repairMethod = repairMethod;
   options.repair.place = place;
   options.repair.allowTrivial = allowTrivial;
+  options.repair.allowsGuess = !noGuess;
   options.repair.alternatives = alternatives;
   options.repair.needsAssumption = !emitAssumption.empty();
   options.repair.learner = learner;

@@ -4,6 +4,7 @@
 #include "Session.h"
 
 #include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
@@ -168,6 +169,31 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
   return writeRepairs(session, report, {text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), text})});
 }
 
+static Error checkOptionsForHoles(const Options &options) {
+  for (const char *name : {"system", "property", "component"})
+    if (options.givenNames.contains(name))
+      return problem(Twine("--") + name + " does not fit a file with holes, which are all filled for all its goals");
+  for (const char *name : {"place", "learner", "emit-assumption"})
+    if (options.givenNames.contains(name))
+      return problem(Twine("--") + name + " does not fit a file with holes; fill them first, without this option");
+  if (options.repairMethod.value_or(RepairMethod::Best) != RepairMethod::Best)
+    return problem("--method=" + repairMethodName(*options.repairMethod) + " fills no holes; the default method does");
+  return options.forMutations.empty() ? Error::success() : problem(options.forMutations + " is for --method=mutation");
+}
+
+static ExitCode runHoles(Session &session, Workspace &workspace) {
+  const Options &options = session.options();
+  if (Error error = checkOptionsForHoles(options))
+    return session.fail(std::move(error));
+  remarkIfGiven(session, {"allow-trivial"}, "a filling of holes has to meet all goals");
+  std::optional<Answer> result =
+      fillHoles(workspace.frontend(), workspace.repairSettings(options.repair), session.budget());
+  session.printDiagnostics(workspace);
+  if (!result || !session.checkOutputs())
+    return ExitCode::BadInput;
+  return writeRepairs(session, {options.arguments[0], {*result}}, {result->repair()->source, result->repair()->diff});
+}
+
 ExitCode runRepair(Session &session) {
   const Options &options = session.options();
   if (options.isProgramRepair())
@@ -175,6 +201,8 @@ ExitCode runRepair(Session &session) {
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
+  if (hasHoles(workspace->frontend()))
+    return runHoles(session, *workspace);
   const Model &model = workspace->model();
   Expected<std::vector<RepairTask>> tasks =
       repairTasks(*workspace, {options.system, options.property, options.component});
@@ -191,6 +219,9 @@ ExitCode runRepair(Session &session) {
   if (!byMutation)
     return session.fail(byMutation.takeError());
   if (*byMutation) {
+    if (!options.repair.allowsGuess)
+      return session.fail(
+          problem("--no-guess: mutations are listed without a claim about them; --method=best vouches for repairs"));
     if (!options.emitAssumption.empty())
       return session.fail(problem("--emit-assumption: mutations are proved without an assumption"));
     if (options.editIncludes)

@@ -8,6 +8,7 @@
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
@@ -177,6 +178,8 @@ std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) c
   bool isGood = workspace->load(file);
   if (isGood)
     known.keep(workspace->diagnostics());
+  else if (settings.command == Command::Repair && hasHoles(workspace->frontend()))
+    isGood = true;
   else
     printDiagnostics(*workspace);
   return checkOutputs() && isGood ? std::move(workspace) : nullptr;

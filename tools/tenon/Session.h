@@ -33,7 +33,8 @@ public:
   /// Called by the supervisor as soon as an ending signal has come; may be null.
   void (*onInterrupt)() = nullptr;
 
-  /// Loads one file; null, with the diagnostics printed, if that fails.
+  /// Loads one file; null, with the diagnostics printed, if that fails. For a repair, the file may have holes, and the
+  /// workspace then has no model.
   std::unique_ptr<Workspace> open(llvm::StringRef file) const { return open(file, workspaceOptions()); }
   std::unique_ptr<Workspace> open(llvm::StringRef file, WorkspaceOptions how) const;
   /// Parses and analyzes files that are one C program; null, if that fails. Prints the diagnostics, whatever they are.

@@ -132,6 +132,25 @@ private:
 
 } // namespace
 
+/// Reports each `??`, and makes a name of it. So the rest of the text is read as usual, and a repair finds the hole in
+/// the tree. Signs that touch a name, as in `c??x`, are no hole, since no text could take their place.
+static void markHoles(TokenBuffer &tokens, DiagnosticEngine &diagnostics) {
+  llvm::StringRef text = tokens.source();
+  auto isInWord = [&](size_t at) {
+    return at < text.size() && (llvm::isAlnum(text[at]) || text[at] == '_' || text[at] == '?');
+  };
+  for (size_t i = 0, holes = 0; i + 1 < tokens.last() && holes < MaxSyntaxErrors; ++i) {
+    size_t begin = tokens.at(i).begin, end = tokens.at(i + 1).end;
+    if (tokens.at(i).type != TokenType::Question || text.slice(begin, end) != "??" ||
+        (begin > 0 && isInWord(begin - 1)) || isInWord(end))
+      continue;
+    ++holes;
+    tokens.replace(i, {TokenType::Lower, begin, end});
+    tokens.erase(i + 1, 1);
+    diagnostics.error(tokens.range(begin, end), "this hole is not filled yet; 'tenon repair' fills it");
+  }
+}
+
 SourceFile parseSource(const llvm::SourceMgr &sources, unsigned bufferId, AstContext &context,
                        DiagnosticEngine &diagnostics) {
   SourceFile file;
@@ -143,6 +162,7 @@ SourceFile parseSource(const llvm::SourceMgr &sources, unsigned bufferId, AstCon
     return file;
   }
   TokenBuffer tokens(text, file.comments, context, diagnostics);
+  markHoles(tokens, diagnostics);
   markComponentWords(tokens);
   if (!tokens.gaveUp() && !nestsTooDeep(tokens, diagnostics))
     SourceParser(tokens, context, diagnostics, file).run();

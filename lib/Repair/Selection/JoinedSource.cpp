@@ -114,6 +114,13 @@ std::string JoinedSource::diff(StringRef before, StringRef after) const {
   return diffOfFiles(changes);
 }
 
+std::optional<SourcePlace> JoinedSource::placeOfLine(size_t line, StringRef version) const {
+  for (const File &file : reverse(files))
+    if (size_t earlier = version.take_front(version.rfind(file.mark) + file.mark.size()).count('\n'); earlier < line)
+      return SourcePlace{{}, file.path, line - earlier, /*isIncluded=*/&file != &files.back()};
+  return std::nullopt;
+}
+
 /// Replaces each `line N` that is not between backquotes.
 std::string JoinedSource::withLinesOfFiles(StringRef sentence, StringRef version) const {
   constexpr StringLiteral Word = "line ";
@@ -123,13 +130,8 @@ std::string JoinedSource::withLinesOfFiles(StringRef sentence, StringRef version
     size_t line = 0;
     if (head.count('`') % 2 != 0 || (!head.empty() && isAlnum(head.back())) || !to_integer(digits, line, 10))
       continue;
-    for (const File &file : reverse(files))
-      if (size_t earlier = version.take_front(version.rfind(file.mark) + file.mark.size()).count('\n');
-          earlier < line) {
-        SourcePlace place{{}, file.path, line - earlier, /*isIncluded=*/&file != &files.back()};
-        edits.push_back({at, Word.size() + digits.size(), place.text()});
-        break;
-      }
+    if (std::optional<SourcePlace> place = placeOfLine(line, version))
+      edits.push_back({at, Word.size() + digits.size(), place->text()});
   }
   return applyEdits(sentence, edits);
 }
@@ -155,6 +157,10 @@ void JoinedSource::separate(Answer &result, StringRef before) const {
     reword(alternative.changes);
     reword(alternative.costs);
     reword(alternative.difference);
+    reword(alternative.grounds);
+    for (unsigned &line : alternative.lines)
+      if (std::optional<SourcePlace> place = placeOfLine(line, before))
+        line = place->line;
     separateText(alternative);
   }
   if (!report.source.empty())

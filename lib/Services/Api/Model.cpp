@@ -6,6 +6,7 @@
 #include "Reporter.h"
 
 #include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Services/Workspace/RepairInTurn.h"
 #include "tenon/Services/Workspace/RepairTasks.h"
@@ -45,8 +46,9 @@ public:
 private:
   Error setLimits();
   Error checkScopeOfCheck() const;
-  bool open();
+  bool open(bool takesHoles = false);
   Reporter &conclude(Error error = Error::success());
+  api::Report fill();
   api::Report mutate(ArrayRef<RepairTask> tasks);
   api::Report withRepair(api::Report report, StringRef repaired) const;
 
@@ -72,7 +74,7 @@ Error ApiCall::setLimits() {
 }
 
 /// Returns false after an error, which the reporter then has.
-bool ApiCall::open() {
+bool ApiCall::open(bool takesHoles) {
   if (Error error = isCFile(model.path) ? problem("'" + model.path + "' is a C program, which only the command reads")
                                         : setLimits()) {
     reporter.add(std::move(error));
@@ -90,7 +92,7 @@ bool ApiCall::open() {
   workspace->frontend().overlay = [this](StringRef path) {
     return path == model.path && model.text ? std::optional(withLineFeeds(*model.text)) : std::nullopt;
   };
-  if (workspace->load(model.path))
+  if (workspace->load(model.path) || (takesHoles && hasHoles(workspace->frontend())))
     return true;
   conclude();
   return false;
@@ -173,9 +175,24 @@ api::Report ApiCall::mutate(ArrayRef<RepairTask> tasks) {
   return withRepair(conclude().report(reports), texts.empty() ? workspace->text() : texts.front());
 }
 
-api::Report ApiCall::repair() {
-  if (!open())
+api::Report ApiCall::fill() {
+  if (!scope.system.empty() || !scope.property.empty() || !scope.component.empty()) {
+    reporter.add(problem("the options component, system and property do not fit a model with holes, which are all "
+                         "filled for all its goals"));
     return reporter.report();
+  }
+  std::optional<Answer> result = fillHoles(workspace->frontend(), workspace->repairSettings(), budget);
+  if (!result)
+    return conclude().report();
+  StringRef filled = result->repair()->source;
+  return withRepair(conclude().report(std::vector{*result}), filled.empty() ? workspace->text() : filled);
+}
+
+api::Report ApiCall::repair() {
+  if (!open(/*takesHoles=*/true))
+    return reporter.report();
+  if (hasHoles(workspace->frontend()))
+    return fill();
   Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, scope);
   if (!tasks || workspace->diagnostics().hasErrors())
     return conclude(tasks.takeError()).report();

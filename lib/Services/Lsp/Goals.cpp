@@ -236,13 +236,19 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
                      {"diff", utf8(repair.diff)},
                      {"changes", texts(repair.changes)},
                      {"costs", texts(repair.costs)}};
+  if (!repair.kind.empty()) {
+    found["kind"] = repair.kind;
+    found["grounds"] = texts(repair.grounds);
+  }
   if (!repair.difference.empty())
     found["difference"] = utf8(repair.difference);
   return found;
 }
 
 static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
-  StringRef title = !fixes.empty()                 ? "found, not yet applied"
+  bool isGuess = !fixes.empty() && fixes.front().getAsObject()->getString("kind") == StringRef("guess");
+  StringRef title = isGuess                        ? "only a guess, not yet applied"
+                    : !fixes.empty()               ? "found, not yet applied"
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";
@@ -305,6 +311,13 @@ static std::string unsavedFile(const ParsedText &parsed) {
   return "";
 }
 
+static std::string titleOfFix(const RepairReport::Alternative &repair, const std::string &component) {
+  std::string changes = repair.changes.empty() ? component : join(repair.changes, "; ");
+  if (repair.kind == "guess")
+    return "Guess " + changes;
+  return "Repair " + changes + (repair.kind.empty() ? "" : " (" + repair.kind + ")");
+}
+
 static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, const RepairTask &task) {
   RepairSettings settings;
   if (task.method == RepairMethod::Mutation) {
@@ -318,7 +331,7 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   json::Array fixes;
   const RepairReport &repair = *result->repair();
   for (const RepairReport::Alternative &one : repair.alternatives)
-    fixes.push_back(fix(snapshot, "Repair " + (one.changes.empty() ? repair.component : join(one.changes, "; ")), one));
+    fixes.push_back(fix(snapshot, titleOfFix(one, repair.component), one));
   return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
 }
 

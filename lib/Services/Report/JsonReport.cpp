@@ -278,12 +278,18 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
       writeTexts(json, "diagnosis", report.diagnosis);
     if (report.source.empty())
       return;
+    if (!report.alternatives.empty() && !report.alternatives.front().kind.empty())
+      json.attribute("kind", report.alternatives.front().kind);
     writeTexts(json, "costs", report.costs);
     writeTexts(json, "remarks", report.remarks);
     json.attribute("source", utf8(report.source));
     json.attribute("diff", utf8(report.diff));
     writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
+      if (!alternative.kind.empty())
+        json.attribute("kind", alternative.kind);
+      writeTexts(json, "grounds", alternative.grounds);
       writeTexts(json, "changes", alternative.changes);
+      json.attribute("lines", json::Array(alternative.lines));
       writeTexts(json, "costs", alternative.costs);
       if (!alternative.difference.empty())
         json.attribute("difference", utf8(alternative.difference));

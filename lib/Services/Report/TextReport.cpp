@@ -357,6 +357,10 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
   for (auto [number, alternative] : enumerate(alternatives)) {
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
        << '\n';
+    // The lines above the list say this of the one that is taken.
+    if (number != 0 && !alternative.kind.empty())
+      os << "    " << alternative.kind << (alternative.grounds.empty() ? "" : ": ") << join(alternative.grounds, "; ")
+         << '\n';
     for (const std::string &cost : alternative.costs)
       os << "    but: " << cost << '\n';
     if (!alternative.difference.empty())

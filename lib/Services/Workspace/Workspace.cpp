@@ -7,6 +7,7 @@
 #include "tenon/Engines/Provers/Enabling.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 
 using namespace llvm;
@@ -135,6 +136,36 @@ RepairSettings Workspace::repairSettings(RepairSettings how) const {
   return how;
 }
 
+/// Finds a line of a version in the text. The result is invalid if only the version has that line.
+static SMRange lineAsWritten(unsigned line, StringRef version, StringRef text) {
+  StringRef rest = version;
+  for (unsigned number = 1; number < line; ++number)
+    rest = rest.split('\n').second;
+  size_t start = version.size() - rest.size(), offset = start;
+  for (const SourceEdit &edit : lineEdits(version, text)) {
+    if (edit.offset + edit.length <= start)
+      offset = offset + edit.text.size() - edit.length;
+    else if (edit.offset <= start)
+      return {};
+  }
+  StringRef found = text.substr(offset).split('\n').first.trim();
+  if (line == 0 || found.empty())
+    return {};
+  return {SMLoc::getFromPointer(found.begin()), SMLoc::getFromPointer(found.end())};
+}
+
+/// The remark stands at the first change, or else at the goal.
+static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &question,
+                          const RepairReport::Alternative &guess, StringRef version) {
+  SMRange place = lineAsWritten(guess.lines.empty() ? 0 : guess.lines.front(), version, workspace.text());
+  for (const Goal &goal : workspace.model().goals)
+    if (!place.isValid() && question.asksTheSame(RepairQuestion::of(goal)))
+      place = goal.range;
+  workspace.diagnostics()
+      .remark(Warning::GuessedRepair, place, "the change by which " + question.statement() + " is only a guess")
+      .note("write `??` where you suspect the fault, or leave guesses out with --no-guess");
+}
+
 Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
   Stopwatch watch;
   RepairSettings all = repairSettings(how);
@@ -146,6 +177,8 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   result->seconds = watch.seconds();
   if (result->repair()->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
     result->reason = "nothing to repair after the other changes";
+  if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == "guess")
+    remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
   review(task.question.kind, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
   return result;
 }

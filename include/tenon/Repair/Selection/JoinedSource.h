@@ -40,6 +40,7 @@ private:
   };
 
   std::vector<std::string> split(llvm::StringRef version) const;
+  std::optional<SourcePlace> placeOfLine(size_t line, llvm::StringRef version) const;
   std::string withLinesOfFiles(llvm::StringRef sentence, llvm::StringRef version) const;
 
   std::vector<File> files; ///< In the order in which their definitions count, so the main file comes last.

@@ -54,6 +54,7 @@ struct RepairSettings {
   RepairMethod method = RepairMethod::Best;
   Placement place = Placement::Early;
   bool allowTrivial = false;
+  bool allowsGuess = true;
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
   bool hasFailed = false; ///< A search has just failed for another goal of this system, so that this one is shorter.

@@ -62,6 +62,7 @@ function diffTable(diff) {
 /** How a repair has ended, in a sign and in words; what costs something is never plainly good. */
 function repairOutcome(repair) {
   const isDone = repair.repaired ? Boolean(repair.repaired.diff) : Boolean((repair.repairs || []).length);
+  if (repair.repaired?.kind === "guess") return { kind: "unknown", sign: "?", text: "only a guess" };
   if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
   if (isDone) return { kind: "holds", sign: "✓", text: "repaired" };
   if (repair.verdict === "holds") return { kind: "holds", sign: "✓", text: "nothing to repair" };
@@ -88,7 +89,7 @@ function repairSection(repair, number) {
   const diffs = repaired ? alternatives.map((one, i) => ({ ...one, title: isChoice ? `Alternative ${i + 1}${i ? "" : ", the best"}` : "" }))
     : (repair.repairs || []).map((one, i) => ({ ...one, title: `Repair ${i + 1}: ${count(one.size, "change")}, ${one.same_runs} of ${count(one.runs, "passing run")} as before` }));
   return make("section", { class: "repair", id: `repair-${number}` },
-    make("h2", {}, `Repair of ${who}`, repair.property ? ` for ${repair.property}` : "", make("span", { class: `badge ${outcome.kind}` }, `${outcome.sign} ${outcome.text}`)),
+    make("h2", {}, `${repaired?.kind === "guess" ? "Guessed change" : "Repair"} of ${who}`, repair.property ? ` for ${repair.property}` : "", make("span", { class: `badge ${outcome.kind}` }, `${outcome.sign} ${outcome.text}`)),
     repair.reason ? make("p", {}, sentence(repair.reason)) : null,
     (repaired?.diagnosis || []).map((line) => make("p", {}, withCode(sentence(line)))),
     repaired && repaired.steps.length ? make("details", {}, make("summary", {}, `How it was found: ${count(repaired.steps.length, "step")}`),
@@ -96,10 +97,12 @@ function repairSection(repair, number) {
     make("div", { class: isChoice ? "alternatives" : "" }, diffs.map((one) => alternativeBlock(one, one.title))));
 }
 
-/** One way to repair: what changes, what that costs, and the lines. */
+/** One way to repair: what changes, what is proved of it, what it costs, and the lines. */
 function alternativeBlock(alternative, heading) {
-  const { diff, changes = [], costs = [], difference } = alternative;
+  const { diff, changes = [], costs = [], difference, kind, grounds = [] } = alternative;
   return make("div", {}, heading ? make("h3", {}, heading) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
+    kind ? make("p", { class: "grounds" }, make("strong", {}, kind === "guess" ? "This is only a guess. " : `Kind of repair: ${kind}. `),
+      withCode(grounds.map(sentence).join(" "))) : null,
     difference ? make("p", {}, withCode(sentence(difference))) : null, costs.length ? costsBlock(costs) : null, diffTable(diff));
 }
 

@@ -20,7 +20,7 @@ export interface Result {
 }
 
 export interface View { results: Result[]; diagnostics: Problem[]; page: string | null }
-export interface Fix { title: string; edits: TextEdit[]; diff: string; changes?: string[]; costs?: string[]; difference?: string }
+export interface Fix { title: string; edits: TextEdit[]; diff: string; changes?: string[]; costs?: string[]; difference?: string; kind?: string; grounds?: string[] }
 export interface Repairs { title: string; text: string; fixes: Fix[] }
 
 export const requestCancelled = -32800, contentModified = -32801;

@@ -10,8 +10,11 @@ export function canRepair({ kind, verdict }: Result): boolean {
 
 function choice({ title, text, fixes }: Repairs, apply: (fix: Fix) => void): HTMLElement[] {
   if (!fixes.length) return [make('p', {}, sentence(title.replace(/^\W+/, ''))), make('pre', { tabindex: 0 }, text)];
-  const heading = (fix: Fix, i: number) => [fixes.length > 1 ? `Repair ${i + 1} of ${fixes.length}${i ? '' : ', the best'}` : 'One repair was found',
-    button('Apply', () => apply(fix), { class: i ? 'apply' : 'apply primary' })];
+  const heading = (fix: Fix, i: number) => {
+    const isGuess = fix.kind === 'guess', noun = isGuess ? 'Guess' : 'Repair', isPreferred = i === 0 && !isGuess;
+    return [fixes.length > 1 ? `${noun} ${i + 1} of ${fixes.length}${isPreferred ? ', the best' : ''}` : `One ${noun.toLowerCase()} was found`,
+      button('Apply', () => apply(fix), { class: isPreferred ? 'apply primary' : 'apply' })];
+  };
   return [make('p', { class: 'quiet' }, 'A repair meets the goals that you wrote, which may not be all that you meant. Ctrl+Z takes it back.'),
     make('div', { class: 'alternatives' }, fixes.map((fix, i) => alternativeBlock(fix, heading(fix, i))))];
 }

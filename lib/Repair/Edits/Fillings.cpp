@@ -1,0 +1,212 @@
+//===- Fillings.cpp - The texts for a hole --------------------------------===//
+
+#include "tenon/Repair/Edits/Fillings.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <bit>
+#include <cmath>
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+constexpr size_t FillingValuations = 1024;
+constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< These are for one size.
+
+struct Fillings::Operator {
+  StringRef text;
+  Tightness tightness;
+  double (*apply)(double, double);
+  bool needsNumbers = true;
+};
+
+Fillings::Fillings(Hole given) : hole(std::move(given)) {
+  for (const HoleTerm &term : hole.terms)
+    if (term.type.sort != HoleType::Truth && !is_contained(sorts, term.type.sort))
+      sorts.push_back(term.type.sort);
+}
+
+/// Draws from the constants of a type and their neighbors, since comparisons change their value there.
+std::vector<double> Fillings::sample(const HoleType &type, unsigned seed) const {
+  std::set<double> values{type.low.value_or(0), type.high.value_or(1)};
+  double distance = type.isReal ? 0.5 : type.sort == HoleType::Number ? 1 : 0;
+  for (const HoleTerm &term : hole.terms)
+    if (term.role >= HoleTerm::Role::Constant && term.type.sort == type.sort)
+      for (double value : {*term.type.low - distance, *term.type.low, *term.type.low + distance})
+        if (value >= type.low.value_or(value) && value <= type.high.value_or(value))
+          values.insert(value);
+  std::vector<double> pool(values.begin(), values.end()), drawn(FillingValuations);
+  std::mt19937 random(seed);
+  for (double &value : drawn)
+    value = pool[random() % pool.size()];
+  return drawn;
+}
+
+void Fillings::keep(StringRef sort, unsigned size, Expression expression) {
+  uint64_t hash = 0;
+  for (double value : expression.values) // Adding zero makes a negative zero positive.
+    hash = std::rotl((hash + std::bit_cast<uint64_t>(value + 0.0) + 1) * 0x9e3779b97f4a7c15, 29);
+  if (size + 2 > MaxSize)
+    expression.values = std::vector<double>();
+  if (seen.emplace(sort, hash).second)
+    built[{sort, size}].push_back(std::move(expression));
+}
+
+void Fillings::addTerms(StringRef sort, unsigned size) {
+  for (auto [number, term] : enumerate(hole.terms)) {
+    bool isNegated = sort == HoleType::Truth && term.size + 1 == size;
+    if (term.type.sort != sort || (term.size != size && !isNegated))
+      continue;
+    bool hasSign = isNegated || term.text.starts_with("-");
+    Expression expression{(isNegated ? "!" : "") + term.text, hasSign ? Tightness::Negation : Tightness::Word,
+                          term.role, sample(term.type, number)};
+    if (isNegated)
+      for (double &value : expression.values)
+        value = 1 - value;
+    keep(sort, size, std::move(expression));
+  }
+  if (sort != HoleType::Truth || size != 1)
+    return;
+  for (bool value : {true, false}) {
+    std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
+    keep(sort, size, {text, Tightness::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
+  }
+}
+
+/// A condition begins with something that varies, and a factor or divisor is constant, as Sema may demand.
+void Fillings::combine(const Operator &op, StringRef operands, StringRef sort, unsigned size) {
+  using Role = HoleTerm::Role;
+  const std::vector<Expression> &results = built[{sort, size}];
+  size_t most = results.size() + MaxFillingsOfOperator, pairs = 0;
+  auto tighter = static_cast<Tightness>(static_cast<int>(op.tightness) + 1);
+  auto fits = [&](const Expression &left, const Expression &right) {
+    if (sort == HoleType::Truth)
+      return left.role < Role::Constant;
+    bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
+    return std::min(left.role, right.role) != Role::Literal && (op.tightness != Tightness::Product || isFactor);
+  };
+  // The larger operand grows last, because the limits may cut the rest off.
+  for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
+    for (unsigned leftSize : std::set{larger, size - 1 - larger})
+      for (const Expression &left : expressions(operands, leftSize))
+        for (const Expression &right : expressions(operands, size - 1 - leftSize)) {
+          if (!fits(left, right))
+            continue;
+          if (results.size() >= most || ++pairs > MaxFillingPairs)
+            return;
+          std::vector<double> values(FillingValuations);
+          std::transform(left.values.begin(), left.values.end(), right.values.begin(), values.begin(), op.apply);
+          keep(sort, size,
+               {join_items(" ", left.within(op.tightness), op.text, right.within(tighter)), op.tightness,
+                std::min(left.role, right.role), std::move(values)});
+        }
+}
+
+const std::vector<Fillings::Expression> &Fillings::expressions(StringRef sort, unsigned size) {
+  using enum Tightness;
+  static constexpr Operator Operators[] = {
+      {"&&", And, [](double a, double b) { return std::min(a, b); }},
+      {"||", Or, [](double a, double b) { return std::max(a, b); }},
+      {"==", Comparison, [](double a, double b) -> double { return a == b; }, false},
+      {"<", Comparison, [](double a, double b) -> double { return a < b; }},
+      {">", Comparison, [](double a, double b) -> double { return a > b; }},
+      {"!=", Comparison, [](double a, double b) -> double { return a != b; }, false},
+      {"<=", Comparison, [](double a, double b) -> double { return a <= b; }},
+      {">=", Comparison, [](double a, double b) -> double { return a >= b; }},
+      {"+", Sum, [](double a, double b) { return a + b; }},
+      {"-", Sum, [](double a, double b) { return a - b; }},
+      {"%", Product, [](double a, double b) { return b == 0 ? 0 : a - b * std::trunc(a / b); }},
+      {"*", Product, [](double a, double b) { return a * b; }},
+      {"/", Product, [](double a, double b) { return b == 0 ? 0 : std::trunc(a / b); }},
+  };
+  auto [entry, isNew] = built.try_emplace({sort, size});
+  if (!isNew || size == 0)
+    return entry->second;
+  expressions(sort, size - 1); // Of two equal expressions, the shorter has to come first.
+  addTerms(sort, size);
+  for (const Operator &op : Operators) {
+    if (sort != (op.tightness <= Comparison ? HoleType::Truth : HoleType::Number))
+      continue;
+    for (StringRef operands : sorts)
+      if (op.tightness == Comparison && (!op.needsNumbers || operands == HoleType::Number))
+        combine(op, operands, sort, size);
+    if (op.tightness != Comparison || !op.needsNumbers)
+      combine(op, sort, sort, size);
+  }
+  return entry->second;
+}
+
+void Fillings::addValues(unsigned size) {
+  for (StringRef sort : hole.type.sort.empty() ? ArrayRef(sorts) : ArrayRef(hole.type.sort))
+    for (const Expression &expression : expressions(sort, size)) {
+      // Brackets without a variable are a label.
+      if (hole.role == Hole::Role::Constraint && expression.role >= HoleTerm::Role::Parameter)
+        continue;
+      bool isDecided = hole.role != Hole::Role::Value && expression.role == HoleTerm::Role::Literal;
+      texts[size].push_back({expression.within(hole.tightness),
+                             isDecided && (hole.role == Hole::Role::Branch || expression.values.front() == 0)});
+    }
+}
+
+void Fillings::addAssignments(unsigned size) {
+  bool isStatement = hole.role == Hole::Role::Statement;
+  for (const HoleTerm &place : hole.terms) {
+    if (place.role != HoleTerm::Role::Variable || place.size >= size)
+      continue;
+    if (isStatement && place.type.sort == HoleType::Number && place.size + 1 == size)
+      for (const char *op : {"++", "--"})
+        texts[size].push_back({place.text + op});
+    for (const Expression &value : expressions(place.type.sort, size - 1 - place.size))
+      if (value.text != place.text)
+        texts[size].push_back({place.text + (isStatement ? " = " : " := ") + value.text});
+  }
+}
+
+/// Completes a call with arguments whose sizes add up to `rest`.
+void Fillings::addCalls(const std::string &head, ArrayRef<StringRef> operands, unsigned rest, unsigned size) {
+  if (operands.empty()) {
+    if (rest == 0)
+      texts[size].push_back({head + ")"});
+    return;
+  }
+  size_t most = texts[size].size() + MaxFillingsOfOperator;
+  for (unsigned own = operands.size() == 1 ? rest : 1; own + operands.size() - 1 <= rest; ++own)
+    for (const Expression &argument : expressions(operands.front(), own))
+      if (texts[size].size() < most)
+        addCalls(head + argument.text + (operands.size() > 1 ? ", " : ""), operands.drop_front(), rest - own, size);
+}
+
+void Fillings::addSteps(unsigned size) {
+  for (const HoleStep &step : hole.steps) {
+    if (step.form <= HoleStep::Form::Jump && size == 1) {
+      texts[size].push_back({step.name, step.form == HoleStep::Form::Jump});
+    } else if (step.form == HoleStep::Form::Call) {
+      addCalls(step.name + "(", step.operands, size - 1, size);
+    } else if (step.form == HoleStep::Form::Channel && size > 2) {
+      for (const Expression &value : expressions(step.operands.front(), size - 2)) {
+        texts[size].push_back({step.name + "!" + value.within(Tightness::Word)});
+        if (value.role == HoleTerm::Role::Variable && value.tightness == Tightness::Word)
+          texts[size].push_back({step.name + "?" + value.text});
+      }
+    }
+  }
+}
+
+ArrayRef<Fillings::Text> Fillings::ofSize(unsigned size) {
+  auto [entry, isNew] = texts.try_emplace(size);
+  if (!isNew || size > MaxSize)
+    return entry->second;
+  if (!hole.isStep()) {
+    addValues(size);
+  } else if (size > 0) {
+    addAssignments(size);
+    addSteps(size);
+  } else if (hole.role == Hole::Role::Statement) {
+    entry->second.emplace_back(); // The goals may need no statement here.
+  }
+  return entry->second;
+}
+
+} // namespace tenon

@@ -1,0 +1,184 @@
+//===- FillingJudge.cpp - Whether a filling meets the goals ---------------===//
+
+#include "FillingJudge.h"
+
+#include "RepairAnswers.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What an answer has cost, as StateSpace::work.
+static uint64_t workForFilling(const Answer &answer) {
+  constexpr uint64_t WorkPerUnit = 200;
+  return FillingLookWork / 30 + answer.work / WorkPerUnit;
+}
+
+FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, const Budget &budget)
+    : model(draft.theModel()), settings(settings), budget(budget) {
+  for (const RepairQuestion &question : questionsOf(draft.lowering(), settings)) {
+    if (any_of(questions, [&](const RepairQuestion &other) { return other.asksTheSame(question); }))
+      continue;
+    questions.push_back(question);
+    if (!is_contained(systems, question.system)) {
+      systems.push_back(question.system);
+      numbersOfSystem[question.system] = numbersOf(question.system, draft.lowering());
+    }
+    const SystemModel *data = model.findSystem(question.system);
+    isUnbounded |= data && !whyInfinite(*data).empty();
+    StringRef property = question.property;
+    bool isAboutRuns = question.kind == Goal::Kind::DeadlockFree || question.kind == Goal::Kind::ErrorFree ||
+                       (question.kind == Goal::Kind::Satisfies &&
+                        (property.empty() || model.findDefinition(property) || model.findObserver(property)));
+    aims.push_back({question, isAboutRuns && wantedFor(question) == Verdict::Holds,
+                    numbersOf(question.system, draft.lowering(), isAboutRuns ? property : "")});
+  }
+}
+
+Verdict FillingJudge::wantedFor(const RepairQuestion &question) const {
+  bool isToFail = any_of(model.goals, [&](const Goal &goal) {
+    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
+  });
+  return isToFail ? Verdict::Violated : Verdict::Holds;
+}
+
+bool FillingJudge::hasBadRun(Aim &aim, Lowering &version) {
+  constexpr size_t MaxKnown = 4;
+  std::unique_ptr<StateSpace> space =
+      spaceOf(aim.question.system, version,
+              {aim.question.property, /*showsHidden=*/true, settings.check.meaning.reading, aim.numbers});
+  if (!space)
+    return false;
+  bool isKnown = any_of(aim.known, [&](const BadRun &run) { return goesAsBadly(*space, run); });
+  std::optional<BadRun> run =
+      isKnown ? std::nullopt : findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, FillingLookWork);
+  if (run) {
+    aim.known.insert(aim.known.begin(), *run);
+    aim.known.resize(std::min(aim.known.size(), MaxKnown));
+  }
+  work += space->work;
+  return isKnown || run;
+}
+
+bool FillingJudge::hasBadRun(Lowering &version) {
+  auto failed = find_if(aims, [&](Aim &aim) { return aim.isAboutRuns && hasBadRun(aim, version); });
+  if (failed == aims.end())
+    return false;
+  ++refutations[failed->question.statement()];
+  std::rotate(aims.begin(), failed, failed + 1);
+  return true;
+}
+
+bool FillingJudge::missesOtherGoal(Lowering &version) {
+  // A solver would not keep to the limits of a version.
+  if (isUnbounded)
+    return false;
+  RepairSettings alone = settings;
+  alone.check.jobs = 1;
+  for (const Aim &aim : aims) {
+    if (aim.isAboutRuns)
+      continue;
+    std::optional<Answer> answer = worstResultOf(aim.question, version, alone, /*reviews=*/false, /*certifies=*/false);
+    if (!answer)
+      return true;
+    work += workForFilling(*answer);
+    if (answer->verdict != Verdict::Unknown && answer->verdict != wantedFor(aim.question)) {
+      ++refutations[aim.question.statement()];
+      return true;
+    }
+  }
+  return false;
+}
+
+std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version) const {
+  std::vector<std::unique_ptr<StateSpace>> spaces(systems.size());
+  for (auto [system, space] : zip(systems, spaces))
+    space = spaceOf(system, version,
+                    {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr,
+                     /*showsStores=*/true});
+  return spaces;
+}
+
+void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
+  Behavior behavior = behaviorOf(space, 4 * FillingLookWork, budget);
+  work += space.work;
+  size_t told = flaws.sentences.size();
+  if (behavior.reachesError)
+    flaws.sentences.emplace_back("some runs end in ERROR");
+  if (behavior.deadlock)
+    flaws.sentences.push_back("there is a deadlock after " + describeRun(*behavior.deadlock, *space.labels));
+  for (const std::string &thread : behavior.stuck)
+    flaws.sentences.push_back(thread + " can get stuck while others go on");
+  flaws.faults += flaws.sentences.size() - told;
+
+  // Values do not tell actions apart.
+  std::map<StringRef, bool> canHappen;
+  std::set<StringRef> words;
+  for (LabelId action : make_first_range(space.partners)) {
+    StringRef label = space.labels->text(action), word = wordOfLabel(label);
+    if (space.calls.contains(action) || space.hidden.contains(action))
+      continue;
+    bool isPossible = behavior.possible.contains(action);
+    canHappen[label.take_front(word.end() - label.begin())] |= isPossible;
+    if (isPossible)
+      words.insert(word);
+  }
+  flaws.actions += words.size();
+  if (behavior.isComplete)
+    flaws.dead += behavior.unvisited + count(make_second_range(canHappen), false);
+}
+
+Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
+  Answer all;
+  all.verdict = Verdict::Holds;
+  all.certified = true;
+  // Which default checks there are depends on the filling.
+  for (const RepairQuestion &question : questionsOf(filled.lowering(), settings)) {
+    std::optional<Answer> answer = worstResultOf(question, filled.lowering(), settings, /*reviews=*/true, certifies);
+    work += answer ? workForFilling(*answer) : 0;
+    if (!answer || answer->vacuous || answer->certified == false ||
+        (answer->verdict != Verdict::Unknown && answer->verdict != wantedFor(question))) {
+      ++refutations[question.statement()];
+      all.verdict = Verdict::Violated;
+      return all;
+    }
+    if (answer->verdict == Verdict::Unknown)
+      all.verdict = Verdict::Unknown;
+    if (!answer->certified)
+      all.certified.reset();
+    all.isAfterTranslation |= answer->isAfterTranslation;
+  }
+  if (budget.exceeded() != Budget::Limit::None) {
+    all.verdict = Verdict::Unknown;
+    all.certified.reset();
+  }
+  return all;
+}
+
+Verdict FillingJudge::prove(StringRef text, StringRef file) {
+  constexpr unsigned Seconds = 8;
+  // A solver does not count its work.
+  constexpr uint64_t SolverWork = 10 * FillingLookWork, UndecidedWork = 500 * FillingLookWork;
+  Budget allowance;
+  allowance.inherit(budget);
+  if (isUnbounded)
+    allowance.limitTo(Seconds);
+  else
+    allowance.limitWork(WorkPerMillisecond * 1000 * Seconds);
+  LoadedModel filled(text, file, settings.sema, allowance);
+  Verdict verdict = filled.isGood() ? askAll(filled, /*certifies=*/false).verdict : Verdict::Violated;
+  work += 8 * text.size();
+  if (isUnbounded)
+    work += verdict == Verdict::Unknown ? UndecidedWork : SolverWork;
+  return verdict;
+}
+
+std::string FillingJudge::hardestGoal() const {
+  return refutations.empty() ? "" : std::ranges::max_element(refutations, less_second())->first;
+}
+
+} // namespace tenon

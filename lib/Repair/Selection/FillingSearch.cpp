@@ -1,0 +1,197 @@
+//===- FillingSearch.cpp - The search for the texts of holes --------------===//
+
+#include "FillingSearch.h"
+
+#include "RepairLog.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class FillingSearch {
+public:
+  FillingSearch(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
+      : sketch(sketch), judge(judge), settings(settings), budget(budget), mentions(*sketch.draft) {}
+
+  FillingSearchResult run() {
+    for (; size <= sketch.holes.size() * Fillings::MaxSize && !isOver(); ++size)
+      extend(size);
+    for (const Candidate &candidate : kept) {
+      std::optional<RunDifference> run = result.fillings.empty() ? std::nullopt : differenceOf(kept.front(), candidate);
+      std::string difference;
+      if (run)
+        difference = (run->isOfFirst ? "cannot begin with " : "can begin with ") +
+                     describeRun({false, run->steps}, *settings.sema.labels);
+      if (run || result.fillings.empty())
+        result.fillings.push_back({candidate.texts, candidate.flaws.sentences, difference});
+    }
+    return result;
+  }
+
+private:
+  // These limits are in StateSpace::work, of which a second has some millions.
+  static constexpr uint64_t TotalWork = 100'000'000;
+  static constexpr uint64_t WorkForBetter = 20'000'000; ///< It is spent after the best so far, if that may be beaten.
+  static constexpr uint64_t WorkForRivals = 3'000'000;  ///< It is spent otherwise.
+  static constexpr uint64_t VersionWork = 1000;
+
+  struct Candidate {
+    HoleFilling texts;
+    unsigned size;
+    std::unique_ptr<ModelVersion> version;
+    std::vector<std::unique_ptr<StateSpace>> spaces = {};
+    FillingFlaws flaws = {};
+
+    auto rank() const { return std::pair(flaws.rank(), size); }
+  };
+
+  bool isOver() const {
+    if (isCutShort || judge.work > TotalWork)
+      return true;
+    // If nothing compiles, the model has an error of its own.
+    if (kept.empty())
+      return result.compiled == 0 && judge.work > WorkForRivals;
+    const Candidate &best = kept.front();
+    bool mayBeBeaten = best.size == size || best.flaws.faults + best.flaws.dead > 0;
+    return judge.work - workAtBest > (mayBeBeaten ? WorkForBetter : WorkForRivals);
+  }
+
+  /// Tries all ways to give the remaining holes texts of this size in all.
+  void extend(unsigned rest) {
+    size_t hole = chosen.size();
+    ++judge.work;
+    if (hole == sketch.holes.size())
+      return tryChosen();
+    bool isLast = hole + 1 == sketch.holes.size();
+    size_t reserved =
+        count_if(drop_begin(sketch.holes, hole + 1), [](Fillings &later) { return later.ofSize(0).empty(); });
+    for (unsigned own = isLast ? rest : 0; own + reserved <= rest && !isOver(); ++own)
+      for (const Fillings::Text &text : sketch.holes[hole].ofSize(own)) {
+        if (isOver() || any_of(chosen, [&](const Fillings::Text *earlier) { return isIllFormed.lookup(earlier); }))
+          return;
+        if (isIllFormed.lookup(&text))
+          continue;
+        chosen.push_back(&text);
+        extend(rest - own);
+        chosen.pop_back();
+      }
+  }
+
+  std::unique_ptr<ModelVersion> versionWith(ArrayRef<SourceEdit> edits) {
+    auto version = std::make_unique<ModelVersion>(*sketch.draft, mentions, edits, settings, budget, FillingLookWork);
+    judge.work += VersionWork + version->work;
+    return version;
+  }
+
+  void tryChosen() {
+    std::vector<SourceEdit> edits;
+    for (auto [hole, text] : enumerate(chosen))
+      edits.push_back(sketch.editOfDraft(hole, *text));
+    Candidate candidate{chosen, size, versionWith(edits)};
+    // A text that does not compile in the draft either need not be combined with others again.
+    if (!candidate.version->lowering() && edits.size() > 1)
+      for (auto [text, edit] : zip(chosen, edits))
+        if (!isIllFormed.contains(text))
+          isIllFormed[text] = !versionWith(edit)->lowering();
+    StringRef outcome = look(candidate) ? admit(std::move(candidate)) : "it misses a goal, or does not compile";
+    logRepair([&] {
+      std::string line = "filling";
+      for (const Fillings::Text *text : chosen)
+        line += " `" + text->text + "`";
+      return line + ": " + outcome.str();
+    });
+    budget.progress({.text = std::to_string(++result.tried) + " fillings tried"});
+    isCutShort = budget.exceeded() != Budget::Limit::None;
+  }
+
+  /// Returns whether a short look finds nothing against the goals, and then gives the candidate its flaws.
+  bool look(Candidate &candidate) {
+    Lowering *lowering = candidate.version->lowering();
+    bool passes = lowering && !judge.hasBadRun(*lowering);
+    if (passes)
+      candidate.spaces = judge.spacesOf(*lowering);
+    passes = passes && !judge.missesOtherGoal(*lowering);
+    // Some errors show only in lowering.
+    if (!candidate.version->lowering())
+      return false;
+    ++result.compiled;
+    if (!passes)
+      return false;
+    for (const std::unique_ptr<StateSpace> &space : candidate.spaces)
+      if (space)
+        judge.addFlaws(*space, candidate.flaws);
+    candidate.flaws.dead += count_if(candidate.texts, std::mem_fn(&Fillings::Text::cutsCodeOff));
+    return true;
+  }
+
+  /// `onlyAdds` is told whether the second has more runs than the first, and lacks none of about that length.
+  std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool *onlyAdds = nullptr) {
+    for (auto [one, other] : zip(first.spaces, second.spaces)) {
+      if (!one || !other)
+        continue;
+      std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingLookWork);
+      judge.work += std::min(other->work, 4 * FillingLookWork);
+      if (run && onlyAdds)
+        *onlyAdds = !run->isOfFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
+      if (run)
+        return run;
+    }
+    return std::nullopt;
+  }
+
+  /// Proves and keeps a candidate if it is among the best that differ. Returns what has become of it, for the log.
+  StringRef admit(Candidate candidate) {
+    size_t wanted = std::max(settings.alternatives, 2U), position = kept.size();
+    if (kept.size() == wanted && kept.back().rank() < candidate.rank())
+      return "others are better";
+    std::optional<size_t> twin;
+    for (size_t i = 0; i < kept.size() && !twin; ++i) {
+      bool onlyAdds = false;
+      if (!differenceOf(kept[i], candidate, &onlyAdds))
+        twin = i;
+      if (candidate.rank() < kept[i].rank() || (candidate.rank() == kept[i].rank() && onlyAdds))
+        position = std::min(position, i);
+    }
+    if (twin && kept[*twin].rank() <= candidate.rank())
+      return "it behaves like an earlier one";
+    if (position == wanted)
+      return "others are better";
+    ++result.proofs;
+    Verdict verdict = judge.prove(sketch.textWith(candidate.texts), sketch.file);
+    result.undecided += verdict == Verdict::Unknown;
+    if (verdict != Verdict::Holds)
+      return verdict == Verdict::Unknown ? "it is undecided" : "a goal is missed or vacuous";
+    if (twin || kept.size() == wanted)
+      kept.erase(kept.begin() + static_cast<ptrdiff_t>(twin.value_or(wanted - 1)));
+    kept.insert(kept.begin() + static_cast<ptrdiff_t>(position), std::move(candidate));
+    if (position == 0)
+      workAtBest = judge.work;
+    return position == 0 ? "it is proved, and the best so far" : "it is proved";
+  }
+
+  HoleSketch &sketch;
+  FillingJudge &judge;
+  const RepairSettings &settings;
+  const Budget &budget;
+  Mentions mentions;
+  unsigned size = 0;
+  HoleFilling chosen;
+  DenseMap<const Fillings::Text *, bool> isIllFormed;
+  std::vector<Candidate> kept;
+  uint64_t workAtBest = 0;
+  bool isCutShort = false;
+  FillingSearchResult result;
+};
+
+} // namespace
+
+FillingSearchResult searchFillings(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings,
+                                   const Budget &budget) {
+  return FillingSearch(sketch, judge, settings, budget).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,179 @@
+//===- HoleRepair.cpp - Filling the holes of a model ----------------------===//
+
+#include "tenon/Repair/Selection/HoleRepair.h"
+
+#include "FillingSearch.h"
+
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class HoleRepairer {
+public:
+  HoleRepairer(HoleSketch &sketch, const RepairSettings &settings, const Budget &budget, Answer &result)
+      : sketch(sketch), settings(settings), budget(budget), judge(*sketch.draft, settings, budget), result(result),
+        report(std::get<RepairReport>(result.evidence)) {}
+
+  void run() {
+    if (judge.questions.empty() && sketch.draft->frontend().diagnosticEngine().hasErrors())
+      return sketch.adoptDiagnostics(*sketch.draft, sketch.drafted);
+    if (!checkGoals())
+      return;
+    result.system = join(judge.systems, ", ");
+    result.property = judge.questions.size() == 1 ? judge.questions.front().aim() : "all goals";
+    FillingSearchResult found = searchFillings(sketch, judge, settings, budget);
+    Budget::Limit endedBy = budget.exceeded();
+    report.details = {formatv("{0} fillings tried, {1} checked in full", found.tried, found.proofs)};
+    if (found.fillings.empty())
+      return reportFailure(found, endedBy);
+    if (!certify(found.fillings.front().texts)) {
+      result.reason = "the filled text could not be proved and certified";
+      return;
+    }
+    reportFillings(found.fillings);
+    if (endedBy != Budget::Limit::None)
+      result.notes.push_back(
+          "this is the best filling so far, proved but not certified; the search was cut short, as " +
+          budget.describe(endedBy));
+    else if (!result.certified)
+      result.notes.emplace_back("proved, but the independent check has not covered all goals");
+  }
+
+private:
+  /// Each hole has to be judged by a goal, and may not be a part of what judges.
+  bool checkGoals() {
+    Mentions mentions(*sketch.draft);
+    DiagnosticEngine &diagnostics = sketch.frontend.diagnosticEngine();
+    for (const Fillings &fillings : sketch.holes) {
+      const Hole &hole = fillings.hole;
+      StringRef name = hole.definition->name.name;
+      const StringSet<> &users = mentions.usersOf(name);
+      if (any_of(judge.questions, [&](const RepairQuestion &question) { return users.contains(question.property); }))
+        diagnostics.error(hole.range, "a hole cannot stand in '" + name + "', which a goal uses as its specification")
+            .note("the goals decide how holes are filled, so write out what is meant");
+      else if (none_of(judge.systems, [&](StringRef system) { return users.contains(system); }))
+        diagnostics.error(hole.range, "no goal says how to fill this hole")
+            .note("add a goal about a system that uses '" + name + "'");
+    }
+    return !diagnostics.hasErrors();
+  }
+
+  bool certify(const HoleFilling &filling) {
+    if (budget.exceeded() != Budget::Limit::None)
+      return true;
+    LoadedModel filled(sketch.textWith(filling), sketch.file, settings.sema, budget);
+    Answer all = judge.askAll(filled, /*certifies=*/true);
+    sketch.adoptDiagnostics(filled, filling);
+    if (all.verdict == Verdict::Violated)
+      return false;
+    result.certified = all.certified;
+    result.isAfterTranslation = all.isAfterTranslation;
+    return true;
+  }
+
+  void reportFailure(const FillingSearchResult &found, Budget::Limit endedBy) {
+    if (endedBy != Budget::Limit::None) {
+      result.reason = budget.describe(endedBy);
+    } else if (found.undecided > 0) {
+      result.reason = "some fillings might meet the goals, but none could be proved";
+    } else {
+      result.verdict = Verdict::Violated;
+      report.outcome = "unrepairable";
+      result.reason = "no filling was found that meets the goals";
+      if (std::string goal = judge.hardestGoal(); !goal.empty())
+        report.diagnosis.push_back(formatv(
+            "{0} short fillings were tried, and the goal that ruled out the most is that {1}", found.tried, goal));
+      report.diagnosis.emplace_back("the fault may lie elsewhere, or the text may be too long to find: write out a "
+                                    "part of it, as in `?? && n > 0`");
+    }
+    if (found.compiled == 0 && endedBy == Budget::Limit::None) {
+      Checker(sketch.draft->lowering(), settings.check).run();
+      sketch.adoptDiagnostics(*sketch.draft, sketch.drafted);
+    }
+  }
+
+  static std::string worded(const Fillings::Text *filling) {
+    return filling->text.empty() ? "the empty statement" : "`" + filling->text + "`";
+  }
+
+  RepairReport::Alternative describe(const ProvedFilling &filling) const {
+    RepairReport::Alternative alternative;
+    alternative.source = sketch.textWith(filling.texts);
+    alternative.diff = diffOfFiles(FileChange{sketch.file, sketch.text, alternative.source});
+    alternative.costs = filling.flaws;
+    alternative.kind = "hole";
+    alternative.grounds = {"all goals are met, and nothing but the holes has changed"};
+    if (!filling.difference.empty())
+      alternative.difference = "unlike the first repair, it " + filling.difference;
+    for (auto [fillings, text] : zip(sketch.holes, filling.texts)) {
+      unsigned line = sketch.frontend.sourceManager().FindLineNumber(fillings.hole.range.Start);
+      alternative.lines.push_back(line);
+      alternative.changes.push_back(
+          formatv("in {0}, line {1}, `??` becomes {2}", fillings.hole.definition->name.name, line, worded(text)));
+    }
+    return alternative;
+  }
+
+  void reportFillings(ArrayRef<ProvedFilling> fillings) {
+    for (const ProvedFilling &filling : fillings.take_front(std::max(settings.alternatives, 1U)))
+      report.alternatives.push_back(describe(filling));
+    const RepairReport::Alternative &best = report.alternatives.front();
+    result.verdict = Verdict::Holds;
+    result.reason = "repaired (hole)";
+    report.outcome = "repaired";
+    report.source = best.source;
+    report.diff = best.diff;
+    report.remarks = best.changes;
+    report.costs = best.costs;
+    for (const std::vector<std::string> *sentences : {&best.changes, &best.grounds, &best.costs})
+      append_range(result.notes, *sentences);
+    if (fillings.size() > 1)
+      result.notes.push_back(formatv("the goals allow fillings that behave differently: with {0}, a run {1}",
+                                     join(to_vector(map_range(fillings[1].texts, worded)), " and "),
+                                     fillings[1].difference));
+  }
+
+  HoleSketch &sketch;
+  const RepairSettings &settings;
+  const Budget &budget;
+  FillingJudge judge;
+  Answer &result;
+  RepairReport &report;
+};
+
+} // namespace
+
+std::optional<Answer> fillHoles(Frontend &frontend, RepairSettings settings, const Budget &budget) {
+  Stopwatch watch;
+  HoleSketch sketch(frontend);
+  bool isRead = sketch.read(settings.sema, budget);
+  SetVector<StringRef> definitions;
+  for (const Fillings &fillings : sketch.holes)
+    definitions.insert(fillings.hole.definition->name.name);
+  Answer result;
+  result.kind = CheckKind::Repair;
+  result.property = "all goals";
+  RepairReport &report = result.evidence.emplace<RepairReport>();
+  result.system = report.component = join(definitions, ", ");
+  report.method = repairMethodName(RepairMethod::Best);
+  report.outcome = "unknown";
+  if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
+    result.reason = budget.describe(limit);
+  } else if (isRead) {
+    settings.sema.labels = sketch.draft->theModel().labels;
+    HoleRepairer(sketch, settings, budget, result).run();
+  }
+  result.seconds = watch.seconds();
+  return frontend.diagnosticEngine().hasErrors() ? std::nullopt : std::optional(std::move(result));
+}
+
+} // namespace tenon

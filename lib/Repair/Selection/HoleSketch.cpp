@@ -1,0 +1,202 @@
+//===- HoleSketch.cpp - A text with holes ---------------------------------===//
+
+#include "HoleSketch.h"
+
+#include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Repair/Selection/HoleRepair.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool isAtHole(const Diagnostic &diagnostic) {
+  return diagnostic.severity == Severity::Error && spellingOf(diagnostic.range) == HoleSpelling;
+}
+
+bool hasHoles(Frontend &frontend) {
+  return frontend.format() == InputFormat::Source && !frontend.files().empty() &&
+         any_of(frontend.diagnosticEngine().all(), isAtHole);
+}
+
+/// The parser announces the holes before it reads anything, so a second error at a hole is a real one.
+static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
+  std::vector<SMRange> places;
+  DenseSet<const char *> seen;
+  for (const Diagnostic &diagnostic : diagnostics.takeSince(0))
+    if (isAtHole(diagnostic) && seen.insert(diagnostic.range.Start.getPointer()).second)
+      places.push_back(diagnostic.range);
+    else
+      diagnostics.add(diagnostic);
+  return places;
+}
+
+/// Returns whether the definition around a hole allows it. `hole` is null if it stands for nothing that can be filled.
+static bool checkPlaceOfHole(SMRange place, const Hole *hole, Frontend &frontend) {
+  const ast::Definition *around = nullptr;
+  for (const ast::Definition *definition : frontend.files().back().definitions)
+    if (StringRef text = spellingOf(definition->range);
+        text.begin() <= place.Start.getPointer() && place.End.getPointer() <= text.end())
+      around = definition;
+  const auto *process = dyn_cast_or_null<ast::ProcessDefinition>(around);
+  DiagnosticEngine &diagnostics = frontend.diagnosticEngine();
+  if (!around)
+    diagnostics.error(place, "a hole cannot stand in an included file")
+        .note("move this definition into the file that you repair");
+  else if (around->given)
+    diagnostics.error(place, "a hole cannot stand in a `given` definition")
+        .note("a repair never changes what is given; remove that word, or write out what is meant");
+  else if (isa<ast::GoalDefinition, ast::InvariantDefinition, ast::FormulaDefinition, ast::FluentDefinition,
+               ast::ProgressDefinition>(around) ||
+           (process && (process->modifiers.property || process->modifiers.observer)))
+    diagnostics.error(place, "a hole cannot stand in a property or a goal")
+        .note("these decide how holes are filled, so write out what is meant");
+  else if (!hole)
+    diagnostics.error(place, "a hole cannot stand here")
+        .note("`??` stands for a condition, a value or one simple statement of a component, outside of types and "
+              "`assert`, or for a guard or an index of a process");
+  else
+    return true;
+  return false;
+}
+
+HoleSketch::HoleSketch(Frontend &frontend) : frontend(frontend) {
+  const MemoryBuffer &buffer = *frontend.sourceManager().getMemoryBuffer(frontend.files().back().bufferId);
+  text = buffer.getBuffer();
+  file = buffer.getBufferIdentifier();
+}
+
+bool HoleSketch::read(const SemaOptions &options, const Budget &budget) {
+  return locate(options) && makeDraft(options, budget);
+}
+
+bool HoleSketch::locate(SemaOptions options) {
+  constexpr size_t MaxHoles = 32;
+  DiagnosticEngine &diagnostics = frontend.diagnosticEngine();
+  std::vector<SMRange> places = takeHoles(diagnostics);
+  if (places.size() > MaxHoles)
+    diagnostics.error(places[MaxHoles], "a file can have at most " + Twine(MaxHoles) + " holes")
+        .note("each hole multiplies the search, so write out those that you know");
+  if (diagnostics.hasErrors())
+    return false;
+  // Constants, ranges and sets have their values without the rest of the model.
+  std::vector<const ast::Definition *> definitions;
+  std::deque<ast::SourceFile> files = frontend.files();
+  for (ast::SourceFile &source : files) {
+    append_range(definitions, source.definitions);
+    erase_if(source.definitions, [](const ast::Definition *definition) {
+      return !isa<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>(definition);
+    });
+  }
+  NamedValues values;
+  options.values = &values;
+  DiagnosticEngine ignored(frontend.sourceManager());
+  analyze(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, ignored);
+  std::vector<Hole> found = findHoles({text, definitions, values.constants, values.sets});
+  for (SMRange place : places) {
+    auto hole = find_if(found, [&](const Hole &one) { return one.range.Start == place.Start; });
+    if (checkPlaceOfHole(place, hole == found.end() ? nullptr : &*hole, frontend))
+      holes.emplace_back(*hole);
+  }
+  return !diagnostics.hasErrors();
+}
+
+/// Begins with the shortest texts, and takes another for one hole at a time if that leaves fewer errors.
+bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
+  constexpr size_t MaxTries = 40, LargestTried = 3;
+  std::vector<std::vector<const Fillings::Text *>> tries;
+  for (Fillings &fillings : holes) {
+    std::vector<const Fillings::Text *> &own = tries.emplace_back();
+    for (unsigned size = 0; size <= LargestTried; ++size)
+      for (const Fillings::Text &one : fillings.ofSize(size).take_front(MaxTries))
+        own.push_back(&one);
+    if (own.empty()) {
+      frontend.diagnosticEngine()
+          .error(fillings.hole.range, "nothing that is in scope fits this hole")
+          .note("declare a variable for it, or write a record with a hole for each field, as in `{??, ??}`");
+      return false;
+    }
+    drafted.push_back(own.front());
+  }
+  // Sema may stop at the first error of a statement, so it is progress if that error comes later.
+  auto badness = [&](LoadedModel &loaded, const HoleFilling &filling) {
+    const DiagnosticEngine &found = loaded.frontend().diagnosticEngine();
+    const SourceMgr &sources = found.sourceManager();
+    std::vector<ptrdiff_t> rests;
+    for (const Diagnostic &one : found.all())
+      if (one.severity == Severity::Error &&
+          sources.FindBufferContainingLoc(one.range.Start) == sources.getMainFileID())
+        rests.push_back(text.end() - originOf(one.range.Start, sources, filling).getPointer());
+    return std::pair(found.errorCount(), rests);
+  };
+  draft = std::make_unique<LoadedModel>(textWith(drafted), file, options, budget);
+  for (auto [hole, own] : enumerate(tries))
+    for (size_t next = 1; next < own.size() && !draft->isGood(); ++next) {
+      if (budget.exceeded() != Budget::Limit::None)
+        return false;
+      HoleFilling other = drafted;
+      other[hole] = own[next];
+      auto loaded = std::make_unique<LoadedModel>(textWith(other), file, options, budget);
+      if (badness(*loaded, other) < badness(*draft, drafted)) {
+        draft = std::move(loaded);
+        drafted = other;
+      }
+    }
+  if (!draft->isGood())
+    adoptDiagnostics(*draft, drafted);
+  return draft->isGood();
+}
+
+/// Where the text of a hole begins in the filled text.
+size_t HoleSketch::offsetOf(size_t hole, const HoleFilling &filling) const {
+  size_t offset = holes[hole].hole.range.Start.getPointer() - text.begin();
+  for (const Fillings::Text *earlier : ArrayRef(filling).take_front(hole))
+    offset = offset + earlier->text.size() - HoleSpelling.size();
+  return offset;
+}
+
+std::string HoleSketch::textWith(const HoleFilling &filling) const {
+  std::string filled = text.str();
+  for (auto [hole, one] : enumerate(filling))
+    filled.replace(offsetOf(hole, filling), HoleSpelling.size(), one->text);
+  return filled;
+}
+
+SourceEdit HoleSketch::editOfDraft(size_t hole, const Fillings::Text &other) const {
+  return {offsetOf(hole, drafted), drafted[hole]->text.size(), other.text};
+}
+
+/// Both texts include the same files in the same order. A place in an imported file has no counterpart.
+SMLoc HoleSketch::originOf(SMLoc place, const SourceMgr &filled, const HoleFilling &filling) const {
+  unsigned id = filled.FindBufferContainingLoc(place);
+  if (id == 0 || id > frontend.sourceManager().getNumBuffers())
+    return {};
+  size_t offset = place.getPointer() - filled.getMemoryBuffer(id)->getBufferStart();
+  for (size_t hole = id == filled.getMainFileID() ? holes.size() : 0; hole-- > 0;) {
+    size_t begin = offsetOf(hole, filling), end = begin + filling[hole]->text.size();
+    SMRange range = holes[hole].hole.range;
+    if (offset >= begin)
+      return offset < end ? range.Start : SMLoc::getFromPointer(range.End.getPointer() + (offset - end));
+  }
+  return SMLoc::getFromPointer(frontend.sourceManager().getMemoryBuffer(id)->getBuffer().substr(offset).data());
+}
+
+void HoleSketch::adoptDiagnostics(LoadedModel &filled, const HoleFilling &filling) {
+  const DiagnosticEngine &found = filled.frontend().diagnosticEngine();
+  auto relocate = [&](Diagnostic &diagnostic) {
+    diagnostic.range = {originOf(diagnostic.range.Start, found.sourceManager(), filling),
+                        originOf(diagnostic.range.End, found.sourceManager(), filling)};
+  };
+  frontend.diagnosticEngine().takeSince(0); // The parser has had the same warnings for both texts.
+  for (Diagnostic diagnostic : found.all()) {
+    // Beside an error, a warning may be about a text that only the draft has.
+    if (found.hasErrors() && diagnostic.severity != Severity::Error)
+      continue;
+    relocate(diagnostic);
+    for_each(diagnostic.notes, relocate);
+    frontend.diagnosticEngine().add(diagnostic);
+  }
+}
+
+} // namespace tenon
