@@ -110,11 +110,11 @@ private:
           offering.insert(other.choice);
       for (const Outline::Row &other : partner.rows)
         if (offering.contains(other.choice) && other.steps.front().isSimple && !isAlike(other))
-          borrow(row, at, system[other.steps.front()], nameOf(partner.definition));
+          borrow(row, at, system[other.steps.front()]);
     }
   }
 
-  void borrow(const Outline::Row &row, size_t at, const StepForm &theirs, StringRef partner) {
+  void borrow(const Outline::Row &row, size_t at, const StepForm &theirs) {
     const Outline::Step &step = row.steps[at];
     StringRef rest = between(step.text.begin(), row.alternative->range.End.getPointer());
     for (const auto &[key, state] : vocabulary.statesIn(step.scope)) {
@@ -126,9 +126,6 @@ private:
       if (at > 0)
         made.probe = insertion(row, at, ProbeAction);
       made.familiarity = 1;
-      made.actions = {theirs.word.str()};
-      made.claim = RepairKind::Slip;
-      made.evidence = cat(partner, " has the alternative ", quote(theirs.text()));
     }
   }
 

@@ -32,6 +32,7 @@ private:
       replace(EditKind::Sibling, spellingOf(channel.capacity->range), shiftedByOne(*channel.capacity, 1), all);
     else
       replace(EditKind::Sibling, all.take_back(0), " buffer 1", all);
+    edits.back().claim = RepairKind::Synchronization;
   }
 
   void editRelabel(const ast::RelabelClause &clause) {

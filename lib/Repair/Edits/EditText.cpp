@@ -85,6 +85,13 @@ const CodeKeys::Entry &CodeKeys::lookUp(StringRef text) {
   return entry;
 }
 
+std::string CodeKeys::of(const ModelEdit &edit) {
+  std::string key;
+  for (const SourceEdit &change : edit.changes)
+    key += cat(std::to_string(change.offset), "+", std::to_string(change.length), ":", of(change.text));
+  return key;
+}
+
 std::string placeIn(const Outline::Row &row, size_t at) {
   return row.steps.size() == 1       ? ""
          : at + 1 < row.steps.size() ? " before " + quote(row.steps[at].text)

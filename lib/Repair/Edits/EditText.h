@@ -62,6 +62,8 @@ public:
   };
 
   llvm::StringRef of(llvm::StringRef text) { return lookUp(text).key; }
+  /// The result is equal for edits that write the same code to the same places.
+  std::string of(const ModelEdit &edit);
   Size sizeOf(llvm::StringRef text) { return lookUp(text).size; }
   bool areSame(llvm::StringRef one, llvm::StringRef other) { return of(one) == of(other); }
 

@@ -2,6 +2,7 @@
 
 #include "Effects.h"
 
+#include "Contents.h"
 #include "EditText.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -54,6 +55,8 @@ public:
   void visit(const ast::Statement *statement) {
     if (!statement)
       return;
+    ++found.statements;
+    exits += isa<ast::JumpStatement, ast::ReturnStatement>(statement);
     if (const auto *simple = dyn_cast<ast::StepStatement>(statement)) {
       visit(simple->step);
     } else if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
@@ -90,11 +93,10 @@ public:
       found.waits = true;
       visit(idle->marked);
     } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
-      // The language defines the statement by these two calls.
       ArrayRef<ast::LabelPart> lock = locked->lock ? locked->lock->parts : ArrayRef<ast::LabelPart>();
-      callOperation(lock, "lock");
+      callOperation(lock, MutexLock);
       visit(locked->body);
-      callOperation(lock, "unlock");
+      callOperation(lock, MutexUnlock);
     }
   }
 
@@ -160,10 +162,11 @@ private:
     if (loop.initial)
       visit(*loop.initial);
     bool dependsOnOthers = visitsShared(loop.condition);
-    size_t stores = found.stores.size();
+    size_t stores = found.stores.size(), earlierExits = exits;
     visit(loop.body);
     if (loop.step)
       visit(*loop.step);
+    found.isEndless |= exits == earlierExits && isEndlessLoop(loop);
     // A loop that stores nothing is left when another thread has done something.
     found.waits |= dependsOnOthers && found.stores.size() == stores;
   }
@@ -222,6 +225,7 @@ private:
       return callOperation(callee.parts.drop_back(), name);
     visitIndices(callee.parts);
     SaveAndRestore inner(prefix, prefixFor(callee.parts.drop_back()));
+    found.callsFunction = true;
     callers.push_back(function);
     visit(function->body);
     callers.pop_back();
@@ -245,7 +249,7 @@ private:
   const ast::Definition &owner;
   std::vector<const ast::FunctionStatement *> callers;
   std::string prefix; ///< The calls within a function get the prefix with which it was called.
-  size_t sharedReads = 0;
+  size_t sharedReads = 0, exits = 0;
   bool isInLoop = false;
 };
 

@@ -14,6 +14,9 @@
 
 namespace tenon {
 
+/// The language gives these operations to a mutex, and `synchronized` calls them.
+constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
+
 /// A call of an operation, or a use of a `shared mutex`.
 struct OperationCall {
   std::string prefix;   ///< It selects the provider, as `cond[i].` does. It has no white space.
@@ -34,6 +37,9 @@ struct Effects {
   bool waits = false;        ///< It may wait for a message, a partner or a shared variable. Calls do not count here.
   bool asserts = false;
   bool jumps = false; ///< A `return`, `break` or `continue` may leave it.
+  bool callsFunction = false;
+  bool isEndless = false; ///< It has a loop that nothing ends.
+  size_t statements = 0;  ///< It consists of so many.
 
   /// Whether another thread could notice it, or change its course.
   bool isShared() const { return readsShared || writesShared || communicates || !calls.empty(); }

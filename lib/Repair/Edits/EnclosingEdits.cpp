@@ -81,6 +81,7 @@ private:
     ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
                           {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
     made.familiarity = isOneStore ? 1 : 0;
+    made.claim = isOneStore ? RepairKind::Synchronization : RepairKind::Guess;
   }
 
   /// These pairs of steps could go around others. They are found by their keys.

@@ -66,13 +66,9 @@ static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, cons
     sorted.emplace(precedenceOf(edit, system), &edit);
   std::vector<ModelEdit> distinct;
   StringSet<> seen;
-  for (ModelEdit *edit : make_second_range(sorted)) {
-    std::string key;
-    for (const SourceEdit &change : edit->changes)
-      key += cat(std::to_string(change.offset), "+", std::to_string(change.length), ":", system.keys.of(change.text));
-    if (seen.insert(key).second)
+  for (ModelEdit *edit : make_second_range(sorted))
+    if (seen.insert(system.keys.of(*edit)).second)
       distinct.push_back(std::move(*edit));
-  }
   return distinct;
 }
 

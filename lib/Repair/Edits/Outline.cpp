@@ -4,6 +4,7 @@
 
 #include "Contents.h"
 #include "EditText.h"
+#include "Effects.h"
 #include "SparedTests.h"
 
 using namespace llvm;
@@ -74,8 +75,9 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
     locals = component->locals;
     extension = component->extension;
     ArrayRef<const ast::Statement *> items = component->items;
-    auto isHead = [](const ast::Statement *item) {
-      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && Contents(item).calls.empty());
+    auto isHead = [&](const ast::Statement *item) {
+      return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && Contents(item).calls.empty() &&
+                                                   !EffectFinder(system).of(*item, definition).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
@@ -211,10 +213,8 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
       for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause)) {
         for (const ast::LabelElement *label : {one->newLabel, one->oldLabel})
           add(label, inner);
-        if (one->isForall())
-          continue;
-        relabelClauses.push_back(one);
-        relabels.emplace_back(spellingOf(one->newLabel->range), spellingOf(one->oldLabel->range));
+        if (!one->isForall())
+          relabelClauses.push_back(one);
       }
     }
     subject = body->range;
@@ -263,10 +263,8 @@ void Outline::add(const ast::SimpleStatement &step, const Scope &scope) {
   for (const ast::LabelElement *label : {step.target, step.place})
     add(label, inner);
   add(step.value, scope);
-  if (step.kind == ast::SimpleStatement::Kind::Call) {
-    callees.push_back(spellingOf(step.target->range));
+  if (step.kind == ast::SimpleStatement::Kind::Call)
     calledLabels.push_back(step.target);
-  }
   for (const ast::Expr *argument : step.arguments)
     add(argument, scope);
 }
@@ -287,8 +285,6 @@ void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
     expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
     addBody(branch.body, scope);
     for (const ast::Statement *way : {branch.body, conditional.otherwise}) {
-      if (way)
-        tested.emplace_back(spellingOf(branch.condition->range), spellingOf(way->range));
       if (way && !asserts)
         branches.emplace_back(spellingOf(conditional.range), spellingOf(way->range));
     }

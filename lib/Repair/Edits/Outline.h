@@ -81,11 +81,8 @@ struct Outline {
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches; ///< Of each `if`: all of it, and one way.
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> relabels; ///< Each has the new and the old label.
-  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> tested;   ///< Each has the condition of an `if`, and a way.
-  std::vector<llvm::StringRef> callees;                   ///< Of each call, with the prefixes: `cond[i].signal`.
-  std::vector<const ast::LabelElement *> calledLabels;    ///< The nodes of `callees`.
-  std::vector<const ast::RelabelClause *> relabelClauses; ///< The nodes of `relabels`.
+  std::vector<const ast::LabelElement *> calledLabels;    ///< Of each call, with the prefixes: `cond[i].signal`.
+  std::vector<const ast::RelabelClause *> relabelClauses; ///< Each has a new and an old label.
 
 private:
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);

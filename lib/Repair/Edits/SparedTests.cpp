@@ -112,7 +112,7 @@ public:
 private:
   struct Test {
     StringRef text;
-    bool mayBeEnclosed = false; ///< It still works inside of `atomic` or a lock, which a mark need not.
+    bool mayBeEnclosed = false; ///< It still works inside of `atomic`, which a mark need not.
   };
 
   bool callsOnlyAssertions(const ast::Statement &statement, const Outline &caller) const {
@@ -159,7 +159,8 @@ private:
     // A test may change places with its neighbor, or go with the block that it is in.
     if (edit.kind == EditKind::Exchange || (edit.kind == EditKind::Move && !system.keys.areSame(old, test.text)))
       return false;
-    bool isKept = test.mayBeEnclosed && system.keys.of(change.text).contains(system.keys.of(test.text));
+    bool isLock = is_contained({EditKind::Bracket, EditKind::Enclose, EditKind::NewLock}, edit.kind);
+    bool isKept = (test.mayBeEnclosed || isLock) && system.keys.of(change.text).contains(system.keys.of(test.text));
     bool isAvoidable = !edit.condition.empty() || edit.kind == EditKind::Offer;
     return !isKept || isAvoidable;
   }

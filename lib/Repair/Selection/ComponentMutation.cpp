@@ -22,9 +22,9 @@ static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
     return 2;
   if (isComponent)
     return 3;
-  return kind == Exchange                                                                     ? 1
-         : is_contained({Insert, Enclose, Bracket, Reshape, AtomicStore, Join, Mirror}, kind) ? 2
-                                                                                              : 3;
+  return kind == Exchange                                                                              ? 1
+         : is_contained({Insert, Partner, Enclose, Bracket, Reshape, AtomicStore, Join, Mirror}, kind) ? 2
+                                                                                                       : 3;
 }
 
 Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, const RepairQuestion &question,

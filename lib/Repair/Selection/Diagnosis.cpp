@@ -325,38 +325,4 @@ std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &
   return sentences;
 }
 
-//===----------------------------------------------------------------------===//
-// Vacuous goals
-//===----------------------------------------------------------------------===//
-
-bool watchesUnknownAction(const RepairQuestion &question, Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  const SystemModel *data = model.findSystem(question.system);
-  std::vector<LabelId> watched;
-  if (const ObserverModel *observer = model.findObserver(question.property); observer && data) {
-    if (auto bound = bindObserver(*observer, *data, model, lowering.theDiagnostics()))
-      watched = bound->alphabet;
-  } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
-    collectLabels(model, *assertion->formula, watched);
-  } else if (std::optional<DefinitionRef> definition = model.findDefinition(question.property)) {
-    if (LtsRef property = lowering.lts(*definition))
-      append_range(watched, labelsDoneBy(*property, /*isProperty=*/true));
-  }
-  for (const ProgressTest *test : model.findProgressTests(question.property))
-    append_range(watched, concat<const LabelId>(test->condition, test->labels));
-  DenseSet<LabelId> done, channels;
-  for (const Participant &who : participantsOf(question.system, lowering))
-    for (const Participant::Part &part : who.parts) {
-      if (part.isDone && !who.isProperty)
-        done.insert(part.label);
-      else if (part.isDone)
-        watched.push_back(part.label);
-      if (part.isChannel)
-        channels.insert(part.label);
-    }
-  return any_of(watched, [&](LabelId label) {
-    return !done.contains(label) && !done.contains(withoutValue(label, channels, *model.labels));
-  });
-}
-
 } // namespace tenon

@@ -14,10 +14,6 @@ namespace tenon {
 std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &violation, Lowering &lowering,
                                   const RepairSettings &settings);
 
-/// Whether the question watches an action that no process or component of its system has a step for. Only then can a
-/// misspelt or missing name be why it is vacuous.
-bool watchesUnknownAction(const RepairQuestion &question, Lowering &lowering);
-
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_DIAGNOSIS_H

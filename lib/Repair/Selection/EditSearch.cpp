@@ -25,8 +25,8 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, depth, unmended, flaws, distance, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, depth, unmended, flaws, distance, notes, look.work);
+  auto &[outcome, loses, harms, needsClaim, depth, unmended, flaws, distance, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, needsClaim, depth, unmended, flaws, distance, notes, look.work);
 }
 
 class EditSearch {
@@ -40,12 +40,10 @@ public:
     unchanged.repair.text = original.text();
     // A part of the work is kept for further edits.
     expand(unchanged, original, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
-    for (unsigned edits = 2; edits <= options.maxEdits && canWin(edits * (weightOf({}) + 1) - 1); ++edits)
-      for (std::vector<Revision> parents = promising(edits - 1); const Revision &parent : parents) {
-        LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay);
-        if (base.isGood() && canWin(weightAfter(parent, weightOf({}))) && mayGoOn(options.maxWork))
-          expand(parent, base, judge.work + (options.maxWork - judge.work) / 2);
-      }
+    if (options.maxEdits > 1 && (!leader || leader->isGuess()))
+      goOnFrom(halfSynchronized());
+    for (unsigned edits = 2; edits <= options.maxEdits && canGuessWin(edits * (weightOf({}) + 1) - 1); ++edits)
+      goOnFrom(promising(edits - 1));
     std::vector<Revision *> best = proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/true);
     if (best.empty() && options.takesTrivial)
       best = proveBest(1, /*counts=*/false, /*isPatient=*/false);
@@ -68,9 +66,22 @@ private:
   static constexpr size_t SliceSize = 24, BatchSize = 16 * SliceSize;
 
   bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
-  bool canWin(unsigned weight) const { return !leader || weight <= leader->weight; }
+  bool canGuessWin(unsigned weight) const {
+    return settings.allowsGuess && (!leader || (leader->isGuess() && weight <= leader->weight));
+  }
 
-  static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Operand, EditKind::NextState};
+  void goOnFrom(const std::vector<Revision> &parents) {
+    for (const Revision &parent : parents) {
+      bool canWin = parent.isGuess() ? canGuessWin(weightAfter(parent, weightOf({}))) : !leader || leader->isGuess();
+      if (!canWin || !mayGoOn(options.maxWork))
+        continue;
+      if (LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay); base.isGood())
+        expand(parent, base, judge.work + (options.maxWork - judge.work) / (parent.isGuess() ? 2 : 8));
+    }
+  }
+
+  static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Partner, EditKind::Operand,
+                                        EditKind::NextState};
   static constexpr EditKind Moving[] = {EditKind::Exchange, EditKind::Move, EditKind::Enclose, EditKind::Bracket,
                                         EditKind::Copy};
 
@@ -88,7 +99,12 @@ private:
     // An earlier edit may have moved the line.
     if (!child.repair.changes.empty() && line > child.repair.changes.front().line)
       line = std::max<size_t>(child.repair.changes.front().line, line + original.text().count('\n') - text.count('\n'));
-    child.repair.changes.push_back({edit.definition.str(), edit.description, line, edit.condition});
+    child.repair.changes.push_back({edit.definition.str(), edit.description, line, edit.condition, edit.kind});
+    child.repair.kind = edit.claim;
+    child.evidence = edit.evidence;
+    child.exempt = parent.exempt;
+    append_range(child.exempt, edit.actions);
+    child.extent = parent.extent + edit.extent;
     child.changed = parent.changed;
     for (StringRef name : changed.keys())
       child.changed.insert(name);
@@ -151,13 +167,13 @@ private:
     return looks;
   }
 
-  /// Whether there is little to gain from edits of this weight. A heavier edit can only win by the first two keys.
-  bool isSatisfied(unsigned weight) {
+  /// Whether there is little to gain from edits of this weight, with or without a claim.
+  bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || options.alternatives == std::numeric_limits<unsigned>::max())
       return false;
-    bool mayBeBeaten = weight <= leader->weight || leader->unmended > 0 || (leader->flaws > 0 && weight <= SmallWeight);
-    if (mayBeBeaten)
-      return judge.work > options.maxWork / (weight <= leader->weight ? 3 : 5);
+    bool isAsGood = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
+    if (isAsGood || leader->unmended > 0 || (leader->flaws > 0 && weight <= SmallWeight))
+      return judge.work > options.maxWork / (isAsGood && weight <= leader->weight ? 3 : 5);
     // A large edit is no better for hiding a flaw that nobody has asked about.
     return judge.work > options.maxWork / 10 || leader->flaws > 0 ||
            proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/false).size() == options.alternatives;
@@ -169,12 +185,29 @@ private:
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
     };
+    // Only a synchronization can consist of two edits. Within one thread, they have to mend the same mistake twice, or
+    // else the second may only make up for the first.
+    if (!parent.isGuess()) {
+      const FoundRepair::Change &first = parent.repair.changes.front();
+      leaveOut("it does not complete the synchronization", [&](const ModelEdit &edit) {
+        return edit.claim != RepairKind::Synchronization ||
+               (edit.definition == first.definition && edit.kind != first.kind);
+      });
+      return edits;
+    }
     // What has passed with a new fault may only lack an `unlock()` on some way out.
     if (parent.outcome >= Outcome::Passes)
       leaveOut("a text that passes gets only another call in the same definition", [&](const ModelEdit &edit) {
-        return edit.kind != EditKind::Insert || !StringRef(edit.changes.front().text).contains("()") ||
+        return edit.kind != EditKind::Insert || edit.claim != RepairKind::Synchronization ||
                edit.definition != parent.repair.changes.back().definition;
       });
+    if (!parent.repair.changes.empty() || !judge.canVouch())
+      for (ModelEdit &edit : edits)
+        edit.claim = RepairKind::Guess;
+    // The smallest guesses are tried anyway, since they can make a slip doubtful.
+    if (!settings.allowsGuess)
+      leaveOut("it would be a guess",
+               [](const ModelEdit &edit) { return edit.claim == RepairKind::Guess && edit.weight() >= SmallWeight; });
     if (parent.repair.changes.empty())
       return edits;
     // Two large edits, or two that add something, are no slip but another design. With a second edit, one of values can
@@ -184,7 +217,7 @@ private:
              (parent.has(Adding) && is_contained(Adding, edit.kind));
     });
     leaveOut("the best repair so far is lighter",
-             [&](const ModelEdit &edit) { return !canWin(weightAfter(parent, edit.weight())); });
+             [&](const ModelEdit &edit) { return !canGuessWin(weightAfter(parent, edit.weight())); });
     return edits;
   }
 
@@ -195,18 +228,30 @@ private:
     Mentions mentions(base);
     std::vector<ModelEdit> edits = candidatesFor(parent, base, mentions);
     logCandidates(edits);
-    std::ranges::stable_sort(edits, {}, &ModelEdit::weight);
+    // There are few synchronizations, and one of any weight beats all guesses.
+    auto turnOf = [](const ModelEdit &edit) {
+      return std::pair(edit.claim != RepairKind::Synchronization, edit.weight());
+    };
+    std::ranges::stable_sort(edits, {}, turnOf);
     ArrayRef<ModelEdit> rest = edits;
+    bool hasTriedAll = true;
     // The batches grow, so that a search whose looks are dear stops in time.
-    for (size_t size = 2 * SliceSize;
-         !rest.empty() && mayGoOn(limit) && !isSatisfied(weightAfter(parent, rest.front().weight()));) {
+    for (size_t size = 2 * SliceSize; !rest.empty() && mayGoOn(limit);) {
+      unsigned weight = weightAfter(parent, rest.front().weight());
+      bool wantsGuesses = !isSatisfied(weight, /*isGuess=*/true);
+      bool wantsClaims = wantsGuesses || (judge.canVouch() && !isSatisfied(weight, /*isGuess=*/false));
       std::vector<const ModelEdit *> batch;
-      for (unsigned weight = rest.front().weight();
-           !rest.empty() && rest.front().weight() == weight && batch.size() < size; rest = rest.drop_front())
-        if (judge.canHelp(rest.front()))
-          batch.push_back(&rest.front());
-        else
+      for (auto turn = turnOf(rest.front()); !rest.empty() && turnOf(rest.front()) == turn && batch.size() < size;
+           rest = rest.drop_front()) {
+        bool isWanted = rest.front().claim == RepairKind::Guess ? wantsGuesses : wantsClaims;
+        hasTriedAll &= isWanted;
+        if (!isWanted)
+          logUntried(rest.front(), base.text(), "a repair is in hand, and little is to be gained");
+        else if (!judge.canHelp(rest.front()))
           logUntried(rest.front(), base.text(), "the counterexample does not come to this place");
+        else
+          batch.push_back(&rest.front());
+      }
       uint64_t before = judge.work;
       std::vector<Look> looks = lookAt(batch, parent, base, mentions);
       if (isRepairLogged() && budget.exceeded() != Budget::Limit::None)
@@ -219,11 +264,8 @@ private:
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
     }
-    if (isRepairLogged())
-      logUntried(rest, base.text(),
-                 mayGoOn(limit) ? "a repair is in hand, and little is to be gained"
-                                : "the work or the budget has run out");
-    result.triedAll |= isFirst && rest.empty();
+    logUntried(rest, base.text(), "the work or the budget has run out");
+    result.triedAll |= isFirst && hasTriedAll && rest.empty();
   }
 
   void keep(const Revision &parent, const ModelEdit &edit, const Look &look, const StringSet<> &changed) {
@@ -241,7 +283,8 @@ private:
     Revision revision = assessed();
     if (parent.repair.changes.empty())
       result.suspects.insert(revision.repair.changes.front().line);
-    if (revision.outcome == Outcome::Passes || (edit.weight() <= SmallWeight && !edit.changesValues))
+    if (revision.outcome == Outcome::Passes || edit.claim == RepairKind::Synchronization ||
+        (edit.weight() <= SmallWeight && !edit.changesValues))
       revisions.push_back(std::move(revision));
   }
 
@@ -256,6 +299,14 @@ private:
     return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
              return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
                     all_of(part.repair.changes, isAmong);
+           });
+  }
+
+  /// The evidence for a slip says little if a smaller edit does as well.
+  bool isDoubtfulSlip(const Revision &revision) const {
+    return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
+             return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
+                    std::pair(other.unmended, other.flaws) <= std::pair(revision.unmended, revision.flaws);
            });
   }
 
@@ -275,10 +326,19 @@ private:
     for (uint64_t limit = judge.work + options.maxWork / 4; !open.empty() && best.size() < wanted;) {
       auto first = std::ranges::min_element(open, {}, &Revision::rank);
       Revision &revision = **first;
+      if (!revision.isGuess() && revision.repair.grounds.empty()) {
+        // What gives up too much is a guess, whatever it keeps.
+        if (counts && !isDoubtfulSlip(revision))
+          judge.vouch(revision);
+        else
+          revision.repair.kind = RepairKind::Guess;
+        logRepair([&] { return "claim checked: " + describeRevision(revision); });
+        continue;
+      }
       bool isDue = revision.outcome == Outcome::Passes ||
                    (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
       bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(limit) : revision.outcome == Outcome::Proved) &&
-                      !hasNeedlessEdit(revision) &&
+                      (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
                       all_of(best, [&](const Revision *better) { return differ(better, &revision); });
       if (isWanted && isDue) {
         ++result.proved;
@@ -328,6 +388,19 @@ private:
       });
   }
 
+  /// These few synchronizations get furthest past the failure, so that a second one may complete them.
+  std::vector<Revision> halfSynchronized() const {
+    constexpr size_t MaxParents = 4;
+    std::vector<const Revision *> failing;
+    for (const Revision &revision : revisions)
+      if (revision.repair.kind == RepairKind::Synchronization && revision.outcome == Outcome::FailsLater)
+        failing.push_back(&revision);
+    std::ranges::stable_sort(failing, {}, [](const Revision *one) { return std::pair(~one->depth, one->weight); });
+    std::vector<Revision> parents;
+    append_range(parents, make_pointee_range(ArrayRef(failing).take_front(MaxParents)));
+    return parents;
+  }
+
   /// These few texts with so many edits come closest: those that pass with moved steps but have a new fault, and of
   /// those that have given nothing up, the ones whose conditions were found, that fail latest, or that have changed
   /// least.
@@ -336,8 +409,8 @@ private:
     std::vector<Revision *> harmful, failing;
     for (Revision &revision : revisions)
       if (revision.kinds.size() == edits && !revision.changesValues &&
-          (edits == 1 || !revision.has({EditKind::Insert, EditKind::Borrow, EditKind::Remove}))) {
-        if (revision.outcome == Outcome::FailsLater)
+          (edits == 1 || !revision.has({EditKind::Insert, EditKind::Partner, EditKind::Borrow, EditKind::Remove}))) {
+        if (revision.outcome == Outcome::FailsLater && (edits > 1 || revision.weight <= SmallWeight))
           failing.push_back(&revision);
         else if (revision.outcome >= Outcome::Passes && revision.harms && revision.has(Moving))
           harmful.push_back(&revision);
@@ -350,13 +423,14 @@ private:
         return true;
       judge.weigh(*revision);
       logRepair([&] { return "weighed for a further edit: " + describeRevision(*revision); });
-      return revision->loses;
+      revision->repair.kind = RepairKind::Guess;
+      return revision->loses || revision->needsClaim;
     });
     std::vector<Revision> parents;
     auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
       std::ranges::stable_sort(from, {}, key);
       for (size_t i = 0; i < count && !from.empty(); ++i, from.erase(from.begin()))
-        parents.push_back(*from.front());
+        parents.emplace_back(*from.front()).repair.kind = RepairKind::Guess;
     };
     take(harmful, MaxHarmful, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
     take(failing, OfEach, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
@@ -380,6 +454,11 @@ private:
 };
 
 } // namespace
+
+StringRef repairKindName(RepairKind kind) {
+  static constexpr StringLiteral Names[] = {"synchronization", "condition", "slip", "guess"};
+  return Names[static_cast<size_t>(kind)];
+}
 
 EditSearchResult searchEdits(LoadedModel &original, StringRef file, EditJudge &judge, const RepairSettings &settings,
                              const EditSearchOptions &options, const Budget &budget) {

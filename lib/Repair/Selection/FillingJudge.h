@@ -38,6 +38,7 @@ public:
   Answer askAll(LoadedModel &filled, bool certifies);
   /// The statement of the goal that has ruled out the most fillings. It is empty if none has ruled out any.
   std::string hardestGoal() const;
+  Verdict wantedFor(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;
   std::vector<std::string> systems;
@@ -52,7 +53,6 @@ private:
   };
 
   bool hasBadRun(Aim &aim, Lowering &version);
-  Verdict wantedFor(const RepairQuestion &question) const;
 
   const Model &model;
   RepairSettings settings;

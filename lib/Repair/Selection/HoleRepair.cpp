@@ -110,6 +110,10 @@ private:
     alternative.source = sketch.textWith(filling.texts);
     alternative.diff = diffOfFiles(FileChange{sketch.file, sketch.text, alternative.source});
     alternative.costs = filling.flaws;
+    for (const RepairQuestion &question : judge.questions)
+      if (judge.wantedFor(question) == Verdict::Violated)
+        alternative.costs.push_back("it does not hold that " + question.statement() +
+                                    ", since that goal says `expect violated`");
     alternative.kind = "hole";
     alternative.grounds = {"all goals are met, and nothing but the holes has changed"};
     if (!filling.difference.empty())
@@ -118,7 +122,7 @@ private:
       unsigned line = sketch.frontend.sourceManager().FindLineNumber(fillings.hole.range.Start);
       alternative.lines.push_back(line);
       alternative.changes.push_back(
-          formatv("in {0}, line {1}, `??` becomes {2}", fillings.hole.definition->name.name, line, worded(text)));
+          formatv("in {0}, `??` becomes {2} (line {1})", fillings.hole.definition->name.name, line, worded(text)));
     }
     return alternative;
   }
@@ -128,14 +132,15 @@ private:
       report.alternatives.push_back(describe(filling));
     const RepairReport::Alternative &best = report.alternatives.front();
     result.verdict = Verdict::Holds;
-    result.reason = "repaired (hole)";
+    result.reason = "repaired";
     report.outcome = "repaired";
     report.source = best.source;
     report.diff = best.diff;
     report.remarks = best.changes;
     report.costs = best.costs;
-    for (const std::vector<std::string> *sentences : {&best.changes, &best.grounds, &best.costs})
-      append_range(result.notes, *sentences);
+    append_range(result.notes, best.changes);
+    append_range(result.notes, best.costs);
+    result.notes.push_back("hole: " + best.grounds.front());
     if (fillings.size() > 1)
       result.notes.push_back(formatv("the goals allow fillings that behave differently: with {0}, a run {1}",
                                      join(to_vector(map_range(fillings[1].texts, worded)), " and "),

@@ -61,7 +61,7 @@ void Regret::allowFor(const RepairQuestion &violated) {
   if (violated.kind == Goal::Kind::Simulates || violated.kind == Goal::Kind::Reaches)
     return;
   const Model &model = faulty.theModel();
-  Allowed &allowed = allowances[violated.system];
+  Concessions &allowed = allowances[violated.system];
   allowed.wantsNoneStuck |= violated.kind == Goal::Kind::StuckFree;
   bool isWatched = model.findObserver(violated.property) || processOf(violated.property) ||
                    (violated.kind == Goal::Kind::Satisfies && model.findDefinition(violated.property));
@@ -87,17 +87,17 @@ void Regret::allowFor(const RepairQuestion &violated) {
   }
 }
 
-bool Regret::findRace(const RepairQuestion &violated) {
+void Regret::findRace(const RepairQuestion &violated) {
   std::unique_ptr<StateSpace> space = spaceFor(violated.system, violated.property, faulty.lowering());
   if (!space || space->threads.size() < 2)
-    return false;
+    return;
   using Turn = std::pair<StateId, uint64_t>; // It has a state, and the thread that is in the middle of its work.
   std::set<Turn> seen{{0, 0}};
   for (std::vector<Turn> pending{{0, 0}}; !pending.empty();) {
     Turn turn = pending.back();
     pending.pop_back();
     if (turn.first == ErrorState || space->isSampled() || space->work > ThoroughWork / 20)
-      return false;
+      return;
     ArrayRef<StateSpace::Edge> edges = space->edges(turn.first);
     bool goesOn = any_of(edges, [&](const StateSpace::Edge &edge) { return edge.movers & turn.second; });
     for (const StateSpace::Edge &edge : edges)
@@ -107,12 +107,12 @@ bool Regret::findRace(const RepairQuestion &violated) {
           (!goesOn || edge.movers == 0 || (edge.movers & turn.second)) && seen.insert(next).second)
         pending.push_back(next);
   }
-  return isRace = true;
+  isRace = true;
 }
 
 StringSet<> Regret::forbiddenWords() const {
   StringSet<> words;
-  for (const Allowed &allowed : make_second_range(allowances))
+  for (const Concessions &allowed : make_second_range(allowances))
     for (LabelId label : allowed.forbidden)
       if (StringRef word = wordOf(label); settings.sema.labels->text(label).ends_with(word))
         words.insert(word);
@@ -156,11 +156,19 @@ const Behavior &Regret::behaviorWithout(const std::set<LabelId> &avoided, const 
   return entry->second;
 }
 
-StringSet<> Regret::loneWords(const std::string &system) {
-  StringSet<> words;
-  for (LabelId action : baselineOf(system).lone)
-    words.insert(wordOf(action));
-  return words;
+ActionFacts Regret::factsAbout(const std::string &system) {
+  const Baseline &baseline = baselineOf(system);
+  ActionFacts facts;
+  facts.isRace = isRace;
+  for (auto [action, partners] : baseline.space->partners) {
+    if (partners > 1)
+      facts.joint.insert(wordOf(action));
+    if (baseline.lone.contains(action))
+      facts.lone.insert(wordOf(action));
+    if (baseline.space->calls.contains(action))
+      facts.calls.insert(wordOf(action));
+  }
+  return facts;
 }
 
 /// The actions of the faulty model that cannot happen. Values do not tell actions apart.
@@ -186,19 +194,39 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
   return lone.size();
 }
 
-/// Whether a run goes on after a step with which the space can do nothing but fail.
-static bool passesFailure(StateSpace &space, const BadRun &run) {
-  std::vector<StateId> states{0};
-  for (LabelId step : ArrayRef(run.steps).drop_back(!run.steps.empty())) {
-    closeSilently(space, states);
-    for (StateId state : std::exchange(states, {}))
-      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
-        if (edge.label == step || edge.action == step)
-          states.push_back(edge.target);
-    if (all_of(states, [](StateId state) { return state == ErrorState; }))
-      return !states.empty();
-  }
-  return false;
+static bool isMeans(LabelId action, const StateSpace &space) {
+  return space.calls.contains(action) || space.hidden.contains(action);
+}
+
+static size_t countJoint(const Behavior &behavior) {
+  return count_if(make_first_range(behavior.possible),
+                  [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
+}
+
+BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
+                                       bool renames) {
+  BehaviorChange change = compare(from, after);
+  auto isRenamed = [&](LabelId action) {
+    return renames && after.partners.lookup(action) < from.partners.lookup(action);
+  };
+  for (std::vector<LabelId> *actions : {&change.impossible, &change.ceasing, &change.endangered})
+    erase_if(*actions, [&](LabelId action) { return isRenamed(action) || isMeans(action, *before.space); });
+  // Whoever leaves a hidden action lets the others do it as they please.
+  erase_if(change.abandoned, [&](LabelId action) { return isRenamed(action) || before.space->calls.contains(action); });
+  return change;
+}
+
+std::vector<std::string> Regret::describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const {
+  for (LabelId action : make_first_range(all.possible))
+    dead.erase(nameOf(action).str());
+  std::vector<LabelId> stillDead;
+  copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
+    // Every buffer has a `clear`, whether or not the model uses it.
+    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action) && wordOf(action) != "clear";
+  });
+  if (stillDead.empty())
+    return {};
+  return {"this still cannot happen: " + describeActions(stillDead, *settings.sema.labels)};
 }
 
 std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
@@ -217,117 +245,41 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   const Behavior &owed = behaviorWithout(avoided, system, effort);
   Behavior after = behaviorOf(*space, effort, budget);
 
+  // Actions may get other names, but that must not part those who did them together.
+  bool renames = revision.has({EditKind::Relabel, EditKind::Respell}) && countJoint(after) >= countJoint(all);
   // The user is told all that has gone, but only what was owed is held against the repair.
-  BehaviorChange told = compare(all, after), lost = compare(owed, after);
-  auto isMeans = [&](LabelId action) {
-    return before.space->calls.contains(action) || before.space->hidden.contains(action);
-  };
-  // Another relabelling gives actions other names, but it must not part those who did them together.
-  auto countJoint = [](const Behavior &behavior) {
-    return count_if(make_first_range(behavior.possible),
-                    [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
-  };
-  bool mayRename = revision.has({EditKind::Sibling, EditKind::Relabel}) && countJoint(after) >= countJoint(all);
-  for (BehaviorChange *change : {&told, &lost})
-    for (auto *actions : {&change->impossible, &change->ceasing, &change->abandoned, &change->endangered})
-      erase_if(*actions, [&](LabelId action) {
-        bool mayCease = change == &lost && actions != &lost.impossible && before.allowed.limited.contains(action);
-        bool isRenamed = mayRename && after.partners.lookup(action) < all.partners.lookup(action);
-        // Whoever leaves a hidden action lets the others do it as they please.
-        return mayCease || isRenamed ||
-               (actions == &change->abandoned ? before.space->calls.contains(action) : isMeans(action));
-      });
+  BehaviorChange told = changeOfActions(before, all, after, renames),
+                 lost = changeOfActions(before, owed, after, renames);
+  for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
+    erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
   // Another composition has only its default checks to keep, of which progress is one.
-  if (!isAsked && any_of(make_first_range(all.possible),
-                         [&](LabelId action) { return !isMeans(action) && !all.lasting.contains(action); })) {
+  if (!isAsked && any_of(make_first_range(all.possible), [&](LabelId action) {
+        return !isMeans(action, *before.space) && !all.lasting.contains(action);
+      })) {
     lost = {};
     told.impossible = told.ceasing = told.abandoned = told.endangered = {};
   }
+  bool isWhole = isAsked && after.isComplete && !after.isSampled;
+  BeforeAndAfter change{revision, *before.space, *space,         all,       after,  owed,
+                        lost,     told.deadlock, before.allowed, lockWords, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
-  revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
-  // The failure may have hidden a part of the model. If all of that works now, a deadlock in it is not the repair's
-  // doing.
-  Behavior::Names dead = deadActions(before, all, allowed, after);
-  bool addsDeadlock = told.deadlock && !(dead.empty() && !deadActions(before, all, allowed, all).empty() &&
-                                         passesFailure(*before.space, *told.deadlock));
-  revision.harms |= addsDeadlock || told.reachesError || (!all.reachesError && !lost.endangered.empty());
-  auto blame = [&](bool &flag, const Behavior::Names &names, auto isBad, StringRef what) {
-    std::vector<StringRef> found;
-    copy_if(names, std::back_inserter(found), isBad);
-    if (!found.empty())
-      costs.push_back(join_items("", what, join(found, ", ")));
-    flag |= !found.empty();
-  };
-  auto isNot = [](const Behavior::Names &names) {
-    return [&names](const std::string &name) { return !names.contains(name); };
-  };
-  if (all.isComplete) {
-    blame(revision.harms, after.spinning, isNot(all.spinning), "this can now spin for ever by itself: ");
-    blame(
-        revision.harms, after.stuck,
-        [&](const std::string &name) { return before.allowed.wantsNoneStuck || !all.stuck.contains(name); },
-        "this can get stuck while others go on: ");
-    // Atomic steps are other calls of the shared variables, so these cannot be compared.
-    if (!revision.has({EditKind::Reshape, EditKind::AtomicStore, EditKind::Mirror}) || revision.kinds.size() > 1)
-      blame(revision.harms, after.displaced, std::not_fn(isNot(all.restored)),
-            "this is no longer back in its first state when its users are done: ");
-  }
-  if (isAsked && after.isComplete && !after.isSampled) {
-    // What is to happen only once is not to happen less often than that.
-    auto isSkipped = [&](const std::string &word) {
-      return after.canEnd && !after.inevitable.contains(word) &&
-             any_of(before.allowed.limited, [&](LabelId label) { return wordOf(label) == word; });
-    };
-    blame(revision.loses, owed.inevitable, isSkipped, "a run can now end without this: ");
-    // A call may give way to another, but a wait or a lock that is simply gone had a purpose that no goal tells.
-    auto operationsOf = [&](const Behavior &behavior, const StateSpace &own) {
-      Behavior::Names words;
-      for (LabelId action : make_first_range(behavior.possible))
-        if (own.calls.contains(action))
-          words.insert(wordOf(action).str());
-      return words;
-    };
-    Behavior::Names old = operationsOf(owed, *before.space), called = operationsOf(after, *space);
-    bool mayReplace = revision.kinds.empty() || revision.has({EditKind::Replace, EditKind::Remove});
-    if (!revision.has(EditKind::Sibling) && (called.size() < old.size() || !mayReplace))
-      blame(revision.loses, old, isNot(called), "this is no longer called: ");
-    // The same goes for a wait that the thread now ends by itself.
-    std::vector<LabelId> early;
-    copy_if(after.unaided, std::back_inserter(early), [&](LabelId action) {
-      return all.possible.contains(action) && !all.unaided.contains(action) && !isMeans(action);
-    });
-    if (all.isComplete && !early.empty() &&
-        (isRace ||
-         (!old.empty() && revision.has({EditKind::Insert, EditKind::Invent, EditKind::Remove, EditKind::Replace})))) {
-      revision.loses = true;
-      costs.push_back("this no longer waits for another thread: " + describeActions(early, *space->labels));
-    }
-    // Only what leads to a failure is meant to be out of reach.
-    if (all.isComplete && !all.reachesError && before.allowed.forbidden.empty() && after.unvisited > all.unvisited) {
-      revision.loses = true;
-      costs.emplace_back("some statements are never reached any more");
-    }
-    // A counter that does not count can no longer go wrong.
-    if (revision.changesValues)
-      blame(revision.loses, owed.varying, isNot(after.varying), "this no longer changes: ");
-  }
-
-  size_t idle = dead.size() + countLone(before, after);
-  // The fault may have kept an action from happening, and a repair that leaves it so may have missed the point.
+  append_range(costs, applyRegretRules(change, revision));
+  Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();
   for (LabelId action : make_first_range(all.possible))
-    dead.erase(nameOf(action).str());
-  std::vector<LabelId> stillDead;
-  copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
-    // Every buffer has a `clear`, whether or not the model uses it.
-    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action) && wordOf(action) != "clear";
-  });
-  if (isAsked && after.isComplete && !after.isSampled && !stillDead.empty())
-    costs.push_back("this still cannot happen: " + describeActions(stillDead, *space->labels));
+    if (renames && !after.partners.contains(action))
+      dead.erase(nameOf(action).str());
+  if (!dropped.empty())
+    costs.push_back("this is no longer called: " + join(dropped, ", "));
+  if (isWhole)
+    append_range(costs, describeDead(before, all, dead));
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
-    revision.flaws = idle + unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + after.stuck.size();
+    revision.flaws = dead.size() + dropped.size() + countLone(before, after) + unsigned(after.reachesError) +
+                     unsigned(after.deadlock.has_value()) + after.stuck.size();
+    // The code that has led to a deadlock may go, but a guess that keeps it is better.
+    revision.flaws += unsigned(revision.isGuess() && all.deadlock && all.isComplete && after.unvisited > all.unvisited);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Where the first runs are the same, the number of steps tells how much has changed further on.

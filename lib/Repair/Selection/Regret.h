@@ -8,8 +8,8 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_REGRET_H
 #define TENON_LIB_REPAIR_SELECTION_REGRET_H
 
-#include "tenon/Repair/Selection/Behavior.h"
-#include "tenon/Repair/Selection/EditSearch.h"
+#include "EditClaims.h"
+#include "RegretRules.h"
 
 namespace tenon {
 
@@ -25,11 +25,10 @@ public:
   void allowFor(const RepairQuestion &violated);
   /// Finds out whether a violation of safety needs a thread to be interrupted between two of its actions. Then each
   /// thread is right by itself, and a repair has to keep what it does.
-  bool findRace(const RepairQuestion &violated);
+  void findRace(const RepairQuestion &violated);
   /// The last words of the actions that such goals never allow, whatever their values.
   llvm::StringSet<> forbiddenWords() const;
-  /// The last words of the actions that one does alone, although others with the same word are done together.
-  llvm::StringSet<> loneWords(const std::string &system);
+  ActionFacts factsAbout(const std::string &system);
 
   /// Adds to a revision what has become worse in one of its systems, as far as so much work shows. For the system that
   /// is `asked` about, it also sets what the order of preference needs. Returns nothing if there is no such system.
@@ -41,21 +40,23 @@ public:
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
+  llvm::StringSet<> lockWords; ///< As LockWords::all.
+
 private:
-  struct Allowed {
-    llvm::DenseSet<LabelId> forbidden, limited;
-    llvm::DenseSet<LabelId> late; ///< These values of an action occur only after a violation.
-    bool wantsNoneStuck = false;
-  };
   struct Baseline {
     std::unique_ptr<StateSpace> space;
-    Allowed allowed;
+    Concessions allowed;
     llvm::DenseSet<LabelId> lone;
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
   };
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
+  /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
+  static BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
+                                        bool renames);
+  /// Returns the sentences about the actions that the fault has kept from happening, and that still do not.
+  std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
@@ -67,7 +68,7 @@ private:
   const RepairSettings &settings;
   const std::vector<Rational> &numbers;
   const Budget &budget;
-  std::map<std::string, Allowed> allowances; ///< By the systems of the goals.
+  std::map<std::string, Concessions> allowances; ///< By the systems of the goals.
   std::map<std::string, Baseline> baselines;
   mutable llvm::StringMap<LtsRef> formulas;
   bool isRace = false;

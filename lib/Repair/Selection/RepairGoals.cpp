@@ -59,6 +59,9 @@ public:
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
     isLoopNamed =
         hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
+    if (isLoopNamed && !settings.allowsGuess)
+      return problem("the method '" + repairMethodName(loopMethod) +
+                     "' makes only guesses; leave out --no-guess, or use --method=best");
     RepairAttempt attempt;
     Error error =
         (isLoopNamed ? loopAsNamed() : search(settings.method == RepairMethod::Restriction)).moveInto(attempt);
@@ -66,7 +69,7 @@ public:
                                   [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
       return left;
     endedBy = budget.exceeded();
-    if (hasLoop && isBest && !isLoopNamed && attempt.outcome != Outcome::Verified &&
+    if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
       briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
     if (hasLoop && attempt.result.assumptions.empty() && holds(attempt) && endedBy == Budget::Limit::None) {
@@ -157,17 +160,9 @@ private:
     return join(own, ", ");
   }
 
-  /// Whether a goal checks nothing although its names are right. Edits that merely make something happen do not help.
-  bool isVacuousByBehavior() {
-    return asWritten.vacuous && !asWritten.counterexample &&
-           !expectsVacuous(original.theModel(), question.system, question.property) &&
-           !watchesUnknownAction(question, original.lowering());
-  }
-
   /// Searches for edits, if there is something to repair. Otherwise it only finds out which definitions it would edit.
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
-    bool isPointless = isVacuousByBehavior();
-    if (asWritten.verdict == Verdict::Violated && !isPointless)
+    if (asWritten.verdict == Verdict::Violated)
       return searchRepairs(text, file, question, settings, options, budget);
     Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
     if (!words)
@@ -176,11 +171,6 @@ private:
     result.asWritten = asWritten;
     for (const ast::Definition *definition : words->editable)
       result.editable.push_back(definition->name.name.str());
-    if (isPointless) {
-      result.asWritten.verdict = Verdict::Holds;
-      result.why = {"no edit was tried for this vacuous goal, since no name is wrong: " + question.system +
-                    " has the actions that are watched, but never gets to them"};
-    }
     return result;
   }
 
@@ -212,6 +202,9 @@ private:
         if (!change.condition.empty())
           attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
                                           change.condition, formatv("{0}, line {1}", change.definition, change.line)});
+    } else if (!settings.allowsGuess && found->undecided == 0 && !found->editable.empty()) {
+      attempt.outcome = Outcome::Unrepairable;
+      attempt.result.reason = "no repair was found that Tenon can vouch for";
     } else if (found->undecided > 0) {
       attempt.result.reason = "some changes might help, but none could be proved";
     } else {
@@ -376,8 +369,13 @@ private:
   RepairReport::Alternative describe(const FoundRepair &repair) const {
     RepairReport::Alternative result{
         repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
-    for (const FoundRepair::Change &change : repair.changes)
-      result.changes.push_back("in " + change.definition + ", " + change.description);
+    result.kind = repairKindName(repair.kind);
+    result.grounds = repair.grounds;
+    for (const FoundRepair::Change &change : repair.changes) {
+      std::string place = change.line == 0 ? "" : formatv(" (line {0})", change.line).str();
+      result.changes.push_back(formatv("in {0}, {1}{2}", change.definition, change.description, place));
+      result.lines.push_back(change.line);
+    }
     return result;
   }
 
@@ -401,9 +399,10 @@ private:
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
     result.notes = why;
     if (holds(attempt))
-      result.reason = attempt.outcome == Outcome::Verified   ? "nothing to repair"
-                      : attempt.outcome == Outcome::Repaired ? "repaired"
-                                                             : "repaired, but only trivially";
+      result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"
+                      : attempt.outcome != Outcome::Repaired              ? "a guess that holds only trivially"
+                      : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
+                                                                          : "repaired";
     else if (attempt.outcome == Outcome::Trivial)
       result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
 
@@ -424,6 +423,8 @@ private:
       return result;
     if (!attempt.repairs.front().isCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
+    result.notes.push_back(best.kind + ": " + best.grounds.front());
+    append_range(result.notes, drop_begin(best.grounds));
     for (const FoundRepair &found : attempt.repairs)
       repair.alternatives.push_back(describe(found));
     repair.source = best.source;

@@ -30,10 +30,10 @@ void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
 
 static StringRef editKindName(EditKind kind) {
   static constexpr StringLiteral Names[] = {
-      "operator", "exchange",    "respell", "number",  "sibling", "guard",  "leave out", "atomic store",
-      "join",     "other guard", "insert",  "borrow",  "narrow",  "remove", "operand",   "next state",
-      "widen",    "bracket",     "mirror",  "relabel", "skip",    "move",   "enclose",   "copy",
-      "alphabet", "invent",      "turns",   "reshape", "replace", "offer",  "recast"};
+      "operator", "exchange",    "respell", "number",  "sibling", "guard",   "leave out", "partner",    "atomic store",
+      "join",     "other guard", "insert",  "borrow",  "narrow",  "remove",  "operand",   "next state", "widen",
+      "bracket",  "mirror",      "relabel", "skip",    "move",    "enclose", "copy",      "alphabet",   "invent",
+      "new lock", "turns",       "reshape", "replace", "offer",   "recast"};
   static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
   return Names[static_cast<size_t>(kind)];
 }
@@ -109,8 +109,8 @@ static std::string describeKeys(const Revision &revision) {
     return ofEdits;
   if (revision.outcome == Assessment::Outcome::FailsLater)
     return formatv("{0}, depth {1}", ofEdits, revision.depth);
-  return formatv("unmended {0}, flaws {1}, {2}, distance {3:f3}", revision.unmended, revision.flaws, ofEdits,
-                 revision.distance);
+  return formatv("unmended {0}, flaws {1}, {2}, {3}, distance {4:f3}", revision.unmended, revision.flaws,
+                 repairKindName(revision.repair.kind), ofEdits, revision.distance);
 }
 
 std::string describeRevision(const Revision &revision) {

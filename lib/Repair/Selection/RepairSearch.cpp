@@ -2,14 +2,15 @@
 
 #include "tenon/Repair/Selection/RepairSearch.h"
 
+#include "Claims.h"
 #include "QuestionNames.h"
-#include "Regret.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
+#include "SmallInstance.h"
 
 #include "tenon/Check/Certify/Lasso.h"
-#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 
@@ -67,7 +68,7 @@ public:
         continue; // What stops is judged by the comparison, which knows what may.
       if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
         continue; // Nobody has said that this has to hold.
-      aims.push_back({one, answer->verdict, {}, {}});
+      aims.push_back({one, answer->verdict, answer->vacuous, {}, {}});
       if (aims.size() > 1)
         continue;
       asWritten = *answer;
@@ -80,7 +81,10 @@ public:
     for (const Aim &aim : aims)
       if (aim.before == Verdict::Violated)
         regret.allowFor(aim.question);
-    isRace = isTraceAim(question) && question.kind != Goal::Kind::DeadlockFree && regret.findRace(question);
+    if (failsByStep(question))
+      regret.findRace(question);
+    if (std::optional<EditWords> words = expectedToStdOptional(wordsFor(original, Mentions(original), question, {})))
+      regret.lockWords = lockWordsOf(*words).all;
     return Error::success();
   }
 
@@ -91,17 +95,13 @@ public:
     if (!words)
       return words.takeError();
     RepairSearchResult result;
-    // The faulty model is looked at before there are workers, so that they need not each do it.
-    if (Revision unchanged; asWritten.verdict == Verdict::Violated &&
-                            regret.weigh(unchanged, question.system, original.lowering(), ShortWork, true, work)) {
+    if (canSearch()) {
       logRepair([&] { return "searching for edits, since " + describeFailure(question, asWritten); });
-      // A goal that is only vacuous stays that, unless a repair counts.
-      bool isVacuous = asWritten.vacuous && !asWritten.counterexample;
-      static_cast<EditSearchResult &>(result) = searchEdits(
-          original, file, *this, settings,
-          {options.alternatives, options.maxEdits, settings.hasFailed ? SearchWork / 3 : SearchWork, !isVacuous},
-          budget);
-      if (result.repairs.empty() && isVacuous)
+      EditSearchResult &found = result;
+      found = searchAtSmallSize();
+      if (found.repairs.empty())
+        found = search();
+      if (result.repairs.empty() && isOnlyVacuous())
         asWritten.verdict = Verdict::Holds;
       result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) { return !certify(repair); });
       if (const std::optional<Run> &run = asWritten.counterexample; run && isTraceAim(question))
@@ -125,6 +125,8 @@ public:
     proveWithin(revision, budget);
     logRepair([&] { return "checked in full: " + describeRevision(revision); });
     revision.repair.counts = revision.counts();
+    if (revision.outcome == Outcome::Proved)
+      explain(revision.repair);
     return revision.outcome == Outcome::Proved && certify(revision.repair) ? std::optional(revision.repair)
                                                                            : std::nullopt;
   }
@@ -134,6 +136,7 @@ private:
   struct Aim {
     RepairQuestion question;
     Verdict before;
+    bool wasVacuous;
     std::vector<BadRun> known, recent; ///< These are the counterexamples of proofs, and those of the last looks.
   };
 
@@ -152,6 +155,12 @@ private:
              regret.processOf(asked.property)));
   }
 
+  bool failsByStep(const RepairQuestion &asked) const {
+    return isTraceAim(asked) && asked.kind != Goal::Kind::DeadlockFree;
+  }
+
+  bool isOnlyVacuous() const { return asWritten.vacuous && !asWritten.counterexample; }
+
   bool looksAtValues() const {
     const Model &model = original.theModel();
     const AssertionModel *assertion = model.findAssertion(question.property);
@@ -164,6 +173,102 @@ private:
   bool isUnbounded(StringRef system) const {
     const SystemModel *data = original.theModel().findSystem(system);
     return data && !whyInfinite(*data).empty();
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Searches
+  //===--------------------------------------------------------------------===//
+
+  /// The faulty model is looked at before there are workers, so that they need not each do it.
+  bool canSearch() {
+    Revision unchanged;
+    return asWritten.verdict == Verdict::Violated &&
+           regret.weigh(unchanged, question.system, original.lowering(), ShortWork, true, work);
+  }
+
+  EditSearchResult search() {
+    // A goal that is only vacuous stays that, unless a repair counts.
+    EditSearchResult result = searchEdits(
+        original, file, *this, settings,
+        {options.alternatives, options.maxEdits, settings.hasFailed ? SearchWork / 3 : SearchWork, !isOnlyVacuous()},
+        budget);
+    for (FoundRepair &repair : result.repairs)
+      explain(repair);
+    return result;
+  }
+
+  /// Returns the repairs of a small instance that are proved at the real size, too.
+  EditSearchResult searchAtSmallSize() {
+    std::optional<SmallInstance> small = findSmallInstance(original, file, question, settings, budget);
+    if (!small)
+      return {};
+    logRepair([&] { return "searching with " + small->values; });
+    RepairJudge inner(original.text(), file, question, small->settings, options, budget);
+    if (errorToBool(inner.prepare()) || !inner.canSearch())
+      return {};
+    EditSearchResult result = inner.search();
+    work += inner.work / 2; // If a search at the real size follows, it is shorter.
+    for (FoundRepair &repair : std::exchange(result.repairs, {})) {
+      if (!repair.counts)
+        continue;
+      Revision revision;
+      append_range(revision.kinds, map_range(repair.changes, std::mem_fn(&FoundRepair::Change::kind)));
+      revision.repair = std::move(repair);
+      revision.repair.text = revision.repair.editedText;
+      prove(revision, /*isPatient=*/true);
+      logRepair([&] { return "checked at the real size: " + describeRevision(revision); });
+      revision.repair.grounds.front() +=
+          " (compared with " + small->values + "; the goals are proved at the real size)";
+      if (revision.outcome == Outcome::Proved && revision.counts())
+        result.repairs.push_back(std::move(revision.repair));
+      else if (result.repairs.empty())
+        break; // The others are described by how they differ from this one.
+    }
+    return result;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Claims
+  //===--------------------------------------------------------------------===//
+
+  ClaimProver &claims() {
+    if (prover)
+      return *prover;
+    GoodRunTerms terms{question.system,     {}, {/*mayDeadlock=*/true}, failsByStep(question), isOnlyVacuous(),
+                       isTraceAim(question)};
+    for (const Aim &aim : aims) {
+      const RepairQuestion &asked = aim.question;
+      if (asked.system != question.system || aim.before == Verdict::Holds)
+        continue;
+      if (failsByStep(asked) && !asked.property.empty())
+        terms.properties.push_back(asked.property);
+      terms.hasAllGoals &= isTraceAim(asked);
+      terms.ending.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
+      terms.ending.needsAllThreads |= asked.kind == Goal::Kind::StuckFree;
+    }
+    if (terms.properties.empty())
+      terms.properties.emplace_back();
+    return prover.emplace(original, regret, std::move(terms));
+  }
+
+  bool canVouch() override { return claims().canProve(); }
+
+  void vouch(Revision &revision) override {
+    if (canVouch() && budget.exceeded() == Budget::Limit::None)
+      if (LoadedModel loaded(revision.repair.text, file, settings.sema, budget); loaded.isGood())
+        return claims().vouch(revision, loaded.lowering());
+    revision.repair.kind = RepairKind::Guess;
+  }
+
+  /// Gives a guess its grounds. What gives up too much is a guess, whatever it keeps.
+  void explain(FoundRepair &repair) {
+    if (repair.counts && repair.kind != RepairKind::Guess)
+      return;
+    repair.kind = RepairKind::Guess;
+    repair.grounds = {"there was no time to compare it with the good runs"};
+    if (LoadedModel loaded(repair.text, file, settings.sema, budget);
+        loaded.isGood() && budget.exceeded() == Budget::Limit::None)
+      repair.grounds = claims().doubtsAbout(repair, loaded.lowering());
   }
 
   //===--------------------------------------------------------------------===//
@@ -183,52 +288,9 @@ private:
     words.guessesConditions = !computed.isComplete || options.allows || isUnbounded(question.system);
     for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
       for (ModelEdit &edit : *edits) {
-        // To skip statements gets around many a goal, so it is a large edit.
-        StringRef text = edit.changes.front().text;
-        bool skips = text.ltrim("{ ").starts_with("if (");
-        // Between two calls, a lock may be let go.
-        if (skips && text.count("();") > 1) {
-          logUntried(edit, words.text, "it would skip several calls");
-          continue;
-        }
-        if (skips)
-          edit.ownWeight = SmallWeight + 1;
         edit.familiarity = edits == &computed.beaten ? -1 : 0;
         words.computed.emplace_back(std::move(edit)).isComputed = true;
       }
-  }
-
-  /// A race is mended by the order of steps. This removes the edits that would forge its result instead, because they
-  /// store something else in a counter, or in a variable that an `assert` or a goal reads.
-  static void spareResults(std::vector<ModelEdit> &edits, const EditWords &words) {
-    StringSet<> results;
-    for (const ast::Definition *definition : words.system) {
-      bool isCode = isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::SharedDefinition>(definition);
-      bool isInAssert = false;
-      std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
-      tokens.resize(tokens.size() + 2);
-      for (auto [token, next, third] : zip(tokens, drop_begin(tokens), drop_begin(tokens, 2))) {
-        isInAssert = token.text == "assert" || (isInAssert && token.text != ";");
-        bool counts =
-            is_contained({"++", "--", "+=", "-="}, next.text) || (next.text == "=" && third.text == token.text);
-        if (token.kind == TextToken::Kind::LowerName && (isInAssert || counts || !isCode))
-          results.insert(token.text);
-      }
-    }
-    erase_if(edits, [&](const ModelEdit &edit) {
-      if (!edit.changesValues || edit.kind == EditKind::Exchange || edit.kind == EditKind::Move)
-        return false;
-      // The statement begins with the variable. An edit may put in a new one, or change the rest of an old one.
-      const SourceEdit &change = edit.changes.front();
-      StringRef head = words.text.take_front(change.offset);
-      head = head.substr(head.find_last_of(";{})") + 1);
-      auto storesResult = [&](const std::string &statement) {
-        return results.contains(
-            StringRef(statement).ltrim("{ \t\r\n").take_while([](char c) { return isAlnum(c) || c == '_'; }));
-      };
-      return storesResult(head.str() + change.text) ||
-             storesResult(head.str() + words.text.substr(change.offset, change.length).str());
-    });
   }
 
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known) override {
@@ -258,18 +320,12 @@ private:
               Allowance(budget, 3 * ProofSeconds, /*isTimed=*/true));
     words->conditions = abduced;
     std::vector<ModelEdit> edits = editsOf(*words);
-    // A step that lacks its partner is as good as named.
-    StringSet<> lone = regret.loneWords(question.system);
-    for (ModelEdit &edit : edits)
-      if (edit.kind == EditKind::Insert &&
-          lone.contains(wordOfLabel(StringRef(edit.changes.front().text).take_while([](char c) {
-            return isAlnum(c) || c == '_' || c == '.';
-          }))))
-        edit.ownWeight = weightOf({});
+    addSynchronizations(edits, *words);
+    ActionFacts facts = regret.factsAbout(question.system);
+    facts.areValuesWatched = looksAtValues();
+    assignClaims(edits, *words, facts, question.system, loaded.lowering());
     filterEdits(edits, words->text, "it would switch a test off",
                 [&] { spareTests(edits, *words, regret.forbiddenWords()); });
-    if (isRace)
-      filterEdits(edits, words->text, "it would forge the result of a race", [&] { spareResults(edits, *words); });
     filterEdits(edits, words->text, "the question or the options do not allow it", [&] {
       erase_if(edits, [&](const ModelEdit &edit) {
         return (edit.kind == EditKind::Recast && question.component.empty()) ||
@@ -474,7 +530,7 @@ private:
       return noteForLog(revision, [&] { return refuted->forLog; });
     repair.costs.clear();
     repair.isCompared = true;
-    revision.loses = revision.harms = false;
+    revision.loses = revision.harms = revision.needsClaim = false;
     revision.unmended = 0;
     auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
     std::vector<SourceEdit> expectations;
@@ -502,13 +558,15 @@ private:
         return;
       systems.insert(aim.question.system);
       revision.unmended += answer->verdict == Verdict::Violated;
-      if (answer->vacuous && (isAsked || aim.before == Verdict::Holds)) {
+      if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
         revision.loses = true;
         bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
         repair.costs.push_back(
             join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
       } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
         blame(revision, aim.question.statement());
+      } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Unknown) {
+        repair.costs.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
       } else if (answer->verdict == Verdict::Holds) {
         expectToHold(aim.question, loaded, expectations);
       }
@@ -522,6 +580,7 @@ private:
         compareSystem(revision, system.str());
     // A comparison that the budget has cut short proves nothing.
     revision.outcome = budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
+    repair.editedText = repair.text;
     repair.text = withLineEndsOf(original.text(), applyEdits(repair.text, expectations));
   }
 
@@ -601,8 +660,8 @@ private:
   Answer asWritten;
   std::vector<Aim> aims; ///< The question comes first.
   std::vector<Rational> numbers;
-  bool isRace = false;
   Regret regret{original, settings, numbers, budget};
+  std::optional<ClaimProver> prover;
   std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
   StringMap<std::vector<std::string>> abduced;
   // These are about the text whose edits are being tried.

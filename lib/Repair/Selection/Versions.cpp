@@ -98,6 +98,11 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
   for (unsigned id = 1; id <= original.getNumBuffers(); ++id)
     sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(original.getMemoryBuffer(id)->getMemBufferRef(), false), {});
   std::deque<ast::SourceFile> files = base.frontend().files();
+  auto parse = [&](StringRef text) {
+    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text), {});
+    append_range(files.back().definitions, parseSource(sources, id, context, diagnostics).definitions);
+  };
+  size_t gap = 0; // Here begins the space in front of a definition, where a change adds another one.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
     StringRef text = spellingOf(definition->range);
     size_t start = text.begin() - base.text().begin();
@@ -105,15 +110,16 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     for (const SourceEdit &change : changes)
       if (liesIn(change, *definition, base.text()))
         own.emplace_back(change).offset -= start;
+      else if (gap <= change.offset && change.offset <= start)
+        parse(change.text);
+    gap = start + text.size() + 1;
     // A definition that has not changed is only analyzed again, and not parsed.
     size_t tokens = mentions.countTokens(*definition);
     work += own.empty() ? 3 * tokens / 2 : 24 * tokens;
-    if (own.empty()) {
+    if (own.empty())
       files.back().definitions.push_back(definition);
-      continue;
-    }
-    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(applyEdits(text, own)), {});
-    append_range(files.back().definitions, parseSource(sources, id, context, diagnostics).definitions);
+    else
+      parse(applyEdits(text, own));
   }
   SemaOptions options = settings.sema;
   options.readFile = [&](StringRef path) {

@@ -112,9 +112,9 @@ client.choice = {"title": "Apply"}
 execute(client, lenses(client, URI)[3])
 applied = client.until(lambda: [q for q in client.questions if q["method"] == "workspace/applyEdit"])
 repaired = apply_edits(PASSWORD, applied[0]["params"]["edit"]["changes"][URI])
-expect(lenses(client, URI)[3][1] == "repair: found, not yet applied", lenses(client, URI))
+expect(lenses(client, URI)[3][1] == "repair: only a guess, not yet applied", lenses(client, URI))
 offered = actions(client, URI, line + 1)
-expect(len(offered) == 1 and offered[0]["isPreferred"] and
+expect(len(offered) == 1 and not offered[0]["isPreferred"] and
        apply_edits(PASSWORD, offered[0]["edit"]["changes"][URI]) == repaired, offered)
 expect("the system can deadlock" in offered[0]["title"], offered)
 

@@ -24,6 +24,7 @@ enum class EditKind {
   Guard,    ///< A `when` where there was none.
   LeaveOut, ///< An alternative or a branch is removed.
 
+  Partner,     ///< A step is put in that a partner has been doing alone.
   AtomicStore, ///< One assignment becomes atomic.
   Join,        ///< Alternatives that begin alike are joined.
 
@@ -48,6 +49,8 @@ enum class EditKind {
   Copy,     ///< A guarded block of the model is put in once more.
   Alphabet, ///< An alphabet extension gains or loses a label.
   Invent,   ///< A store or a step that the model has nowhere is put in, or a step is doubled.
+
+  NewLock, ///< A new mutex is held in one or two regions.
 
   Turns, ///< Alternatives take turns, one ends in STOP, or an event of what is given has to wait.
 
@@ -87,6 +90,7 @@ struct ModelEdit {
   /// How many more pairs of neighboring steps stand in the same order elsewhere in the system. It is less if a 0 or
   /// a name in a condition gives way to something else.
   int familiarity = 0;
+  size_t extent = 0;          ///< So many statements come under a lock, or are passed by one that moves.
   bool changesValues = false; ///< Something else is stored or sent.
   bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
   /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.

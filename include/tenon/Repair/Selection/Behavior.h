@@ -47,6 +47,9 @@ Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget,
 /// This much work covers millions of states and takes a few seconds.
 constexpr uint64_t ThoroughWork = 30'000'000;
 
+/// This much covers some ten thousand states. A system that needs more is compared on a sample, or not at all.
+constexpr uint64_t WholeSystemWork = 3'000'000;
+
 /// Counts the visible runs up to some length that only the first system has (`lost`), that only the second has
 /// (`added`), and that both have (`kept`).
 struct RunCounts {

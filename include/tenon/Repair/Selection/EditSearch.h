@@ -1,8 +1,8 @@
 //===- tenon/Repair/Selection/EditSearch.h - The search for edits ---------===//
 //
-// Repairs and the hints of a grade are found by one search. It tries the lightest edits first, and proves those that
-// pass in the order of preference, which docs/repair.md explains. Where no single edit is enough, it goes on from the
-// few that come closest. With TENON_LOG=repair, it says what becomes of each edit.
+// Repairs and the hints of a grade are found by one search. It tries synchronization and the lightest edits first, and
+// proves those that pass in the order of preference, which docs/repair.md explains. Where no single edit is enough, it
+// goes on from the few that come closest. With TENON_LOG=repair, it says what becomes of each edit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,6 +16,9 @@
 
 namespace tenon {
 
+/// `synchronization`, `condition`, `slip` or `guess`
+llvm::StringRef repairKindName(RepairKind kind);
+
 /// A repaired text that has been parsed again and proved to satisfy the question.
 struct FoundRepair {
   std::string text; ///< The whole file. Its goals expect what holds now.
@@ -23,10 +26,14 @@ struct FoundRepair {
     std::string definition, description;
     unsigned line = 0;          ///< From 1.
     std::string condition = {}; ///< As in ModelEdit.
+    EditKind kind = {};
   };
   std::vector<Change> changes;
-  std::vector<std::string> costs; ///< Whole sentences.
-  std::string difference;         ///< As in RepairReport::Alternative.
+  std::string editedText; ///< This is the text before its goals were made to expect what holds.
+  RepairKind kind = RepairKind::Guess;
+  std::vector<std::string> grounds; ///< As in RepairReport::Alternative. A claim has none until it is proved.
+  std::vector<std::string> costs;   ///< Whole sentences.
+  std::string difference;           ///< As in RepairReport::Alternative.
   RunCounts runs;
   bool counts = true;     ///< Nothing has become worse.
   bool isCompared = true; ///< The costs are about all states and values.
@@ -44,16 +51,15 @@ struct Assessment {
     Proved,
   };
   Outcome outcome = Outcome::Fails;
-  bool loses = false;    ///< The system can no longer do something that it could do.
-  bool harms = false;    ///< It has a new fault.
-  uint32_t depth = 0;    ///< It fails later, after so many actions.
-  uint32_t unmended = 0; ///< So many other goals are still violated.
-  uint32_t flaws = 0;    ///< It counts ERROR, deadlock, stuck threads, and actions that are dead or lack a partner.
-  double distance = 0;   ///< It differs in so many short runs from what it should be like.
+  bool loses = false;      ///< The system can no longer do something that it could do.
+  bool harms = false;      ///< It has a new fault.
+  bool needsClaim = false; ///< It gives up something that only a proved claim excuses.
+  uint32_t depth = 0;      ///< It fails later, after so many actions.
+  uint32_t unmended = 0;   ///< So many other goals are still violated.
+  uint32_t flaws = 0;      ///< It counts ERROR, deadlock, stuck threads, and actions that are dead or lack a partner.
+  double distance = 0;     ///< It differs in so many short runs from what it should be like.
   /// These say why it fails, or which other goals it violates. They are made only while repairs are logged.
   std::vector<std::string> notes = {};
-
-  bool counts() const { return !loses && !harms; }
 };
 
 /// A text with some edits.
@@ -62,14 +68,19 @@ struct Revision : Assessment {
   llvm::StringSet<> changed; ///< These definitions have an edit, or are built from one that has.
   unsigned weight = 0;
   int familiarity = 0;
+  size_t extent = 0;
+  std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
+  std::string evidence;            ///< As in ModelEdit.
   llvm::SmallVector<EditKind, 3> kinds;
   bool changesValues = false, hasFoundCondition = false; ///< A game or abduction finds conditions.
 
   bool has(llvm::ArrayRef<EditKind> some) const {
     return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
+  bool isGuess() const { return repair.kind == RepairKind::Guess; }
+  bool counts() const { return !loses && !harms && !(needsClaim && isGuess()); }
   /// This is the order of preference, the best first. Of two that are equal, the commoner kind of edit wins.
-  auto rank() const { return std::tuple(unmended, flaws, weight, -familiarity, distance); }
+  auto rank() const { return std::tuple(unmended, flaws, isGuess(), weight, -familiarity, extent, distance); }
 };
 
 /// Says which edits there are, and what they achieve.
@@ -87,6 +98,10 @@ public:
   virtual void forget() = 0;
   /// Says of a text that fails later what it loses, and its distance.
   virtual void weigh(Revision &) {}
+  /// Proves the claim of a text that passes and sets its grounds, or makes it a guess.
+  virtual void vouch(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
+  /// Whether vouch() can still succeed. If not, the claims of edits are ignored.
+  virtual bool canVouch() { return false; }
   /// Decides a text that passes. If that stays undecided, it is asked once more, with patience.
   virtual void prove(Revision &revision, bool isPatient) = 0;
   /// Says how a repair differs in behavior from a better one, if it does.

@@ -1,0 +1,227 @@
+//===- LockRoles.cpp - Which operations lock, wait and wake ---------------===//
+
+#include "LockRoles.h"
+
+#include "Contents.h"
+#include "EditText.h"
+
+#include "llvm/ADT/SetOperations.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+using VariableNames = std::set<StringRef>;
+
+/// What an operation does with the variables of its provider.
+struct OperationFacts {
+  const ast::FunctionStatement *operation = nullptr;
+  std::vector<const ast::Expr *> guards;
+  VariableNames awaited, reads, writes;
+  std::vector<const ast::SimpleStatement *> stores;
+  bool storesArgument = false;
+
+  bool waits() const { return !guards.empty(); }
+  bool hasResult() const { return operation->result.kind != ast::TypeName::Kind::Void; }
+};
+
+StringRef variableOfStore(const ast::SimpleStatement &store) {
+  return store.target->parts.front().name;
+}
+
+/// Returns 1 for a store that counts up, -1 for one that counts down, and 0 for any other.
+int directionOfStore(const ast::SimpleStatement &store) {
+  std::optional<ast::BinaryOperator> op = store.op;
+  if (const auto *sum = dyn_cast_or_null<ast::BinaryExpr>(store.value);
+      sum && !op && keyOf(spellingOf(sum->lhs->range)) == keyOf(spellingOf(store.target->range)))
+    op = sum->op;
+  return op == ast::BinaryOperator::Add ? 1 : op == ast::BinaryOperator::Subtract ? -1 : 0;
+}
+
+/// Whether a guard is false as soon as a variable, or the element that it reads, has this value.
+bool isClosedBy(const ast::Expr &guard, StringRef variable, bool value) {
+  if (const auto *parentheses = dyn_cast<ast::ParenExpr>(&guard))
+    return isClosedBy(*parentheses->inner, variable, value);
+  if (const auto *both = dyn_cast<ast::BinaryExpr>(&guard))
+    return both->op == ast::BinaryOperator::And &&
+           (isClosedBy(*both->lhs, variable, value) || isClosedBy(*both->rhs, variable, value));
+  const auto *negation = dyn_cast<ast::UnaryExpr>(&guard);
+  const ast::Expr *operand = negation ? negation->operand : &guard;
+  const auto *name = dyn_cast<ast::NameExpr>(operand);
+  const auto *element = dyn_cast<ast::PathExpr>(operand);
+  return ((name && name->name == variable) || (element && element->root.name == variable)) &&
+         value == (negation != nullptr);
+}
+
+class ProviderFacts {
+public:
+  ProviderFacts(const ast::ComponentDefinition &provider, const EffectFinder &finder)
+      : provider(provider), finder(finder) {
+    for (const ast::Statement *item : provider.items)
+      if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
+        for (const ast::Declarator &variable : declare->declaration.items)
+          initial[variable.name.name] = variable.initial ? keyOf(spellingOf(variable.initial->range)) : "";
+    for (const ast::FunctionStatement *operation : operationsOf(provider))
+      operations.push_back(factsOf(*operation));
+  }
+
+  /// Returns the operation that does nothing but undo this one, or null.
+  const OperationFacts *undoerOf(const OperationFacts &take) const {
+    bool isTry = take.operation->result.kind == ast::TypeName::Kind::Bool;
+    if (!take.waits() && !isTry)
+      return nullptr;
+    auto isUndoing = [&](const ast::SimpleStatement *back) {
+      return any_of(take.stores, [&](const ast::SimpleStatement *forth) { return undoes(*back, *forth); });
+    };
+    auto found = find_if(operations, [&](const OperationFacts &other) {
+      return !other.waits() && !other.hasResult() && !other.stores.empty() && all_of(other.stores, isUndoing);
+    });
+    return found == operations.end() ? nullptr : &*found;
+  }
+
+  /// The variables that guards read, and those that decide what is stored in them.
+  VariableNames stateOfWaits() const {
+    VariableNames state;
+    for (const OperationFacts &one : operations)
+      set_union(state, one.awaited);
+    for (bool hasGrown = true; std::exchange(hasGrown, false);)
+      for (const OperationFacts &one : operations)
+        if (!set_intersection(one.writes, state).empty())
+          hasGrown |= set_union(state, one.reads);
+    return state;
+  }
+
+  bool mayEndWait(const ast::SimpleStatement &store) const {
+    const auto *literal = dyn_cast_or_null<ast::NameExpr>(store.value);
+    bool isTruth = literal && isTruthLiteral(*literal);
+    auto isClosed = [&](const ast::Expr *guard) {
+      return isTruth && isClosedBy(*guard, variableOfStore(store), literal->name == "true");
+    };
+    return any_of(operations, [&](const OperationFacts &one) {
+      return one.awaited.contains(variableOfStore(store)) && none_of(one.guards, isClosed);
+    });
+  }
+
+  std::vector<OperationFacts> operations;
+
+private:
+  VariableNames ownOf(VariableNames names) const {
+    std::erase_if(names, [&](StringRef name) { return !initial.contains(name); });
+    return names;
+  }
+
+  OperationFacts factsOf(const ast::FunctionStatement &operation) const {
+    OperationFacts facts;
+    facts.operation = &operation;
+    if (operation.guard)
+      facts.guards.push_back(operation.guard);
+    for (const ast::Statement *item : operation.body->items)
+      if (const auto *claim = dyn_cast<ast::ClaimStatement>(item); claim && !claim->isAssert)
+        facts.guards.push_back(claim->condition);
+    for (const ast::Expr *guard : facts.guards)
+      set_union(facts.awaited, ownOf(finder.of(*guard, provider).reads));
+    Effects body = finder.of(*operation.body, provider);
+    facts.reads = ownOf(body.reads);
+    facts.writes = ownOf(body.writes);
+    for (const ast::SimpleStatement *store : body.stores) {
+      if (!initial.contains(variableOfStore(*store)))
+        continue;
+      facts.stores.push_back(store);
+      for (const ast::Formal &formal : operation.formals)
+        facts.storesArgument |= store->value && finder.of(*store->value, provider).reads.contains(formal.name.name);
+    }
+    return facts;
+  }
+
+  bool resets(const ast::SimpleStatement &store) const {
+    return !store.op && keyOf(spellingOf(store.value->range)) == initial.at(variableOfStore(store));
+  }
+
+  bool undoes(const ast::SimpleStatement &back, const ast::SimpleStatement &forth) const {
+    if (variableOfStore(back) != variableOfStore(forth))
+      return false;
+    if (directionOfStore(forth) != 0)
+      return directionOfStore(back) == -directionOfStore(forth);
+    return resets(back) && !resets(forth);
+  }
+
+  const ast::ComponentDefinition &provider;
+  const EffectFinder &finder;
+  std::map<StringRef, std::string> initial;
+};
+
+} // namespace
+
+std::string providerKeyOf(const OperationCall &call) {
+  return cat(call.prefix, call.provider ? call.provider->name.name : "");
+}
+
+LockRoles::LockRoles(ArrayRef<const ast::Definition *> system, const EffectFinder &finder) {
+  for (const ast::Definition *definition : system) {
+    std::vector<OperationCall> &own = calls[definition];
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition)) {
+      addProvider(*component, finder);
+      for (const ast::Statement *item : component->items)
+        append_range(own, finder.of(*item, *definition).calls);
+    } else if (const auto *global = dyn_cast<ast::FunctionDefinition>(definition); global && global->function->body) {
+      own = finder.of(*global->function->body, *definition).calls;
+    }
+  }
+  for (ArrayRef<OperationCall> own : make_second_range(calls))
+    for (const OperationCall &take : own)
+      for (const OperationCall &other : releases.contains(take.operation) ? own : ArrayRef<OperationCall>())
+        if (other.operation == releases.at(take.operation) && other.prefix == take.prefix)
+          bracketed.insert(providerKeyOf(take));
+}
+
+void LockRoles::addProvider(const ast::ComponentDefinition &provider, const EffectFinder &finder) {
+  ProviderFacts facts(provider, finder);
+  VariableNames ofLocks, ofWaits = facts.stateOfWaits();
+  for (const OperationFacts &one : facts.operations) {
+    if (const OperationFacts *release = facts.undoerOf(one))
+      set_union(ofLocks, release->writes);
+    if (any_of(make_pointee_range(one.stores), directionOfStore))
+      counting.insert(one.operation);
+    written[one.operation] = one.writes;
+    CallRole &role = roles[one.operation];
+    if (one.waits())
+      role = CallRole::Wait;
+    else if (one.writes.empty() && one.hasResult())
+      role = CallRole::Read;
+    else if (one.writes.empty() || one.hasResult() || one.storesArgument || !set_is_subset(one.writes, ofWaits))
+      role = CallRole::Write;
+    else if (any_of(one.stores, [&](const ast::SimpleStatement *store) { return facts.mayEndWait(*store); }))
+      role = CallRole::Wake;
+    else
+      role = CallRole::Enlist;
+  }
+  for (const OperationFacts &one : facts.operations)
+    if (const OperationFacts *release = facts.undoerOf(one); release && set_is_subset(one.awaited, ofLocks)) {
+      roles[one.operation] = CallRole::Take;
+      roles[release->operation] = CallRole::Release;
+      releases[one.operation] = release->operation;
+    }
+}
+
+CallRole LockRoles::of(const OperationCall &call) const {
+  if (call.isOfMutex)
+    return call.name == MutexLock ? CallRole::Take : CallRole::Release;
+  if (!call.operation)
+    return CallRole::Write;
+  CallRole role = roles.at(call.operation);
+  // A semaphore that one thread raises and another lowers is a signal, and no lock.
+  if (counts(call) && !bracketed.contains(providerKeyOf(call)))
+    return role == CallRole::Take ? CallRole::Wait : role == CallRole::Release ? CallRole::Wake : role;
+  return role;
+}
+
+OperationCall LockRoles::releaseOf(const OperationCall &take) const {
+  OperationCall release = take;
+  release.operation = take.isOfMutex ? nullptr : releases.at(take.operation);
+  release.name = take.isOfMutex ? StringRef(MutexUnlock) : release.operation->name.name;
+  return release;
+}
+
+} // namespace tenon

@@ -1,0 +1,137 @@
+//===- SyncCode.cpp - The statements of threads, as synchronization sees them -===//
+
+#include "SyncCode.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Repair/Edits/Synchronization.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SyncCode::SyncCode(const EditWords &words)
+    : EditText(words.text), words(words), finder(words.system), roles(words.system, finder) {
+  for (const ast::Definition *definition : words.editable)
+    for (const Outline::Row &row : outlines.emplace_back(*definition, words.system).rows) {
+      if (row.alternative || row.steps.front().scope.isAtomic)
+        continue;
+      Block &block = blocks.emplace_back(Block{definition, &row, {}});
+      for (const Outline::Step &step : drop_end(row.steps))
+        block.effects.push_back(finder.of(*step.statement, *definition));
+    }
+  std::vector<StringRef> texts{words.text};
+  for (const ast::Definition *definition : words.system)
+    texts.push_back(spellingOf(definition->range));
+  for (StringRef text : blocks.empty() ? ArrayRef<StringRef>() : ArrayRef(texts))
+    for (const TextToken &token : tokenize(text))
+      usedNames.insert(token.text);
+}
+
+bool SyncCode::calls(const Effects &effects, ArrayRef<CallRole> some) const {
+  return any_of(effects.calls, [&](const OperationCall &call) { return is_contained(some, roles.of(call)); });
+}
+
+bool SyncCode::onlyCalls(const Effects &effects, ArrayRef<CallRole> some) const {
+  bool doesMore = !effects.writes.empty() || effects.readsShared || effects.isVisible() || effects.jumps;
+  return !doesMore && !effects.calls.empty() &&
+         all_of(effects.calls, [&](const OperationCall &call) { return is_contained(some, roles.of(call)); });
+}
+
+bool SyncCode::callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const {
+  return any_of(roles.callsIn(definition), [&](const OperationCall &call) {
+    return roles.of(call) == role && providerKeyOf(call) == providerKeyOf(like);
+  });
+}
+
+std::vector<OperationCall> SyncCode::plainCalls() const {
+  std::vector<OperationCall> plain;
+  StringSet<> seen;
+  for (const ast::Definition *definition : words.system)
+    for (const OperationCall &call : roles.callsIn(*definition)) {
+      if (!seen.insert(providerKeyOf(call)).second)
+        continue;
+      if (call.isOfMutex)
+        for (StringRef name : {MutexLock, MutexUnlock})
+          plain.emplace_back(call).name = name;
+      if (call.provider)
+        for (const ast::FunctionStatement *operation : operationsOf(*call.provider))
+          if (operation->formals.empty() && operation->result.kind == ast::TypeName::Kind::Void)
+            plain.push_back({call.prefix, operation->name.name, operation, call.provider});
+    }
+  return plain;
+}
+
+std::string SyncCode::unusedName(StringRef wish) const {
+  std::string name = wish.str();
+  for (unsigned number = 2; usedNames.contains(name); ++number)
+    name = cat(wish, std::to_string(number));
+  return name;
+}
+
+SourceEdit SyncCode::enclosure(StringRef head, StringRef old, StringRef statements) const {
+  std::string gap = gapBefore(old);
+  if (gap == " " || !statements.contains('\n'))
+    return edit(old, cat(head, " { ", statements, " }"));
+  std::string deeper = gap + (gap.back() == '\t' ? "\t" : "  ");
+  return edit(old, cat(head, " {", deeper, join(split(statements, gap), deeper), gap, "}"));
+}
+
+ModelEdit &SyncCode::add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
+                         std::string description) {
+  ModelEdit &made = edits.emplace_back();
+  made.kind = kind;
+  made.definition = nameOf(*block.owner);
+  made.function = block.row->steps[at].scope.function;
+  made.changes = std::move(changes);
+  made.description = std::move(description);
+  made.probe = insertion(*block.row, at, ProbeAction);
+  made.claim = RepairKind::Synchronization;
+  return made;
+}
+
+std::string textOfCall(const OperationCall &call) {
+  return cat(call.prefix, call.name, "()");
+}
+
+ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked) {
+  const auto *braces = dyn_cast<ast::BlockStatement>(locked.body);
+  return braces ? braces->items : ArrayRef(locked.body);
+}
+
+void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) {
+  SyncCode code(words);
+  addReorderEdits(code);
+  addSignalEdits(code);
+  addRetestEdits(code);
+  addSectionEdits(code);
+  addLockEdits(code);
+  if (code.edits.empty())
+    return;
+  CodeKeys keys;
+  StringMap<ModelEdit *> added;
+  for (ModelEdit &edit : code.edits)
+    added[keys.of(edit)] = &edit;
+  erase_if(edits, [&](const ModelEdit &edit) {
+    ModelEdit *same = added.lookup(keys.of(edit));
+    if (same)
+      same->familiarity = edit.familiarity;
+    return same != nullptr;
+  });
+  edits.insert(edits.begin(), code.edits.begin(), code.edits.end());
+}
+
+LockWords lockWordsOf(const EditWords &words) {
+  EffectFinder finder(words.system);
+  LockRoles roles(words.system, finder);
+  LockWords found;
+  for (const ast::Definition *definition : words.system)
+    for (const OperationCall &call : roles.callsIn(*definition)) {
+      if (roles.of(call) == CallRole::Take)
+        found.takes.insert(call.name);
+      if (!is_contained({CallRole::Read, CallRole::Write}, roles.of(call)))
+        found.all.insert(call.name);
+    }
+  return found;
+}
+
+} // namespace tenon

@@ -1,0 +1,148 @@
+//===- SyncOrders.cpp - Statements that move within their thread ----------===//
+
+#include "SyncCode.h"
+
+#include "llvm/ADT/SetOperations.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ReorderFamily {
+public:
+  ReorderFamily(SyncCode &code, const SyncCode::Block &block) : code(code), block(block) {}
+
+  void run() {
+    for (size_t at = 0; at < block.size(); ++at) {
+      const Effects &moved = block.effects[at];
+      if (!moved.isShared() && !moved.isVisible())
+        continue;
+      for (size_t other = at; other-- > 0 && mayChangePlaces(block.effects[other], moved);)
+        if (other + 1 < at && isNoticed(moved, block.effects[other]))
+          addMove(at, other);
+      size_t other = at + 1;
+      for (; other < block.size() && mayChangePlaces(moved, block.effects[other]); ++other)
+        if (isNoticed(moved, block.effects[other]))
+          addMove(at, other + 1);
+      if (other < block.size())
+        addMovesWithCopy(at, other);
+    }
+  }
+
+private:
+  /// Whether another thread can tell in which order two statements run.
+  static bool isNoticed(const Effects &one, const Effects &other) {
+    return (one.isShared() && (other.isShared() || other.isVisible())) || (one.isVisible() && other.isShared());
+  }
+
+  /// Whether a thread that runs alone computes the same in both orders.
+  bool areIndependent(const Effects &one, const Effects &other) const {
+    if (!set_intersection(one.writes, other.writes).empty() || !set_intersection(one.writes, other.reads).empty() ||
+        !set_intersection(one.reads, other.writes).empty() || (one.isVisible() && other.isVisible()))
+      return false;
+    for (const OperationCall &first : one.calls)
+      for (const OperationCall &second : other.calls) {
+        std::array roles{code.roles.of(first), code.roles.of(second)};
+        auto countOf = [&](ArrayRef<CallRole> some) {
+          return count_if(roles, [&](CallRole role) { return is_contained(some, role); });
+        };
+        // To call a provider under its own lock, or not, changes only who waits.
+        bool commute = countOf(CallRole::Read) == 2 || countOf({CallRole::Take, CallRole::Release}) == 1 ||
+                       (countOf(CallRole::Read) == 1 && countOf(CallRole::Enlist) == 1);
+        if (providerKeyOf(first) == providerKeyOf(second) && !commute)
+          return false;
+      }
+    return true;
+  }
+
+  /// A lock protects what is done under it, and no goal need say so. What can block while the lock is held may leave.
+  bool mayLeaveLock(const Effects &effects) const {
+    return code.mayBlock(effects) || effects.communicates || (!effects.isShared() && !effects.isVisible()) ||
+           code.onlyCalls(effects, {CallRole::Release, CallRole::Wake});
+  }
+
+  /// Returns how many more locks a statement takes than it releases.
+  int balanceOf(const Effects &effects) const {
+    int balance = 0;
+    for (const OperationCall &call : effects.calls)
+      balance += int(code.roles.of(call) == CallRole::Take) - int(code.roles.of(call) == CallRole::Release);
+    return balance;
+  }
+
+  bool mayChangePlaces(const Effects &earlier, const Effects &later) const {
+    if (!areIndependent(earlier, later) || earlier.isEndless || later.isEndless)
+      return false;
+    for (auto [one, other] : {std::pair(&earlier, &later), {&later, &earlier}}) {
+      // What passes a way out runs more or less often.
+      if (one->jumps && !code.onlyCalls(*other, {CallRole::Release, CallRole::Wake, CallRole::Enlist}))
+        return false;
+      // An action may be the work that a thread has waited for, or tell the goals that it begins to wait.
+      if (code.waits(*one) && other->acts)
+        return false;
+      // An assertion speaks of the place where it stands.
+      if (one->asserts && one->writes.empty() && !one->isVisible() &&
+          !code.onlyCalls(*other, {CallRole::Take, CallRole::Release, CallRole::Wait, CallRole::Wake}))
+        return false;
+    }
+    // A wakeup tells others that the work before it is done.
+    if (code.calls(later, CallRole::Wake) &&
+        (earlier.isVisible() || earlier.writesShared || code.calls(earlier, CallRole::Write)))
+      return false;
+    return (balanceOf(earlier) <= 0 || mayLeaveLock(later)) && (balanceOf(later) >= 0 || mayLeaveLock(earlier));
+  }
+
+  /// The statement `at` goes in front of the statement `to`.
+  void addMove(size_t at, size_t to) {
+    StringRef text = block.text(at);
+    if (to == at + 2) {
+      StringRef next = block.text(at + 1);
+      code.add(EditKind::Exchange, block, at, {code.edit(text, next.str()), code.edit(next, text.str())},
+               cat(quote(text), " and ", quote(next), " change places"));
+      return;
+    }
+    code.add(EditKind::Move, block, std::min(at, to),
+             {code.insertion(*block.row, to, text), code.removal(*block.row, at)},
+             cat(quote(withoutSemicolon(text)), " is moved", placeIn(*block.row, to)))
+        .extent = std::max(at, to) - std::min(at, to);
+  }
+
+  /// A statement can pass the `obstacle`, which overwrites a variable that it reads, if it leaves a copy behind.
+  void addMovesWithCopy(size_t at, size_t obstacle) {
+    Effects moved = block.effects[at];
+    std::set<StringRef> overwritten = set_intersection(moved.reads, block.effects[obstacle].writes);
+    // A copy of what it waits for would never change.
+    if (overwritten.size() != 1 || moved.callsFunction || moved.waits)
+      return;
+    StringRef variable = *overwritten.begin(), text = block.text(at);
+    const Outline::Variable *declared = block.row->steps[at].scope.find(variable);
+    if (!declared)
+      return;
+    std::string copy = code.unusedName("saved");
+    std::vector<SourceEdit> uses;
+    StringRef previous;
+    for (const TextToken &token : codeTokensOf(text))
+      if (std::exchange(previous, token.text) != "." && token.text == variable)
+        uses.push_back({static_cast<size_t>(token.text.begin() - text.begin()), variable.size(), copy});
+    moved.reads.erase(variable);
+    for (size_t to = obstacle + 1; to <= block.size() && mayChangePlaces(moved, block.effects[to - 1]); ++to)
+      code.add(EditKind::Move, block, at,
+               {code.edit(text, cat(declared->type, " ", copy, " = ", variable, ";")),
+                code.insertion(*block.row, to, applyEdits(text, uses))},
+               cat(quote(text), " is moved", placeIn(*block.row, to), ", with a copy of ", quote(variable)))
+          .extent = to - at + 1;
+  }
+
+  SyncCode &code;
+  const SyncCode::Block &block;
+};
+
+} // namespace
+
+void addReorderEdits(SyncCode &code) {
+  for (const SyncCode::Block &block : code.blocks)
+    ReorderFamily(code, block).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,122 @@
+//===- SyncRetests.cpp - Tests that are repeated after a wait -------------===//
+//
+// What a thread has found out may no longer hold when it has waited, or has got a lock. A thread that runs alone gets
+// the same answer twice, as long as it changes nothing that the test reads.
+//
+//===----------------------------------------------------------------------===//
+
+#include "SyncCode.h"
+
+#include "llvm/ADT/SetOperations.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The edits of one `if` without `else`.
+class RetestFamily {
+public:
+  RetestFamily(SyncCode &code, const SyncCode::Block &block, size_t at, const ast::IfStatement::Branch &branch)
+      : code(code), block(block), at(at), branch(branch), test(code.finder.of(*branch.condition, *block.owner)),
+        body(code.finder.of(*branch.body, *block.owner)) {}
+
+  void run() {
+    if (!test.isShared() || test.writesShared || test.isVisible() ||
+        code.calls(test, {CallRole::Write, CallRole::Wait, CallRole::Wake, CallRole::Enlist}))
+      return;
+    loopAroundWait();
+    repeatWayOut();
+    for (const SyncCode::Block &inner : code.blocks)
+      if (const auto *braces = dyn_cast<ast::BlockStatement>(branch.body);
+          braces && inner.size() > 0 && is_contained(braces->items, &inner.statement(0)))
+        repeatUnderLock(inner);
+  }
+
+private:
+  bool changesAnswer(const Effects &effects) const {
+    for (const OperationCall &call : effects.calls)
+      for (const OperationCall &asked : test.calls)
+        if (providerKeyOf(call) == providerKeyOf(asked) &&
+            !is_contained({CallRole::Read, CallRole::Take, CallRole::Release, CallRole::Wait}, code.roles.of(call)))
+          return true;
+    return !set_intersection(effects.writes, test.reads).empty();
+  }
+
+  /// `if (empty) wait();` becomes a loop.
+  void loopAroundWait() {
+    if (!code.waits(body) || body.jumps || body.acts)
+      return;
+    StringRef text = block.text(at), keyword = text.take_front(strlen("if"));
+    code.add(EditKind::Sibling, block, at, {code.edit(keyword, "while")},
+             cat(quote(text), " becomes ", quote(cat("while", text.drop_front(keyword.size())))));
+  }
+
+  /// `if (done) return;` stands once more behind a statement that may block, and gives back the locks taken since.
+  void repeatWayOut() {
+    const auto *braces = dyn_cast<ast::BlockStatement>(branch.body);
+    const ast::Statement *last = braces && !braces->items.empty() ? braces->items.back() : branch.body;
+    if (!body.jumps || !isa<ast::ReturnStatement, ast::JumpStatement>(last))
+      return;
+    std::vector<std::string> releases;
+    for (size_t next = at + 1; next < block.size() && !changesAnswer(block.effects[next]); ++next) {
+      for (const OperationCall &call : block.effects[next].calls)
+        if (code.roles.of(call) == CallRole::Take)
+          releases.push_back(textOfCall(code.roles.releaseOf(call)));
+        else if (code.roles.of(call) == CallRole::Release)
+          std::erase(releases, textOfCall(call));
+      for (const OperationCall &call : body.calls)
+        std::erase(releases, textOfCall(call));
+      if (!code.mayBlock(block.effects[next]) && !code.calls(block.effects[next], CallRole::Enlist))
+        continue;
+      StringRef whole = block.text(at), jump = spellingOf(last->range);
+      std::string wayOut;
+      for (const std::string &release : reverse(releases))
+        wayOut += cat(release, ";", braces ? code.gapBefore(jump) : " ");
+      wayOut = braces || releases.empty() ? cat(wayOut, jump) : cat("{ ", wayOut, jump, " }");
+      std::string copy = cat(between(whole.begin(), jump.begin()), wayOut, between(jump.end(), whole.end()));
+      code.add(EditKind::Copy, block, next + 1, {code.insertion(*block.row, next + 1, copy)},
+               cat(quote(copy), " tests again", placeIn(*block.row, next + 1)));
+    }
+  }
+
+  /// In `if (!ready) { lock(); prepare; unlock(); }`, the test is repeated around what is done under the lock.
+  void repeatUnderLock(const SyncCode::Block &inner) {
+    for (size_t take = 0; take < inner.size() && !changesAnswer(inner.effects[take]); ++take) {
+      if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&inner.statement(take))) {
+        ArrayRef<const ast::Statement *> held = statementsUnder(*locked);
+        if (!held.empty())
+          addSecondTest(spellingOf({held.front()->range.Start, held.back()->range.End}));
+      }
+      for (size_t release = take + 2; release < inner.size(); ++release)
+        if (code.onlyCalls(inner.effects[take], CallRole::Take) &&
+            code.onlyCalls(inner.effects[release], CallRole::Release))
+          addSecondTest(inner.text(take + 1, release));
+    }
+  }
+
+  void addSecondTest(StringRef held) {
+    StringRef head = spellingOf(branch.head);
+    code.add(EditKind::Copy, block, at, {code.enclosure(head, held)},
+             cat(quote(head), " tests again around ", quote(held)));
+  }
+
+  SyncCode &code;
+  const SyncCode::Block &block;
+  size_t at;
+  const ast::IfStatement::Branch &branch;
+  Effects test, body;
+};
+
+} // namespace
+
+void addRetestEdits(SyncCode &code) {
+  for (const SyncCode::Block &block : code.blocks)
+    for (size_t at = 0; at < block.size(); ++at)
+      if (const auto *conditional = dyn_cast<ast::IfStatement>(&block.statement(at));
+          conditional && conditional->branches.size() == 1 && !conditional->otherwise)
+        RetestFamily(code, block, at, conditional->branches.front()).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,99 @@
+//===- SyncSections.cpp - Critical sections that are joined or nested anew -===//
+
+#include "SyncCode.h"
+
+#include "Contents.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool takeTheSameLock(const ast::SynchronizedStatement &one, const ast::SynchronizedStatement &other) {
+  return keyOf(spellingOf(one.head)) == keyOf(spellingOf(other.head));
+}
+
+/// A release and the next call that takes the same lock are left out.
+static void joinCalls(SyncCode &code, const SyncCode::Block &block, size_t at) {
+  for (size_t next = at + 1; next + 1 < block.size(); ++next) {
+    const Effects &effects = block.effects[next];
+    if (effects.jumps || code.waits(effects))
+      return;
+    if (code.onlyCalls(effects, CallRole::Take) &&
+        textOfCall(code.roles.releaseOf(effects.calls.front())) == textOfCall(block.effects[at].calls.front())) {
+      code.add(EditKind::Bracket, block, at, {code.removal(*block.row, at), code.removal(*block.row, next)},
+               cat("the lock stays held from ", quote(block.text(at)), " to ", quote(block.text(next))));
+      return;
+    }
+  }
+}
+
+/// Returns the text of what a `synchronized` does, without its braces, and indented as the statement itself is.
+static std::string textUnder(const ast::SynchronizedStatement &locked, const SyncCode &code) {
+  StringRef body = spellingOf(locked.body->range), whole = spellingOf(locked.range);
+  StringRef inner = isa<ast::BlockStatement>(locked.body) ? body.drop_front().drop_back().trim() : body;
+  // A comment at the end would swallow what follows on its line, so the braces stay.
+  if (inner.empty() || tokenize(inner).back().kind == TextToken::Kind::Comment)
+    return body.str();
+  return code.movedTo(inner, whole);
+}
+
+/// A `synchronized` reaches to the end of a later statement, which no longer takes the same lock by itself.
+static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) {
+  const auto &first = cast<ast::SynchronizedStatement>(block.statement(at));
+  EditText within(block.text(at, block.size()));
+  std::vector<SourceEdit> unwrapped{within.edit(block.text(at), textUnder(first, code))};
+  for (size_t last = at + 1; last < block.size() && !code.waits(block.effects[last]); ++last) {
+    for (Contents contents(&block.statement(last)); const ast::Statement *inner : contents.statements)
+      if (const auto *again = dyn_cast<ast::SynchronizedStatement>(inner); again && takeTheSameLock(first, *again)) {
+        StringRef whole = spellingOf(again->range);
+        if (inner == &block.statement(last)) {
+          unwrapped.push_back(within.edit(whole, textUnder(*again, code)));
+          break;
+        }
+        unwrapped.push_back(within.edit(between(whole.begin(), again->body->range.Start.getPointer()), ""));
+      }
+    StringRef head = spellingOf(first.head), region = block.text(at, last + 1);
+    if (block.effects[last].isShared() || block.effects[last].isVisible())
+      code.add(EditKind::Bracket, block, at, {code.enclosure(head, region, applyEdits(region, unwrapped))},
+               cat(quote(head), " reaches to the end of ", quote(block.text(last))))
+          .extent = last - at + 1;
+  }
+}
+
+/// An inner `synchronized` goes in front of the outer one, or is left out if that has its lock already.
+static void nestAnew(SyncCode &code, const SyncCode::Block &block, size_t at) {
+  const auto &outer = cast<ast::SynchronizedStatement>(block.statement(at));
+  StringRef first = spellingOf(outer.head);
+  for (Contents contents(outer.body); const ast::Statement *statement : contents.statements) {
+    const auto *inner = dyn_cast<ast::SynchronizedStatement>(statement);
+    if (!inner)
+      continue;
+    StringRef second = spellingOf(inner->head);
+    SourceEdit removal = code.edit(between(second.begin(), inner->body->range.Start.getPointer()), "");
+    bool isWholeBody = statementsUnder(outer).equals(statement);
+    if (isWholeBody && isa<ast::BlockStatement>(outer.body))
+      removal = code.edit(spellingOf(inner->range), textUnder(*inner, code));
+    if (takeTheSameLock(outer, *inner))
+      code.add(EditKind::Remove, block, at, {removal}, cat("the inner ", quote(second), " is left out"));
+    else if (isWholeBody)
+      code.add(EditKind::Exchange, block, at, {code.edit(first, second.str()), code.edit(second, first.str())},
+               cat(quote(first), " and ", quote(second), " change places"));
+    else if (!code.waits(block.effects[at]))
+      code.add(EditKind::Move, block, at, {code.edit(first, cat(second, " ", first)), removal},
+               cat(quote(second), " is moved before ", quote(first)));
+  }
+}
+
+void addSectionEdits(SyncCode &code) {
+  for (const SyncCode::Block &block : code.blocks)
+    for (size_t at = 0; at < block.size(); ++at) {
+      if (code.onlyCalls(block.effects[at], CallRole::Release))
+        joinCalls(code, block, at);
+      if (isa<ast::SynchronizedStatement>(block.statement(at))) {
+        joinBlocks(code, block, at);
+        nestAnew(code, block, at);
+      }
+    }
+}
+
+} // namespace tenon

@@ -1,0 +1,84 @@
+//===- EditClaims.cpp - Which claim the form of an edit allows ------------===//
+
+#include "EditClaims.h"
+
+#include "tenon/Lower/Participants.h"
+#include "tenon/Repair/Edits/Synchronization.h"
+#include "tenon/Repair/Selection/Behavior.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A process is a lock if it does nothing by itself, and if one step takes it out of its first state and another brings
+/// it back. Returns whether it is one.
+static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockWords &locks) {
+  auto wordOf = [&](const Transition &step) {
+    return wordOfLabel(lts.alphabet().table()->text(lts.alphabet().label(step.action)));
+  };
+  if (lts.hasTau() || lts.hasError() || lts.deadlockCount() > 0 || lts.end())
+    return false;
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &step : lts.successors(state))
+      if (!joint.contains(wordOf(step)) || (state == Lts::initial()) == (step.target == Lts::initial()))
+        return false;
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &step : lts.successors(state)) {
+      locks.all.insert(wordOf(step));
+      if (state == Lts::initial())
+        locks.takes.insert(wordOf(step));
+    }
+  return true;
+}
+
+static bool areAllAmong(ArrayRef<std::string> actions, const StringSet<> &words) {
+  return !actions.empty() && all_of(actions, [&](const std::string &action) { return words.contains(action); });
+}
+
+/// In a race each thread is right by itself, so only a synchronization has a claim.
+static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWords &locks) {
+  if (edit.claim == RepairKind::Synchronization)
+    return;
+  if (!edit.condition.empty()) {
+    // A branch may skip the stores that a goal looks at, and the runs do not show a thread's own variables.
+    bool mayForge = facts.areValuesWatched && !restricts(edit.kind);
+    bool holdsUpOthers = edit.kind == EditKind::Turns;
+    edit.claim = facts.isRace || mayForge || holdsUpOthers ? RepairKind::Guess : RepairKind::Condition;
+    return;
+  }
+  bool exchanges = edit.kind == EditKind::Exchange || edit.kind == EditKind::Mirror;
+  if (exchanges && areAllAmong(edit.actions, locks.takes)) {
+    edit.claim = RepairKind::Synchronization;
+    edit.actions.assign(locks.all.keys().begin(), locks.all.keys().end());
+    return;
+  }
+  if (edit.kind == EditKind::Insert && areAllAmong(edit.actions, facts.lone)) {
+    edit.kind = EditKind::Partner;
+    edit.claim = RepairKind::Slip;
+    edit.evidence = formatv("a partner has been doing `{0}` alone", edit.actions.front());
+  }
+  // A call or a store does work that the runs need not show.
+  auto doesWork = [&](const std::string &action) { return action.empty() || facts.calls.contains(action); };
+  if (facts.isRace || any_of(edit.actions, doesWork))
+    edit.claim = RepairKind::Guess;
+}
+
+void assignClaims(std::vector<ModelEdit> &edits, const EditWords &words, const ActionFacts &facts, StringRef system,
+                  Lowering &lowering) {
+  LockWords locks = lockWordsOf(words);
+  StringSet<> seen, processLocks;
+  for (const Participant &who : participantsOf(system, lowering))
+    if (lowering.theModel().findProcess(who.leaf.definition) && seen.insert(who.leaf.definition).second)
+      if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.joint, locks))
+        processLocks.insert(who.leaf.definition);
+  const LockWords none; // A lock takes no locks.
+  for (ModelEdit &edit : edits)
+    assignClaim(edit, facts, processLocks.contains(edit.definition) ? none : locks);
+  erase_if(edits, [](const ModelEdit &edit) {
+    return edit.kind == EditKind::Mirror && edit.claim != RepairKind::Synchronization;
+  });
+}
+
+} // namespace tenon

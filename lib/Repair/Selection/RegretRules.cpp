@@ -1,0 +1,189 @@
+//===- RegretRules.cpp - What no repair may make worse --------------------===//
+
+#include "RegretRules.h"
+
+#include "RepairLog.h"
+
+#include "llvm/ADT/SetOperations.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A rule that is broken has a sentence, which is empty if a BehaviorChange says it already.
+using Breach = std::optional<std::string>;
+
+Breach breachIf(bool isBroken, StringRef sentence = "") {
+  return isBroken ? Breach(sentence) : std::nullopt;
+}
+
+Breach breachBy(const Behavior::Names &names, StringRef what) {
+  return breachIf(!names.empty(), join_items("", what, join(names, ", ")));
+}
+
+Breach lostAction(const BeforeAndAfter &change) {
+  return breachIf(!change.lost.impossible.empty() || !change.lost.ceasing.empty());
+}
+
+Breach lostPartner(const BeforeAndAfter &change) {
+  return breachIf(!change.lost.abandoned.empty());
+}
+
+/// Where ERROR cuts runs short, the faulty model does not show what stays possible for ever.
+Breach lostProgress(const BeforeAndAfter &change) {
+  return breachIf(!change.before.reachesError && !change.lost.endangered.empty());
+}
+
+/// Whether a run goes on from where the space can do nothing but fail, or from an action that the fault has kept dead.
+bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run) {
+  ArrayRef<LabelId> passed = ArrayRef(run.steps).drop_back(!run.steps.empty());
+  if (behavior.isComplete && any_of(passed, [&](LabelId step) {
+        return space.partners.contains(step) && !space.calls.contains(step) && !behavior.possible.contains(step);
+      }))
+    return true;
+  std::vector<StateId> states{0};
+  for (LabelId step : passed) {
+    closeSilently(space, states);
+    for (StateId state : std::exchange(states, {}))
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+        if (edge.label == step || edge.action == step)
+          states.push_back(edge.target);
+    if (all_of(states, [](StateId state) { return state == ErrorState; }))
+      return !states.empty();
+  }
+  return false;
+}
+
+/// A deadlock in a part of the model that the fault has hidden is not the repair's doing.
+Breach newDeadlock(const BeforeAndAfter &change) {
+  return breachIf(change.newDeadlock && !passesFault(change.faulty, change.before, *change.newDeadlock));
+}
+
+Breach newError(const BeforeAndAfter &change) {
+  return breachIf(change.after.reachesError && !change.before.reachesError);
+}
+
+Breach newSpin(const BeforeAndAfter &change) {
+  if (!change.before.isComplete)
+    return std::nullopt;
+  return breachBy(set_difference(change.after.spinning, change.before.spinning),
+                  "this can now spin for ever by itself: ");
+}
+
+Breach stuckThread(const BeforeAndAfter &change) {
+  if (!change.before.isComplete)
+    return std::nullopt;
+  return breachBy(change.concessions.wantsNoneStuck ? change.after.stuck
+                                                    : set_difference(change.after.stuck, change.before.stuck),
+                  "this can get stuck while others go on: ");
+}
+
+Breach keptLock(const BeforeAndAfter &change) {
+  // Atomic steps are other calls of the shared variables, so these cannot be compared.
+  if (change.revision.kinds.size() == 1 && change.revision.has({EditKind::Reshape, EditKind::AtomicStore}))
+    return std::nullopt;
+  return breachBy(set_intersection(change.after.displaced, change.before.restored),
+                  "this is no longer back in its first state when its users are done: ");
+}
+
+/// What is to happen only once is not to happen less often than that.
+Breach skippedWork(const BeforeAndAfter &change) {
+  Behavior::Names skipped;
+  for (LabelId label : change.concessions.limited)
+    if (std::string word = wordOfLabel(change.faulty.labels->text(label)).str();
+        change.owed.inevitable.contains(word) && !change.after.inevitable.contains(word))
+      skipped.insert(word);
+  return change.isWhole && change.after.canEnd ? breachBy(skipped, "a run can now end without this: ") : std::nullopt;
+}
+
+/// A wait or a lock that is simply gone had a purpose that no goal tells.
+Breach droppedWait(const BeforeAndAfter &change) {
+  return breachIf(any_of(change.droppedOperations(), [&](StringRef name) { return change.lockWords.contains(name); }));
+}
+
+/// The same goes for a wait that the thread now ends by itself.
+Breach ownWakeup(const BeforeAndAfter &change) {
+  bool changesCalls = !change.faulty.calls.empty() &&
+                      change.revision.has({EditKind::Insert, EditKind::Invent, EditKind::Remove, EditKind::Replace});
+  if (!change.isWhole || !change.before.isComplete || !(change.isRace || changesCalls))
+    return std::nullopt;
+  std::vector<LabelId> early;
+  copy_if(change.after.unaided, std::back_inserter(early), [&](LabelId action) {
+    return change.before.possible.contains(action) && !change.before.unaided.contains(action) &&
+           !change.faulty.calls.contains(action) && !change.faulty.hidden.contains(action);
+  });
+  if (early.empty())
+    return std::nullopt;
+  return "this no longer waits for another thread: " + describeActions(early, *change.faulty.labels);
+}
+
+/// Only what leads to a failure is meant to be out of reach.
+Breach deadCode(const BeforeAndAfter &change) {
+  return breachIf(change.isWhole && change.before.isComplete && !change.before.reachesError &&
+                      !change.before.deadlock && change.concessions.forbidden.empty() &&
+                      change.after.unvisited > change.before.unvisited,
+                  "some statements are never reached any more");
+}
+
+/// A counter that does not count can no longer go wrong.
+Breach frozenVariable(const BeforeAndAfter &change) {
+  if (!change.isWhole || !change.revision.changesValues)
+    return std::nullopt;
+  return breachBy(set_difference(change.owed.varying, change.after.varying), "this no longer changes: ");
+}
+
+struct RegretRule {
+  StringLiteral name;
+  bool Assessment::*mark;
+  Breach (*find)(const BeforeAndAfter &);
+};
+
+constexpr RegretRule AllRegretRules[] = {
+    {"lost-action", &Assessment::loses, lostAction},
+    {"lost-partner", &Assessment::loses, lostPartner},
+    {"lost-progress", &Assessment::harms, lostProgress},
+    {"new-deadlock", &Assessment::harms, newDeadlock},
+    {"new-error", &Assessment::harms, newError},
+    {"new-spin", &Assessment::harms, newSpin},
+    {"stuck-thread", &Assessment::harms, stuckThread},
+    {"kept-lock", &Assessment::harms, keptLock},
+    {"skipped-work", &Assessment::loses, skippedWork},
+    {"own-wakeup", &Assessment::loses, ownWakeup},
+    {"frozen-variable", &Assessment::loses, frozenVariable},
+    {"dropped-wait", &Assessment::needsClaim, droppedWait},
+    {"dead-code", &Assessment::needsClaim, deadCode},
+};
+
+Behavior::Names operationsCalledIn(const Behavior &behavior, const StateSpace &space) {
+  Behavior::Names words;
+  for (LabelId action : make_first_range(behavior.possible))
+    if (space.calls.contains(action))
+      words.insert(wordOfLabel(space.labels->text(action)).str());
+  return words;
+}
+
+} // namespace
+
+Behavior::Names BeforeAndAfter::droppedOperations() const {
+  Behavior::Names old = operationsCalledIn(owed, faulty), called = operationsCalledIn(after, repaired);
+  if (!isWhole || called.size() >= old.size() || revision.has(EditKind::Sibling))
+    return {};
+  return set_difference(old, called);
+}
+
+std::vector<std::string> applyRegretRules(const BeforeAndAfter &change, Assessment &assessment) {
+  std::vector<std::string> sentences;
+  for (const RegretRule &rule : AllRegretRules)
+    if (Breach breach = rule.find(change)) {
+      assessment.*rule.mark = true;
+      noteForLog(assessment, [&] { return ("it breaks the rule " + rule.name).str(); });
+      if (!breach->empty())
+        sentences.push_back(std::move(*breach));
+    }
+  return sentences;
+}
+
+} // namespace tenon

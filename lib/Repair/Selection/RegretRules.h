@@ -1,0 +1,40 @@
+//===- RegretRules.h - What no repair may make worse ----------------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_REGRETRULES_H
+#define TENON_LIB_REPAIR_SELECTION_REGRETRULES_H
+
+#include "tenon/Repair/Selection/EditSearch.h"
+
+namespace tenon {
+
+/// What the violated goals ask a repair to take away.
+struct Concessions {
+  llvm::DenseSet<LabelId> forbidden, limited;
+  llvm::DenseSet<LabelId> late; ///< These values of an action occur only after a violation.
+  bool wantsNoneStuck = false;
+};
+
+/// One system before and after a revision.
+struct BeforeAndAfter {
+  const Revision &revision;
+  StateSpace &faulty, &repaired;
+  const Behavior &before, &after;
+  const Behavior &owed;       ///< What the faulty system does without the actions that may go.
+  const BehaviorChange &lost; ///< What has gone of that.
+  const std::optional<BadRun> &newDeadlock;
+  const Concessions &concessions;
+  const llvm::StringSet<> &lockWords; ///< As LockWords::all.
+  bool isRace;
+  bool isWhole; ///< It is the system of the question, and all its states were seen after the revision.
+
+  /// The operations that were called and no longer are, unless as many others have taken their place.
+  Behavior::Names droppedOperations() const;
+};
+
+/// Marks a revision for each rule that it breaks, and returns the sentences about these that a BehaviorChange does not
+/// have. docs/repair.md lists the rules by their names.
+std::vector<std::string> applyRegretRules(const BeforeAndAfter &change, Assessment &assessment);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_REGRETRULES_H

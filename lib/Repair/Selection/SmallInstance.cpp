@@ -1,0 +1,88 @@
+//===- SmallInstance.cpp - A large system with smaller constants ----------===//
+
+#include "SmallInstance.h"
+
+#include "GoodRuns.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool canBeComparedWhole(LoadedModel &model, StringRef system) {
+  std::unique_ptr<StateSpace> space = spaceOf(system, model.lowering(), {});
+  return space && exploreWhole(*space, WholeSystemWork / 2);
+}
+
+/// Returns the constants and parameters of a system that are written as numbers, with the greatest value first.
+static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, StringRef system, const SemaOptions &sema) {
+  std::vector<std::pair<std::string, int>> sizes;
+  auto add = [&](StringRef name, const ast::Expr *written) {
+    const auto *number = dyn_cast_or_null<ast::IntegerExpr>(written);
+    int value = number ? number->value : 0;
+    if (auto given = sema.overrides.find(name.str()); given != sema.overrides.end())
+      to_integer(given->second, value);
+    sizes.emplace_back(name, value);
+  };
+  StringSet<> parts = Mentions(model).partsOf(system);
+  for (const ast::Definition *definition : model.definitions()) {
+    if (!parts.contains(definition->name.name))
+      continue;
+    if (const auto *constant = dyn_cast<ast::ConstDefinition>(definition))
+      add(definition->name.name, constant->value);
+    else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definition))
+      for (const ast::Parameter &parameter : composite->parameters)
+        add(parameter.name.name, parameter.defaultValue);
+  }
+  std::ranges::stable_sort(sizes, std::greater(), &std::pair<std::string, int>::second);
+  return sizes;
+}
+
+/// Returns the ways to make some constants smaller, with the mildest first.
+static std::vector<SmallInstance> smallerInstances(LoadedModel &model, StringRef system,
+                                                   const RepairSettings &settings) {
+  constexpr size_t MaxSingles = 3;
+  std::vector<SmallInstance> instances;
+  // Three is the least size at which a ring has a left and a right neighbor, and a counter has a middle.
+  for (int small : {3, 2}) {
+    auto shrink = [&](SmallInstance &instance, const std::string &name) {
+      instance.settings.sema.overrides[name] = std::to_string(small);
+      instance.values += join_items("", instance.values.empty() ? "" : ", ", name, " = ", std::to_string(small));
+    };
+    SmallInstance together{settings, ""};
+    size_t count = 0;
+    for (const auto &[name, value] : sizesOf(model, system, settings.sema)) {
+      if (value <= small)
+        break;
+      if (++count <= MaxSingles)
+        shrink(instances.emplace_back(SmallInstance{settings, ""}), name);
+      shrink(together, name);
+    }
+    if (count > 1)
+      instances.push_back(std::move(together));
+  }
+  return instances;
+}
+
+std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef file, const RepairQuestion &question,
+                                               const RepairSettings &settings, const Budget &budget) {
+  const SystemModel *data = model.theModel().findSystem(question.system);
+  std::vector<SmallInstance> instances = smallerInstances(model, question.system, settings);
+  if (instances.empty() || (data && !whyInfinite(*data).empty()) || canBeComparedWhole(model, question.system))
+    return std::nullopt;
+  for (SmallInstance &instance : instances) {
+    LoadedModel small(model.text(), file, instance.settings.sema, budget);
+    if (budget.exceeded() != Budget::Limit::None || !small.isGood() || !canBeComparedWhole(small, question.system))
+      continue;
+    if (std::optional<Answer> answer = answerOf(question, small.lowering(), instance.settings);
+        answer && answer->verdict == Verdict::Violated)
+      return std::move(instance);
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon
