@@ -4,6 +4,11 @@
 //
 //===----------------------------------------------------------------------===//
 
+// The build names the bundled script. clang-tidy and clangd read this file without it.
+#ifndef TENON_PAGE_SCRIPT
+#define TENON_PAGE_SCRIPT ""
+#endif
+
 #define TENON_BEGIN(name) ".pushsection .rodata\n.global TenonAsset" name "\nTenonAsset" name ":\n"
 #define TENON_PATH(path) ".incbin \"" path "\"\n"
 #define TENON_FILE(path) TENON_PATH(TENON_SOURCE_DIR "/lib/Services/View/" path)
