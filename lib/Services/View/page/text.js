@@ -62,7 +62,7 @@ function diffTable(diff) {
 /** How a repair has ended, in a sign and in words; what costs something is never plainly good. */
 function repairOutcome(repair) {
   const isDone = repair.repaired ? Boolean(repair.repaired.diff) : Boolean((repair.repairs || []).length);
-  if (repair.repaired?.kind === "guess") return { kind: "unknown", sign: "?", text: "only a guess" };
+  if (repair.repaired?.kind === "guess") return { kind: "unknown", sign: "?", text: repair.repaired.costs?.length ? "only a guess, and at a cost" : "only a guess" };
   if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
   if (isDone) return { kind: "holds", sign: "✓", text: "repaired" };
   if (repair.verdict === "holds") return { kind: "holds", sign: "✓", text: "nothing to repair" };
