@@ -71,13 +71,28 @@ private:
     case CallRole::Enlist:
       return ownerCalls(CallRole::Wait);
     case CallRole::Wake:
-      return isEndOfWork(at) && !isAboutToWait(call, at) && !(code.roles.counts(call) && isCalledInBlock(call));
+      return isEndOfWork(at) && !isAboutToWait(call, at) && !comesAnyway(call, at) &&
+             !(code.roles.counts(call) && isCalledInBlock(call));
     case CallRole::Wait:
     case CallRole::Read:
     case CallRole::Write:
       return false;
     }
     llvm_unreachable("all roles are listed");
+  }
+
+  /// Whether the thread goes on from here to the same wakeup. To give it here as well would report work before it is
+  /// done.
+  bool comesAnyway(const OperationCall &wake, size_t at) const {
+    if (at < block.size() && isa<ast::ReturnStatement, ast::JumpStatement>(block.statement(at)))
+      return false;
+    for (const SyncCode::Block &outer : code.blocks)
+      for (size_t later = 1; later < outer.size(); ++later)
+        if (isPartOf(block.row->steps[at].text, outer.text(0, later)) &&
+            code.onlyCalls(outer.effects[later], CallRole::Wake) &&
+            textOfCall(outer.effects[later].calls.front()) == textOfCall(wake))
+          return true;
+    return false;
   }
 
   /// A second signal that counts would announce work that was not done.
