@@ -16,9 +16,9 @@ public:
     for (const Outline::Row &row : own.rows)
       for (auto [at, step] : enumerate(row.steps)) {
         function = step.scope.function;
-        if (step.isSimple && row.alternative)
+        if (step.isSimple && row.alternative && triesNextStates())
           borrowFromPartners(row, at);
-        else if (step.isSimple)
+        else if (step.isSimple && !row.alternative)
           addWaysOut(row, at);
       }
     for (const Outline::Choice &choice : own.choices) {
@@ -30,13 +30,20 @@ public:
     }
     function = {};
     for (const auto &[reference, scope] : own.references)
-      redirect(*reference, scope);
+      if (triesNextStates())
+        redirect(*reference, scope);
     if (!own.locals.empty())
       editExtension();
   }
 
 private:
   using Choice = Outline::Choice;
+
+  /// To pair each place with each next state gives millions of edits in a generated automaton, which no search can try.
+  bool triesNextStates() const {
+    constexpr size_t MaxLocals = 64;
+    return own.locals.size() <= MaxLocals;
+  }
 
   /// Removes an item of a list with its separator. The comments beside that stay, since they may be about the neighbor.
   SourceEdit withoutItem(ArrayRef<StringRef> all, size_t i) const {
@@ -142,6 +149,8 @@ private:
       for (size_t k = i + 1; k < choice.branches.size(); ++k)
         joinAlike(choice, i, k);
     }
+    if (!triesNextStates())
+      return;
     StringRef end = choice.branches.back().take_back(0);
     for (const auto &[key, state] : vocabulary.statesIn(choice.scope))
       for (const StepForm &step : make_second_range(vocabulary.stepsIn(choice.scope))) {

@@ -188,10 +188,11 @@ private:
 
   EditSearchResult search() {
     // A goal that is only vacuous stays that, unless a repair counts.
-    EditSearchResult result = searchEdits(
-        original, file, *this, settings,
-        {options.alternatives, options.maxEdits, settings.hasFailed ? SearchWork / 3 : SearchWork, !isOnlyVacuous()},
-        budget);
+    EditSearchResult result =
+        searchEdits(original, file, *this, settings,
+                    {options.alternatives, options.maxEdits,
+                     settings.hasFailed || isOnlyVacuous() ? SearchWork / 3 : SearchWork, !isOnlyVacuous()},
+                    budget);
     for (FoundRepair &repair : result.repairs)
       explain(repair);
     return result;
@@ -326,6 +327,10 @@ private:
     assignClaims(edits, *words, facts, question.system, loaded.lowering());
     filterEdits(edits, words->text, "it would switch a test off",
                 [&] { spareTests(edits, *words, regret.forbiddenWords()); });
+    if (isOnlyVacuous() && failsByStep(question) &&
+        !expectsVacuous(original.theModel(), question.system, question.property))
+      filterEdits(edits, words->text, "to take runs away makes nothing happen",
+                  [&] { erase_if(edits, [](const ModelEdit &edit) { return restricts(edit.kind); }); });
     filterEdits(edits, words->text, "the question or the options do not allow it", [&] {
       erase_if(edits, [&](const ModelEdit &edit) {
         return (edit.kind == EditKind::Recast && question.component.empty()) ||
