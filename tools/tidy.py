@@ -89,7 +89,7 @@ class Linter:
         settings = [output_of("clang-tidy", "--version"), self.flags, sorted(map(str, set(inputs) & set(self.files)))]
         inputs += [Path(__file__), PLUGIN, ROOT / ".clang-tidy"]
         parts = [repr(settings).encode(), *(path.read_bytes() for path in inputs)]
-        return hashlib.sha256(b"\0".join(parts).replace(os.fsencode(ROOT) + b"/", b"")).hexdigest()
+        return hashlib.sha256(b"\0".join(parts).replace(os.fsencode(ROOT), b"")).hexdigest()
 
     def passes(self, unit: Path) -> bool:
         key = self.notes and self.fingerprint(unit)
