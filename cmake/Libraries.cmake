@@ -8,9 +8,16 @@ function(tenon_optimize target level)
   if(level STREQUAL 1)
     # Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller and
     # optimize them there again.
-    set(few_copies --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
-    target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${few_copies}>")
+    set(savings --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
+    # These passes tune arithmetic and loops, of which such code has little. They take a seventh of its compilation.
+    list(APPEND savings -fno-tree-pta -fno-ipa-modref -fno-lifetime-dse -fno-tree-dse -fno-dse -fno-tree-dominator-opts
+         -fno-thread-jumps -fno-forward-propagate -fno-tree-bit-ccp -fno-tree-slsr -fno-tree-reassoc -fno-tree-sink
+         -fno-tree-loop-optimize -fno-ivopts -fno-move-loop-invariants -fno-shrink-wrap -fno-cprop-registers -fira-region=one)
+  elseif(level GREATER 1)
+    # The processor orders instructions by itself, and the other passes only make the code smaller.
+    set(savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)
   endif()
+  target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${savings}>")
 endfunction()
 
 # Adds a target that only precompiles the headers that nearly every library includes, and those that are given. GCC

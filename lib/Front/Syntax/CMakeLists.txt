@@ -8,12 +8,11 @@ function(tenon_add_grammar target grammar)
   set(grammar_dir ${PROJECT_SOURCE_DIR}/grammar)
   set(generated_dir ${CMAKE_CURRENT_BINARY_DIR}/generated)
   set(outputs ${generated_dir}/${grammar}Lexer.cpp ${generated_dir}/${grammar}Parser.cpp)
+  file(MAKE_DIRECTORY ${generated_dir})
   add_custom_command(
     OUTPUT ${outputs} ${generated_dir}/${grammar}Lexer.h ${generated_dir}/${grammar}Parser.h
-    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
-            -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Lexer.g4
-    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror
-            -lib ${generated_dir} -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Parser.g4
+    COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror -lib ${generated_dir}
+            -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
     DEPENDS ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
     COMMENT "Generating the parser of ${grammar}"
     VERBATIM)
