@@ -45,6 +45,20 @@ private:
     return own.locals.size() <= MaxLocals;
   }
 
+  /// Without its only reference, a whole state of the text is dead. The references from within that state do not count.
+  bool isOnlyWayTo(const ast::ReferenceBody &reference) const {
+    StringRef target = reference.target.name;
+    auto isTarget = [&](const ast::LocalProcess &local) { return local.name.name == target; };
+    auto leadsThere = [&](const ast::ReferenceBody *other) {
+      return other != &reference && other->target.name == target &&
+             none_of(make_filter_range(own.locals, isTarget), [&](const ast::LocalProcess &local) {
+               return isPartOf(spellingOf(other->range), spellingOf(local.body->range));
+             });
+    };
+    return target != nameOf(own.definition) && any_of(own.locals, isTarget) &&
+           none_of(make_first_range(own.references), leadsThere);
+  }
+
   /// Removes an item of a list with its separator. The comments beside that stay, since they may be about the neighbor.
   SourceEdit withoutItem(ArrayRef<StringRef> all, size_t i) const {
     StringRef gap = i == 0 ? between(all[0].end(), all[1].begin()) : between(all[i - 1].end(), all[i].begin());
@@ -177,7 +191,9 @@ private:
 
   void leaveOut(const Choice &choice, size_t i) {
     std::string description = cat("the alternative ", quote(choice.branches[i]), " is left out");
-    add(EditKind::LeaveOut, {withoutItem(choice.branches, i)}, description);
+    const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
+    unsigned weight = weightOf(next && isOnlyWayTo(*next) ? EditKind::Skip : EditKind::LeaveOut);
+    add(EditKind::LeaveOut, {withoutItem(choice.branches, i)}, description).ownWeight = weight;
     // What leaves the alphabet, the others would do alone.
     std::vector<StringRef> unblocked;
     for (const ast::Action *action : choice.body->alternatives[i]->actions)
@@ -185,7 +201,8 @@ private:
           vocabulary.timesWritten(system.keys.of(spellingOf(action->range))) == 1)
         unblocked.push_back(spellingOf(action->label->range));
     if (!unblocked.empty())
-      add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description);
+      add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description)
+          .ownWeight = weight;
   }
 
   /// An alternative that returns to its state leads to a new one with the other alternatives.
@@ -240,10 +257,7 @@ private:
     StringRef old = spellingOf({reference.target.range.Start, reference.range.End});
     SourceEdit probe = edit(all, cat("(", ProbeAction, " -> ", all, ")"));
     bool stops = target == "STOP";
-    // Without its only reference, a whole state of the text is dead.
-    bool isOnlyWay =
-        target != nameOf(own.definition) && !stops && target != "END" &&
-        count_if(own.references, [&](const auto &other) { return other.first->target.name == target; }) == 1;
+    bool isOnlyWay = isOnlyWayTo(reference);
     Vocabulary::List<Vocabulary::State> states = vocabulary.statesIn(scope);
     for (const ast::LocalProcess &local : own.locals)
       if (local.indices.size() == reference.indices.size()) {

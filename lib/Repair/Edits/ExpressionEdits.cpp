@@ -13,6 +13,9 @@ public:
   explicit ExpressionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
 
   void run() {
+    for (const Outline::Expression &expression : own.expressions)
+      if (StringRef text = spellingOf(expression.root->range); isa<ast::BinaryExpr>(expression.root))
+        computations.emplace(system.keys.of(text), text.begin());
     for (const Outline::Expression &expression : own.expressions) {
       where = &expression;
       function = expression.scope.function;
@@ -48,8 +51,22 @@ private:
       noteOtherValues(made);
     if (node && givesUpPurpose(made.kind, *node))
       --made.familiarity;
-    if (made.kind == EditKind::Operator || made.kind == EditKind::Number)
-      noteTypo(root, withPartReplaced(root, old, text), shown);
+    if (made.kind != EditKind::Operator && made.kind != EditKind::Number)
+      return;
+    std::string changed = withPartReplaced(root, old, text);
+    if (!where->isCondition && !made.changesValues)
+      compareWithOthers(made, root, changed);
+    noteTypo(root, changed, shown);
+  }
+
+  /// It is evidence for a slip if an expression stands only once, and the definition has the new one elsewhere.
+  void compareWithOthers(ModelEdit &made, StringRef before, StringRef after) const {
+    auto alike = computations.find(system.keys.of(after));
+    if (alike == computations.end() || computations.count(system.keys.of(before)) != 1)
+      return;
+    ++made.familiarity;
+    made.claim = RepairKind::Slip;
+    made.evidence = cat("line ", std::to_string(system.lineOf(alike->second)), " has the same expression");
   }
 
   void put(EditKind kind, const ast::Expr &old, StringRef text) { put(kind, spellingOf(old.range), text, &old); }
@@ -197,6 +214,7 @@ private:
   const Outline::Expression *where = nullptr;
   const ast::BinaryExpr *top = nullptr; ///< The outermost operator of that expression, if it has one.
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;
+  std::multimap<StringRef, const char *> computations; ///< The places of the expressions with operators, by their keys.
 };
 
 } // namespace

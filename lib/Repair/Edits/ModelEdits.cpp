@@ -55,6 +55,8 @@ static auto precedenceOf(const ModelEdit &edit, const SystemCode &system) {
     before = system.keys.sizeOf(system.words.text.substr(change.offset, change.length));
     after = system.keys.sizeOf(change.text);
   }
+  if (edit.kind == EditKind::Insert)
+    after.hasNumber = system.keys.sizeOf(edit.changes.front().text).hasNumber;
   return std::tuple(edit.weight(), !edit.isComputed || edit.weight() < SmallWeight, edit.kind, after.hasNumber,
                     after.tokens - before.tokens, after.signs - before.signs);
 }
@@ -83,6 +85,10 @@ std::vector<ModelEdit> editsOf(const EditWords &words) {
     for (const Outline &outline : system.outlines)
       if (isComposite == isa<ast::CompositeDefinition>(outline.definition))
         addAllFamilies(system, outline, edits);
+  // Abduction says when a step must not happen, and not that the other way is then the right one.
+  for (ModelEdit &edit : edits)
+    if (edit.isAbduced && edit.kind == EditKind::Widen)
+      --edit.familiarity;
   erase_if(edits, [&](const ModelEdit &edit) {
     return none_of(words.editable, [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
            hasNestedChanges(edit) || changesNoCode(edit, system);

@@ -306,9 +306,15 @@ void Outline::addLoop(const ast::LoopStatement &loop, Scope scope) {
 
 void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle) {
   Choice choice{spellingOf(select.range), {}, nullptr, nullptr, scope, isIdle};
+  // One token stands in front of each branch, after the word `select` or the branch before.
+  const char *end = codeTokensOf(choice.text).front().text.end();
   for (ArrayRef<const ast::Statement *> branch : select.branches) {
-    if (branch.empty())
+    if (branch.empty()) {
+      end = codeTokensOf(between(end, choice.text.end())).front().text.end();
+      rows.push_back({{{between(end, end), scope, false, {}}}});
       continue;
+    }
+    end = branch.back()->range.End.getPointer();
     addRow(branch, scope);
     rows.back().isBranch = true;
     choice.branches.push_back(rows.back().text());

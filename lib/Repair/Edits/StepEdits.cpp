@@ -1,6 +1,7 @@
 //===- StepEdits.cpp - Steps that are missing, misplaced or wrong ---------===//
 
 #include "EditFamilies.h"
+#include "LooseEnds.h"
 #include "SparedTests.h"
 
 using namespace llvm;
@@ -94,12 +95,19 @@ private:
                  (at > 0 ? other.key == system[row.steps[at - 1]].key : beginsSibling(row, other));
     ModelEdit &made = add(isKnown && !isOdd ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
-    made.changesValues = other.handlesValues();
+    made.changesValues = other.handlesValues() && !(isKnown && other.receives());
     // A step that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its text.
     if (vocabulary.timesWritten(other.key) > 0 &&
         none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter)))
       made.probe = probe;
     weigh(made, row, at, 0, {&other});
+    made.extent = system.countMisordered(row, at, other);
+    // What the model counts on does not bend its values.
+    if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
+      made.kind = isTied ? EditKind::Partner : EditKind::Insert;
+      made.changesValues = false;
+      ++made.familiarity;
+    }
   }
 
   void substitute(const Outline::Step &step, const StepForm &other) {
@@ -124,15 +132,18 @@ private:
         add(EditKind::Copy, {insertion(row, at, movedTo(block, next))}, cat(quote(block), " is repeated", place));
   }
 
-  /// Whether other values may be stored once a step has another place. If it stores to a shared variable that the step
-  /// which it passes does not use, each stores the same as before, and only other threads see a difference.
-  bool shiftsValues(const Outline::Step &step, const Effects &passed = {}) const {
+  /// Whether other values may be stored once a step has another place. They stay the same if the step that it passes
+  /// does not use its variable, and if that is shared or gets a constant. `passed` is null where several are passed.
+  bool shiftsValues(const Outline::Step &step, const Effects *passed = nullptr) const {
     const WrittenStep &form = system[step];
     if (form.kind != StepForm::Kind::Store)
       return form.stores || form.contents.counts ||
              (isa_and_nonnull<ast::DeclareStatement>(step.statement) && form.contents.stores);
     StringRef target = form.simple->target->parts.front().name;
-    return !system.effects.findShared(target) || passed.reads.contains(target) || passed.writes.contains(target);
+    if (passed && (passed->reads.contains(target) || passed->writes.contains(target)))
+      return true;
+    bool isConstant = !form.contents.counts && Contents(form.simple->value).freeNames().empty();
+    return !system.effects.findShared(target) && !(passed && isConstant);
   }
 
   void exchange(const Row &row, size_t at) {
@@ -144,9 +155,11 @@ private:
                           {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
                           cat(quote(step.text), " and ", quote(next.text), " change places"));
     made.probe = probe;
-    if (shiftsValues(step, system[next].effects) || shiftsValues(next, system[step].effects))
+    if (shiftsValues(step, &system[next].effects) || shiftsValues(next, &system[step].effects))
       noteOtherValues(made);
     weigh(made, row, at, 2, {&system[next], &system[step]});
+    if (row.alternative)
+      made.familiarity += int(system.repeatsPrefixes(row, system[next], system[step]));
   }
 
   ModelEdit &moveTo(const Row &target, size_t to, const Row &row, size_t at) {
@@ -192,6 +205,7 @@ private:
     }
   }
 
+  LooseEnds looseEnds{system, own};
   Vocabulary::List<StringRef> blocks; ///< The guarded blocks of the file.
   SourceEdit probe;                   ///< It shows whether a run comes to the present step.
   std::string place;                  ///< Descriptions use it for the place in front of that step.

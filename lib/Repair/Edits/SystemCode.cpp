@@ -28,7 +28,7 @@ SystemCode::SystemCode(const EditWords &words) : words(words), effects(words.sys
 void SystemCode::add(const Outline::Row &row, const Outline &owner) {
   for (const Outline::Step &step : row.steps) {
     written[&step] = describe(step, owner.definition);
-    stepKeys.insert(written[&step].key);
+    rowsWith[written[&step].key].insert(&row);
   }
   // The next state ends the sequence of an alternative.
   if (row.alternative && isa<ast::ReferenceBody>(row.alternative->body)) {
@@ -75,6 +75,12 @@ WrittenStep SystemCode::describe(const Outline::Step &step, const ast::Definitio
     found.effects = effects.of(ast::StepStatement(step.action->range, *found.simple), owner);
     found.effects.stores.clear(); // They would point into the temporary statement.
   }
+  // Two assumptions about the same variables are alike, whichever values they select.
+  if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.core); claim && !claim->isAssert) {
+    std::vector<StringRef> variables = found.contents.freeNames();
+    erase_if(variables, [&](StringRef name) { return !step.scope.find(name); });
+    found.key = found.keyOfRest = keys.of(cat("[", join(variables, ","), "]"));
+  }
   if (!step.isSimple)
     return found;
   found.stores = found.contents.stores;
@@ -84,6 +90,8 @@ WrittenStep SystemCode::describe(const Outline::Step &step, const ast::Definitio
     found.kind = stepKindOf(*found.simple);
   else
     found.kind = isa_and_nonnull<ast::AtomicStatement>(step.core) ? StepForm::Kind::Atomic : StepForm::Kind::Jump;
+  if (found.simple && found.simple->place)
+    found.target = found.simple->place->parts.front().name;
   if (found.simple && !found.stores) {
     const ast::LabelPart &last = lastWordIn(*found.simple->target);
     found.prefix = labelPrefixOf(*found.simple->target);
@@ -149,10 +157,41 @@ SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, 
   if (gain <= 0)
     return {gain, {}};
   const Sequence &model = gained.front();
-  std::string place = isUsers(*model.owner)
-                          ? "line " + std::to_string(between(words.text.begin(), model.start).count('\n') + 1)
-                          : nameOf(model.owner->definition).str();
+  std::string place =
+      isUsers(*model.owner) ? "line " + std::to_string(lineOf(model.start)) : nameOf(model.owner->definition).str();
   return {gain, place + " has the same sequence"};
+}
+
+size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const {
+  auto others = rowsWith.find(step.key);
+  if (others == rowsWith.end() || row.steps.size() == 1)
+    return 0;
+  DenseSet<StringRef> earlier, later;
+  for (const Outline::Row *other : others->second) {
+    bool hasPassed = false;
+    for (const Outline::Step &one : other->steps)
+      if (StringRef key = written.at(&one).key; key == step.key)
+        hasPassed = true;
+      else if (one.isSimple && other != &row)
+        (hasPassed ? later : earlier).insert(key);
+  }
+  size_t count = 0;
+  for (auto [i, own] : enumerate(row.steps)) {
+    StringRef key = written.at(&own).key;
+    count += (i < at ? later : earlier).contains(key) && !(i < at ? earlier : later).contains(key);
+  }
+  return count;
+}
+
+bool SystemCode::repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
+  if (first.keyOfRest != second.keyOfRest)
+    return false;
+  for (auto [step, next] : zip(row.steps, drop_begin(row.steps)))
+    if (const StepForm &one = written.at(&step), &other = written.at(&next);
+        one.keyOfRest == other.keyOfRest && one.keyOfRest != first.keyOfRest &&
+        keys.areSame(one.prefix, first.prefix) && keys.areSame(other.prefix, second.prefix))
+      return true;
+  return false;
 }
 
 std::string SystemCode::freshName(StringRef base) const {

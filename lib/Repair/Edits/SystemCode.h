@@ -8,6 +8,7 @@
 #include "Effects.h"
 
 #include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/SetVector.h"
 
 #include <deque>
 #include <map>
@@ -16,7 +17,7 @@ namespace tenon {
 
 /// A step without its guard. It stands in the model, or an edit could put it there.
 struct StepForm {
-  /// A step that is not simple is a Compound, and has no text and no keys.
+  /// A step that is not simple is a Compound. It has no text, and keys only if it is an assumption.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
   std::string prefix = {}, rest = {}; ///< `cond[i].` and `signal()`. They have no comments.
@@ -24,8 +25,10 @@ struct StepForm {
   bool isPlainCall = false;           ///< It is a call without arguments.
   bool stores = false, communicates = false;
   llvm::StringRef key = {}, keyOfRest = {};
+  llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
 
   std::string text() const { return prefix + rest; }
+  bool receives() const { return kind == Kind::Message && !target.empty(); }
   bool handlesValues() const { return stores || communicates; }
 };
 
@@ -50,7 +53,8 @@ public:
   StepForm keyed(StepForm step) const;
   /// Whether a definition stands in the edited file. The library is no place to copy from.
   bool isUsers(const Outline &outline) const;
-  bool hasStep(const StepForm &step) const { return stepKeys.contains(step.key); }
+  size_t lineOf(const char *place) const { return between(words.text.begin(), place).count('\n') + 1; }
+  bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
   struct Operation {
     const ast::FunctionStatement *function;
@@ -66,6 +70,10 @@ public:
   };
   /// Compares a row with all others, before and after `count` steps from `at` give way to `steps`.
   Likeness likenessOf(const Outline::Row &row, size_t at, size_t count, llvm::ArrayRef<const StepForm *> steps) const;
+  /// Counts the steps of a row that other rows have only on the other side of a step which is put in at `at`.
+  size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
+  /// Whether a row has two more neighbors with the prefixes of these two, as `a.put -> b.put` is to `a.get -> b.get`.
+  bool repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
 
   /// Returns a name like `base` that the file does not have.
   std::string freshName(llvm::StringRef base) const;
@@ -86,8 +94,8 @@ private:
   std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
 
   std::map<const Outline::Step *, WrittenStep> written;
-  llvm::StringSet<> stepKeys;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
+  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.
 };
 
 /// Returns `cond[i].` for `cond[i].signal[2]`.

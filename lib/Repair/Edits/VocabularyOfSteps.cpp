@@ -111,7 +111,7 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
     return thread.locals.empty() &&
            any_of(thread.simpleSteps(), [&](const Outline::Step *step) { return system[*step].word == action.word; });
   };
-  if (!own.hasData() || !own.locals.empty() || doesIt(own))
+  if (!own.hasData() || doesIt(own))
     return true;
   auto isBuffer = [](const ast::Definition *definition) {
     const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
@@ -119,7 +119,7 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
   };
   // The language gives each buffer an action of this name.
   bool emptiesBuffer = action.word == "clear" && !action.prefix.empty() && any_of(system.words.system, isBuffer);
-  return !emptiesBuffer && count_if(system.outlines, doesIt) != 1;
+  return !emptiesBuffer && (!own.locals.empty() || count_if(system.outlines, doesIt) != 1);
 }
 
 //===----------------------------------------------------------------------===//
@@ -138,7 +138,10 @@ std::vector<StringRef> Vocabulary::operandsOf(const ResolvedType &type, const Sc
 
 StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
   StringRef sign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
-  return {.kind = StepForm::Kind::Store, .rest = oneLineOf(cat(place, sign, value)), .stores = true};
+  return {.kind = StepForm::Kind::Store,
+          .rest = oneLineOf(cat(place, sign, value)),
+          .stores = true,
+          .target = codeTokensOf(place).front().text};
 }
 
 static void collectElementsAndFields(const ast::Expr &expression, std::vector<StringRef> &places) {
@@ -146,6 +149,17 @@ static void collectElementsAndFields(const ast::Expr &expression, std::vector<St
     places.push_back(spellingOf(expression.range));
   for (const ast::Expr *part : subexpressionsOf(expression))
     collectElementsAndFields(*part, places);
+}
+
+/// Collects the expressions that a variable is tested to be equal or unequal to.
+static void collectTestedValues(const ast::Expr &expression, StringRef variable, std::vector<StringRef> &values) {
+  const auto *test = dyn_cast<ast::BinaryExpr>(&expression);
+  if (test && (test->op == ast::BinaryOperator::Equal || test->op == ast::BinaryOperator::NotEqual))
+    for (auto [side, other] : {std::pair(test->lhs, test->rhs), std::pair(test->rhs, test->lhs)})
+      if (const auto *name = dyn_cast<ast::NameExpr>(side); name && name->name == variable)
+        values.push_back(spellingOf(other->range));
+  for (const ast::Expr *part : subexpressionsOf(expression))
+    collectTestedValues(*part, variable, values);
 }
 
 void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
@@ -159,7 +173,10 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
       if (variable.resolved.isNumeric())
         add(all, count);
     }
-    for (StringRef value : operandsOf(variable.resolved, scope))
+    std::vector<StringRef> stored = operandsOf(variable.resolved, scope);
+    for (const Outline::Expression &expression : own.expressions)
+      collectTestedValues(*expression.root, variable.name, stored);
+    for (StringRef value : stored)
       if (value != variable.name)
         add(all, storeOf(variable.name, value, scope));
   }
@@ -197,7 +214,8 @@ void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &
                 .prefix = labelPrefixOf(*label),
                 .rest = oneLineOf(cat(spellingOf({last.range.Start, label->range.End}), direction, value)),
                 .word = last.name,
-                .communicates = true});
+                .communicates = true,
+                .target = direction == "?" ? value : ""});
     };
     for (StringRef value : operandsOf(ResolvedType::of(channel.type, system.words.system), scope)) {
       addMessage("!", value);

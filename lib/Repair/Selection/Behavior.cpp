@@ -55,11 +55,11 @@ public:
     if (result.isComplete && !space.isSampled()) {
       for (std::string &variable : space.varying())
         result.varying.insert(std::move(variable));
-      result.unvisited = space.unvisited();
       findRestored();
       findInevitable();
       findUnaided();
     }
+    result.unvisited = space.unvisited();
     result.partners = space.partners;
     result.isSampled = space.isSampled();
     return std::move(result);

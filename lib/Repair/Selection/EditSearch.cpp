@@ -232,7 +232,9 @@ private:
     auto turnOf = [](const ModelEdit &edit) {
       return std::pair(edit.claim != RepairKind::Synchronization, edit.weight());
     };
-    std::ranges::stable_sort(edits, {}, turnOf);
+    // Within a turn, what has some evidence comes first, since the work may not last for all.
+    std::ranges::stable_sort(edits, {},
+                             [&](const ModelEdit &edit) { return std::pair(turnOf(edit), edit.familiarity <= 0); });
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
     // The batches grow, so that a search whose looks are dear stops in time.

@@ -25,6 +25,17 @@ static void addForbidden(const TemporalFormula &formula, bool isPositive, const 
       addForbidden(*part, isPositive != (formula.op == Op::Not), model, actions);
 }
 
+static void addWatched(const TemporalFormula &formula, const Model &model, DenseSet<LabelId> &actions) {
+  actions.insert(formula.labels.begin(), formula.labels.end());
+  if (formula.op == TemporalFormula::Op::Fluent)
+    for (const Fluent &fluent = model.fluents[formula.fluent];
+         LabelId label : concat<const LabelId>(fluent.starting, fluent.ending))
+      actions.insert(label);
+  for (const auto &part : {formula.lhs, formula.rhs})
+    if (part)
+      addWatched(*part, model, actions);
+}
+
 static double stepsOf(const Behavior &behavior) {
   double steps = 0;
   for (uint64_t count : make_second_range(behavior.possible))
@@ -76,14 +87,18 @@ void Regret::allowFor(const RepairQuestion &violated) {
       if (early.isComplete && !early.possible.contains(action) && names.contains(nameOf(action)))
         allowed.late.insert(action);
   }
-  if (const AssertionModel *assertion = model.findAssertion(violated.property))
+  if (const AssertionModel *assertion = model.findAssertion(violated.property)) {
     addForbidden(*assertion->formula, true, model, allowed.forbidden);
+    addWatched(*assertion->formula, model, allowed.watched);
+  }
   if (auto space =
           model.findDefinition(violated.property) ? spaceFor(violated.property, "", faulty.lowering()) : nullptr) {
     Behavior property = behaviorOf(*space, ThoroughWork, budget);
-    for (LabelId label : make_first_range(space->partners))
+    for (LabelId label : make_first_range(space->partners)) {
+      allowed.watched.insert(label);
       if (!property.recurring.contains(label))
         (property.possible.contains(label) ? allowed.limited : allowed.forbidden).insert(label);
+    }
   }
 }
 
@@ -125,7 +140,7 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   if (!isNew || !(baseline.space = spaceFor(system, "", faulty.lowering())))
     return baseline;
   // Another composition has the same actions under other prefixes.
-  DenseSet<StringRef> joint, forbidden, limited;
+  DenseSet<StringRef> joint, jointNames, forbidden, limited;
   for (const auto &[other, allowed] : allowances) {
     if (other == system)
       baseline.allowed = allowed;
@@ -133,12 +148,20 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
       if (other != system)
         (allowed.forbidden.contains(label) ? forbidden : limited).insert(wordOf(label));
   }
+  for (LabelId label : baseline.allowed.watched)
+    if (!baseline.allowed.forbidden.contains(label))
+      baseline.absent.insert(nameOf(label).str());
   for (auto [action, partners] : baseline.space->partners)
-    if (partners > 1)
+    if (partners > 1) {
       joint.insert(wordOf(action));
+      jointNames.insert(nameOf(action));
+    }
   for (auto [action, partners] : baseline.space->partners) {
+    baseline.absent.erase(nameOf(action).str());
     if (partners == 1 && joint.contains(wordOf(action)) && !baseline.space->calls.contains(action))
       baseline.lone.insert(action);
+    if (baseline.lone.contains(action) && jointNames.contains(nameOf(action)))
+      baseline.stray.insert(action);
     if (forbidden.contains(wordOf(action)))
       baseline.allowed.forbidden.insert(action);
     if (limited.contains(wordOf(action)))
@@ -183,6 +206,25 @@ Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all,
   for (LabelId action : make_first_range(after.possible))
     dead.erase(nameOf(action).str());
   return dead;
+}
+
+size_t Regret::countAbsent(const Baseline &before, const Behavior &after) const {
+  Behavior::Names absent = before.absent;
+  for (LabelId action : make_first_range(after.possible))
+    absent.erase(nameOf(action).str());
+  return absent.size();
+}
+
+bool Regret::uncovers(const std::string &system, const Behavior &after, uint64_t effort) {
+  const Baseline &before = baselineOf(system);
+  const Behavior &all = behaviorWithout({}, system, effort);
+  return any_of(make_first_range(after.possible), [&](LabelId action) {
+    if (before.lone.contains(action) && after.partners.lookup(action) > 1)
+      return true;
+    if (!all.partners.contains(action))
+      return before.absent.contains(nameOf(action).str());
+    return all.isComplete && !all.possible.contains(action) && !before.space->calls.contains(action);
+  });
 }
 
 size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
@@ -240,7 +282,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   avoided.insert(before.allowed.late.begin(), before.allowed.late.end());
   // To do an action without its partner was part of the fault.
   for (LabelId action : before.lone)
-    if (space->partners.lookup(action) > 1)
+    if (space->partners.lookup(action) > 1 || before.stray.contains(action))
       avoided.insert(action);
   const Behavior &owed = behaviorWithout(avoided, system, effort);
   Behavior after = behaviorOf(*space, effort, budget);
@@ -253,9 +295,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
   // Another composition has only its default checks to keep, of which progress is one.
-  if (!isAsked && any_of(make_first_range(all.possible), [&](LabelId action) {
-        return !isMeans(action, *before.space) && !all.lasting.contains(action);
-      })) {
+  auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
+  if (!isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort))) {
     lost = {};
     told.impossible = told.ceasing = told.abandoned = told.endangered = {};
   }
@@ -276,10 +317,11 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
-    revision.flaws = dead.size() + dropped.size() + countLone(before, after) + unsigned(after.reachesError) +
-                     unsigned(after.deadlock.has_value()) + after.stuck.size();
-    // The code that has led to a deadlock may go, but a guess that keeps it is better.
-    revision.flaws += unsigned(revision.isGuess() && all.deadlock && all.isComplete && after.unvisited > all.unvisited);
+    revision.flaws = dead.size() + dropped.size() + countLone(before, after) + countAbsent(before, after) +
+                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + after.stuck.size();
+    // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
+    bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
+    revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Where the first runs are the same, the number of steps tells how much has changed further on.

@@ -30,6 +30,10 @@ public:
   llvm::StringSet<> forbiddenWords() const;
   ActionFacts factsAbout(const std::string &system);
 
+  /// Whether the fault has hidden a part of a system that a version shows: an action gets its partner, or one that the
+  /// system or a goal has can happen for the first time. The faulty model says nothing about that part.
+  bool uncovers(const std::string &system, const Behavior &after, uint64_t effort);
+
   /// Adds to a revision what has become worse in one of its systems, as far as so much work shows. For the system that
   /// is `asked` about, it also sets what the order of preference needs. Returns nothing if there is no such system.
   std::optional<Behavior> weigh(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
@@ -46,7 +50,9 @@ private:
   struct Baseline {
     std::unique_ptr<StateSpace> space;
     Concessions allowed;
-    llvm::DenseSet<LabelId> lone;
+    llvm::DenseSet<LabelId> lone;  ///< One does these alone, and others with the same word are done together.
+    llvm::DenseSet<LabelId> stray; ///< These lone ones differ only in their values from those that are done together.
+    Behavior::Names absent;        ///< A violated goal waits for these actions, which the system lacks.
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
   };
@@ -59,6 +65,8 @@ private:
   std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
+  /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
+  size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
   /// A label without the values at its end.
   llvm::StringRef nameOf(LabelId label) const;

@@ -59,18 +59,25 @@ bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run)
 
 /// A deadlock in a part of the model that the fault has hidden is not the repair's doing.
 Breach newDeadlock(const BeforeAndAfter &change) {
-  return breachIf(change.newDeadlock && !passesFault(change.faulty, change.before, *change.newDeadlock));
+  if (!change.newDeadlock || passesFault(change.faulty, change.before, *change.newDeadlock))
+    return std::nullopt;
+  // A look at only some states of the faulty model may have missed the same deadlock.
+  return breachIf(change.before.isComplete || !goesAsBadly(change.faulty, *change.newDeadlock));
 }
 
 Breach newError(const BeforeAndAfter &change) {
   return breachIf(change.after.reachesError && !change.before.reachesError);
 }
 
+/// A loop that the fault has kept out of reach is not the repair's doing either.
 Breach newSpin(const BeforeAndAfter &change) {
-  if (!change.before.isComplete)
+  if (!change.before.isComplete || (change.before.reachesError && change.after.unvisited < change.before.unvisited))
     return std::nullopt;
-  return breachBy(set_difference(change.after.spinning, change.before.spinning),
-                  "this can now spin for ever by itself: ");
+  // The copies in a family share their code, so that one which spins shows the loop to be meant.
+  Behavior::Names spinning = change.after.spinning;
+  for (StringRef old : change.before.spinning)
+    std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
+  return breachBy(spinning, "this can now spin for ever by itself: ");
 }
 
 Breach stuckThread(const BeforeAndAfter &change) {

@@ -10,7 +10,8 @@ namespace tenon {
 /// What the violated goals ask a repair to take away.
 struct Concessions {
   llvm::DenseSet<LabelId> forbidden, limited;
-  llvm::DenseSet<LabelId> late; ///< These values of an action occur only after a violation.
+  llvm::DenseSet<LabelId> late;    ///< These values of an action occur only after a violation.
+  llvm::DenseSet<LabelId> watched; ///< The goals speak of these actions.
   bool wantsNoneStuck = false;
 };
 

@@ -160,10 +160,31 @@ private:
     return join(own, ", ");
   }
 
+  /// Either side of a simulation may be the specification, so the side with the better repair is edited.
+  Expected<RepairSearchResult> searchBothSides(RepairSearchOptions options) {
+    Expected<RepairSearchResult> first = searchRepairs(text, file, question, settings, options, budget);
+    if (!first || question.kind != Goal::Kind::Simulates || !question.component.empty())
+      return first;
+    options.editsOtherSide = true;
+    std::optional<RepairSearchResult> second =
+        expectedToStdOptional(searchRepairs(text, file, question, settings, options, budget));
+    auto rankOf = [](const RepairSearchResult &found) {
+      if (found.repairs.empty() || !found.repairs.front().counts)
+        return std::pair(true, UINT_MAX);
+      unsigned weight = 0;
+      for (const FoundRepair::Change &change : found.repairs.front().changes)
+        weight += weightOf(change.kind);
+      return std::pair(found.repairs.front().kind == RepairKind::Guess, weight);
+    };
+    if (second && rankOf(*second) < rankOf(*first))
+      return std::move(*second);
+    return first;
+  }
+
   /// Searches for edits, if there is something to repair. Otherwise it only finds out which definitions it would edit.
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
     if (asWritten.verdict == Verdict::Violated)
-      return searchRepairs(text, file, question, settings, options, budget);
+      return searchBothSides(options);
     Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
     if (!words)
       return words.takeError();

@@ -3,6 +3,7 @@
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 #include "Claims.h"
+#include "Neighbors.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
@@ -42,11 +43,13 @@ struct Allowance : Budget {
 /// Judges edits by the goals of the model, and by what the faulty model could do.
 class RepairJudge final : public EditJudge {
 public:
-  RepairJudge(StringRef text, StringRef file, const RepairQuestion &question, RepairSettings given,
+  RepairJudge(StringRef text, StringRef file, const RepairQuestion &goal, RepairSettings given,
               const RepairSearchOptions &options, const Budget &budget)
-      : file(file), question(question), settings(std::move(given)), options(options), budget(budget),
+      : file(file), goal(goal), question(goal), settings(std::move(given)), options(options), budget(budget),
         original(text, file, settings.sema, budget) {
     maxStates = ShortWork;
+    if (options.editsOtherSide)
+      std::swap(question.system, question.property);
   }
 
   /// Answers the questions of the file as it is.
@@ -56,7 +59,7 @@ public:
     settings.sema.labels = original.theModel().labels;
     alone = settings;
     alone.check.jobs = 1;
-    std::vector<RepairQuestion> all{question};
+    std::vector<RepairQuestion> all{goal};
     append_range(all, questionsOf(original.lowering(), settings));
     for (const RepairQuestion &one : all) {
       if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
@@ -96,7 +99,7 @@ public:
       return words.takeError();
     RepairSearchResult result;
     if (canSearch()) {
-      logRepair([&] { return "searching for edits, since " + describeFailure(question, asWritten); });
+      logRepair([&] { return "searching for edits, since " + describeFailure(goal, asWritten); });
       EditSearchResult &found = result;
       found = searchAtSmallSize();
       if (found.repairs.empty())
@@ -187,12 +190,11 @@ private:
   }
 
   EditSearchResult search() {
+    // A look at unbounded data takes about twice as long as its work says.
+    uint64_t maxWork = SearchWork / (settings.hasFailed || isOnlyVacuous() ? 3 : isUnbounded(question.system) ? 2 : 1);
     // A goal that is only vacuous stays that, unless a repair counts.
-    EditSearchResult result =
-        searchEdits(original, file, *this, settings,
-                    {options.alternatives, options.maxEdits,
-                     settings.hasFailed || isOnlyVacuous() ? SearchWork / 3 : SearchWork, !isOnlyVacuous()},
-                    budget);
+    EditSearchResult result = searchEdits(original, file, *this, settings,
+                                          {options.alternatives, options.maxEdits, maxWork, !isOnlyVacuous()}, budget);
     for (FoundRepair &repair : result.repairs)
       explain(repair);
     return result;
@@ -200,11 +202,12 @@ private:
 
   /// Returns the repairs of a small instance that are proved at the real size, too.
   EditSearchResult searchAtSmallSize() {
-    std::optional<SmallInstance> small = findSmallInstance(original, file, question, settings, budget);
+    std::optional<SmallInstance> small =
+        options.editsOtherSide ? std::nullopt : findSmallInstance(original, file, goal, settings, budget);
     if (!small)
       return {};
     logRepair([&] { return "searching with " + small->values; });
-    RepairJudge inner(original.text(), file, question, small->settings, options, budget);
+    RepairJudge inner(original.text(), file, goal, small->settings, options, budget);
     if (errorToBool(inner.prepare()) || !inner.canSearch())
       return {};
     EditSearchResult result = inner.search();
@@ -235,8 +238,9 @@ private:
   ClaimProver &claims() {
     if (prover)
       return *prover;
-    GoodRunTerms terms{question.system,     {}, {/*mayDeadlock=*/true}, failsByStep(question), isOnlyVacuous(),
-                       isTraceAim(question)};
+    GoodRunTerms terms{
+        question.system,     {}, {/*mayDeadlock=*/true}, failsByStep(question), isOnlyVacuous(), isTraceAim(question),
+        isTraceAim(question)};
     for (const Aim &aim : aims) {
       const RepairQuestion &asked = aim.question;
       if (asked.system != question.system || aim.before == Verdict::Holds)
@@ -325,6 +329,7 @@ private:
     ActionFacts facts = regret.factsAbout(question.system);
     facts.areValuesWatched = looksAtValues();
     assignClaims(edits, *words, facts, question.system, loaded.lowering());
+    weighByNeighbors(edits, participantsOf(question.system, loaded.lowering()), *settings.sema.labels);
     filterEdits(edits, words->text, "it would switch a test off",
                 [&] { spareTests(edits, *words, regret.forbiddenWords()); });
     if (isOnlyVacuous() && failsByStep(question) &&
@@ -472,7 +477,8 @@ private:
     revision.outcome = Outcome::Passes;
 
     for (Aim &aim : drop_begin(aims)) {
-      bool isChanged = revision.changed.contains(aim.question.system);
+      bool isChanged =
+          revision.changed.contains(aim.question.system) || revision.changed.contains(aim.question.property);
       if (revision.loses || aim.before == Verdict::Unknown)
         continue;
       std::optional<Refutation> refuted = isChanged ? refute(aim, version) : std::nullopt;
@@ -561,7 +567,7 @@ private:
         revision.outcome = Outcome::Undecided;
       if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
         return;
-      systems.insert(aim.question.system);
+      systems.insert(isAsked ? question.system : aim.question.system);
       revision.unmended += answer->verdict == Verdict::Violated;
       if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
         revision.loses = true;
@@ -569,7 +575,8 @@ private:
         repair.costs.push_back(
             join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
       } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
-        blame(revision, aim.question.statement());
+        revision.harms = true;
+        noteBroken(revision, aim.question.statement());
       } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Unknown) {
         repair.costs.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
       } else if (answer->verdict == Verdict::Holds) {
@@ -589,17 +596,16 @@ private:
     repair.text = withLineEndsOf(original.text(), applyEdits(repair.text, expectations));
   }
 
-  static void blame(Revision &revision, StringRef statement) {
-    revision.harms = true;
+  static void noteBroken(Revision &revision, StringRef statement) {
     if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
         !is_contained(revision.repair.costs, cost))
       revision.repair.costs.push_back(cost);
   }
 
   static void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
-    for (const Goal &goal : loaded.theModel().goals)
-      if (StringRef text = spellingOf(goal.range), word = "violated";
-          held.asksTheSame(RepairQuestion::of(goal)) && goal.expectation == Goal::Expectation::Violated &&
+    for (const Goal &written : loaded.theModel().goals)
+      if (StringRef text = spellingOf(written.range), word = "violated";
+          held.asksTheSame(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&
           text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
         edits.push_back(
             {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
@@ -611,8 +617,8 @@ private:
     bool isAsked = system == question.system, isSampled = isUnbounded(system);
     Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, isSampled);
     LoadedModel loaded(revision.repair.text, file, settings.sema, allowance);
-    std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(),
-                                                    isSampled || !isAsked ? 8 * ShortWork : ProofWork, isAsked, work);
+    uint64_t effort = isSampled || !isAsked ? 8 * ShortWork : ProofWork;
+    std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(), effort, isAsked, work);
     if (!behavior) {
       revision.repair.isCompared = false;
       return;
@@ -635,17 +641,18 @@ private:
       auto [before, isNew] = defaults.try_emplace(system);
       if (isNew)
         before->second = verdictsIn(original.text());
-      if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds)
-        blame(revision, statement);
+      if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds) {
+        revision.harms |= !regret.uncovers(system, *behavior, effort);
+        noteBroken(revision, statement);
+      }
     }
   }
 
   /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
   bool certify(FoundRepair &repair) {
     LoadedModel loaded(repair.text, file, settings.sema, budget);
-    std::optional<Answer> answer = loaded.isGood()
-                                       ? worstResultOf(question, loaded.lowering(), settings, false, /*certifies=*/true)
-                                       : std::nullopt;
+    std::optional<Answer> answer =
+        loaded.isGood() ? worstResultOf(goal, loaded.lowering(), settings, false, /*certifies=*/true) : std::nullopt;
     repair.certified = answer ? answer->certified : false;
     repair.isAfterTranslation = answer && answer->isAfterTranslation;
     if (repair.certified == false)
@@ -657,7 +664,8 @@ private:
   }
 
   StringRef file;
-  const RepairQuestion &question;
+  const RepairQuestion &goal;
+  RepairQuestion question;        ///< It is the goal, with the side that is edited as its system.
   RepairSettings settings, alone; ///< A look has one job, because the others have looks of their own.
   const RepairSearchOptions &options;
   const Budget &budget;

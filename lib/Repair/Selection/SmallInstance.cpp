@@ -74,6 +74,10 @@ std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef fil
   std::vector<SmallInstance> instances = smallerInstances(model, question.system, settings);
   if (instances.empty() || (data && !whyInfinite(*data).empty()) || canBeComparedWhole(model, question.system))
     return std::nullopt;
+  // If the smallest instance is too large, so are the others.
+  if (LoadedModel least(model.text(), file, instances.back().settings.sema, budget);
+      least.isGood() && !canBeComparedWhole(least, question.system))
+    return std::nullopt;
   for (SmallInstance &instance : instances) {
     LoadedModel small(model.text(), file, instance.settings.sema, budget);
     if (budget.exceeded() != Budget::Limit::None || !small.isGood() || !canBeComparedWhole(small, question.system))

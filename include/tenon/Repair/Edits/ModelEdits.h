@@ -24,7 +24,7 @@ enum class EditKind {
   Guard,    ///< A `when` where there was none.
   LeaveOut, ///< An alternative or a branch is removed.
 
-  Partner,     ///< A step is put in that a partner has been doing alone.
+  Partner,     ///< A step is put in that a partner has been doing alone, or that others count on.
   AtomicStore, ///< One assignment becomes atomic.
   Join,        ///< Alternatives that begin alike are joined.
 
@@ -90,7 +90,9 @@ struct ModelEdit {
   /// How many more pairs of neighboring steps stand in the same order elsewhere in the system. It is less if a 0 or
   /// a name in a condition gives way to something else.
   int familiarity = 0;
-  size_t extent = 0;          ///< So many statements come under a lock, or are passed by one that moves.
+  /// So many statements come under a lock, are passed by one that moves, or elsewhere stand on the other side of one
+  /// that is put in.
+  size_t extent = 0;
   bool changesValues = false; ///< Something else is stored or sent.
   bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
   /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.

@@ -32,7 +32,8 @@ struct Behavior {
   Names displaced;  ///< These are not always back then.
   Names inevitable; ///< Each run that ends or deadlocks has done a visible action with each of these words.
   std::set<LabelId> unaided; ///< A thread can get to these actions while no other thread moves.
-  size_t unvisited = 0;      ///< So many places in the threads are never reached.
+
+  size_t unvisited = 0; ///< So many places in the threads were not reached.
 };
 
 /// The last word of a label: `enter` for `p[1].enter[2]`.
