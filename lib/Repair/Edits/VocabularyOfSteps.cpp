@@ -174,8 +174,10 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
         add(all, count);
     }
     std::vector<StringRef> stored = operandsOf(variable.resolved, scope);
-    for (const Outline::Expression &expression : own.expressions)
-      collectTestedValues(*expression.root, variable.name, stored);
+    for (const Outline &reader : system.outlines)
+      if (&reader == &own || system.effects.findShared(variable.name))
+        for (const Outline::Expression &expression : reader.expressions)
+          collectTestedValues(*expression.root, variable.name, stored);
     for (StringRef value : stored)
       if (value != variable.name)
         add(all, storeOf(variable.name, value, scope));
