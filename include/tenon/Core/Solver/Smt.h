@@ -68,7 +68,9 @@ constexpr uint64_t DefaultSmtEffort = 5'000'000;
 constexpr Work WorkOfSmtEffort = 400;
 
 /// The sorts that a solver's terms use. Bits allows only truth values and words, which are then decided as clauses.
-enum class SmtTheory { General, Bits };
+/// Linear allows only truth values and linear arithmetic, and no assumptions. A check is then a single attempt within
+/// its effort, and the next one goes on with what it has learned.
+enum class SmtTheory { General, Bits, Linear };
 
 /// An incremental solver. Conditions can be added and taken back, and each check may make further assumptions.
 class SmtSolver {

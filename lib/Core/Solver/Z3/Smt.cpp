@@ -127,6 +127,11 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   limit = budget.exceeded();
   if (limit != Budget::Limit::None)
     return SmtAnswer::Unknown;
+  if (theory == SmtTheory::Linear) {
+    assert(assumed.empty() && "no core is kept");
+    bridge.setEffort(solver, effort);
+    return checkWatched(solver, assumed, budget);
+  }
   bool mayCount = theory == SmtTheory::General && assumed.empty();
   bool isNumeric =
       mayCount && any_of(conditions, [this](const auto &entry) { return entry.first && dividesWords(entry.first); });
