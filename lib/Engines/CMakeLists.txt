@@ -1,5 +1,6 @@
 # The methods that decide a task, beside the searches of Goals.
 add_subdirectory(Saturation)
+add_subdirectory(Counting)
 add_subdirectory(Provers)
 add_subdirectory(Learn)
 add_subdirectory(AssumeGuarantee)

@@ -1,0 +1,1 @@
+tenon_add_library(Counting OPTIMIZE 1 DEPENDS Support Lts Search Program Solver Goals)

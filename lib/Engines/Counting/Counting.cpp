@@ -1,0 +1,121 @@
+//===- Counting.cpp - Proofs by counting ----------------------------------===//
+
+#include "tenon/Engines/Counting/Counting.h"
+
+#include "StateEquation.h"
+#include "Traps.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using namespace counting;
+
+namespace {
+
+/// Makes the equations stronger for as long as they have a solution: by traps, by smaller zones, and by integers.
+class CountingProver {
+public:
+  CountingProver(const Network &network, CountedFaults faults, const Budget &budget)
+      : network(network), faults(faults), meter(budget), context(terms) {}
+
+  CountingResult run();
+
+private:
+  using Outcome = CountingResult::Outcome;
+  /// Flow is far harder for the solver than counters are, so large leaves get single states only in a small net.
+  static constexpr ZoneOptions Coarse{.exactStates = 64, .maxSize = 200'000};
+  static constexpr ZoneOptions Fine{.exactStates = ErrorState, .maxSize = 5'000};
+  /// What the solver does not count: to start, to read a unit of ZoneNet::size, and to tell of a zone.
+  static constexpr Work WorkOfStart = 10 * WorkPerMillisecond, WorkOfSize = 4'000, WorkOfZone = 3'000;
+
+  Outcome refute(Sort numbers);
+  void showProgress() const;
+  CountingProof takeProof(bool needsIntegers);
+
+  const Network &network;
+  CountedFaults faults;
+  WorkMeter meter;
+  TermContext terms;
+  SmtContext context;
+  std::optional<ZoneNet> net;
+  std::vector<std::vector<ZoneId>> traps;
+  bool hasFraction = false; ///< In the solution that no trap has excluded.
+};
+
+} // namespace
+
+void CountingProver::showProgress() const {
+  meter.budget.progress(
+      {.text = "equations with " + std::to_string(traps.size()) + (traps.size() == 1 ? " trap" : " traps")});
+}
+
+CountingProver::Outcome CountingProver::refute(Sort numbers) {
+  // This is paid in advance, so that no solver is started where another engine is quick.
+  if (!meter.spend(WorkOfStart + WorkOfSize * net->size))
+    return Outcome::GivenUp;
+  StateEquation equation(*net, faults, context, numbers);
+  for (const std::vector<ZoneId> &trap : traps)
+    equation.addTrap(trap);
+  TrapFinder finder(*net, meter);
+  for (;;) {
+    showProgress();
+    SmtAnswer answer = equation.solve(meter.budget);
+    if (answer != SmtAnswer::Satisfiable)
+      return answer == SmtAnswer::Unsatisfiable ? Outcome::Proved : Outcome::GivenUp;
+    std::vector<ZoneId> occupied = equation.occupiedZones();
+    if (occupied.size() != net->leaves.size() || !meter.spend(WorkOfZone * net->zones.size()))
+      return Outcome::GivenUp;
+    std::vector<ZoneId> trap = finder.findAvoiding(occupied);
+    if (trap.empty()) {
+      hasFraction = equation.hasFraction();
+      return Outcome::Solvable;
+    }
+    equation.addTrap(trap);
+    traps.push_back(std::move(trap));
+  }
+}
+
+CountingProof CountingProver::takeProof(bool needsIntegers) {
+  CountingProof proof;
+  proof.needsIntegers = needsIntegers;
+  for (ZoneNet::Leaf &leaf : net->leaves) {
+    proof.leaves.push_back({std::move(leaf.zoneOf), {}, leaf.hasFlow});
+    for (uint32_t &zone : proof.leaves.back().zoneOf)
+      zone -= leaf.firstZone;
+    for (Counter &counter : leaf.counters)
+      proof.leaves.back().counters.push_back(std::move(counter.values));
+  }
+  for (const std::vector<ZoneId> &trap : traps) {
+    CountingProof::Trap &members = proof.traps.emplace_back();
+    for (ZoneId zone : trap) {
+      uint32_t leaf = net->zones[zone].leaf;
+      members.emplace_back(leaf, zone - net->leaves[leaf].firstZone);
+    }
+  }
+  return proof;
+}
+
+CountingResult CountingProver::run() {
+  net = divideIntoZones(network, Coarse, meter);
+  if (!net || net->zones.size() > meter.budget.stateLimit())
+    return {meter.isStopped() ? Outcome::GivenUp : Outcome::TooLarge};
+  Outcome outcome = refute(Sort::real());
+  if (outcome == Outcome::Solvable && net->isCoarse)
+    if (std::optional<ZoneNet> finer = divideIntoZones(network, Fine, meter)) {
+      net = std::move(finer);
+      traps.clear();
+      outcome = refute(Sort::real());
+    }
+  bool needsIntegers = outcome == Outcome::Solvable && hasFraction;
+  if (needsIntegers)
+    outcome = refute(Sort::integer());
+  return {outcome, outcome == Outcome::Proved ? takeProof(needsIntegers) : CountingProof()};
+}
+
+CountingResult proveByCounting(const Network &network, CountedFaults faults, const Budget &budget) {
+  assert(!network.observer && "the equations know only components");
+  return CountingProver(network, faults, budget).run();
+}
+
+} // namespace tenon

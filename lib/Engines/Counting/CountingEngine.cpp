@@ -1,0 +1,112 @@
+//===- CountingEngine.cpp - Counting as an engine -------------------------===//
+
+#include "tenon/Engines/Counting/CountingEngine.h"
+
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Solver/Smt.h"
+#include "tenon/Engines/Counting/Counting.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool hasStepToError(const Network &network) {
+  return any_of(network.components, [](const Component &component) { return component.lts->hasError(); });
+}
+
+static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults faults) {
+  if (outcome == CountingResult::Outcome::TooLarge)
+    return "the components have too many states that are not values of counters";
+  if (outcome == CountingResult::Outcome::GivenUp)
+    return "the equations are too hard for the solver";
+  std::string fault = !faults.error ? "a deadlock" : faults.deadlock ? "both a deadlock and ERROR" : "a violation";
+  return "the counts of the actions do not rule out " + fault;
+}
+
+static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim, const Task &task,
+                                          const Budget &budget) {
+  // A search in unbounded integers may have no end, and other engines may be waiting for it.
+  constexpr Work Patience = 10'000 * WorkPerMillisecond;
+  Work most =
+      task.maxStates == 0 ? Patience : std::min(Patience, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+  Budget own;
+  own.inherit(budget);
+  own.limitWork(most);
+  own.onProgress = budget.onProgress;
+  CountedFaults faults{aim.wantError, aim.wantDeadlock};
+  CountingResult result = proveByCounting(network, faults, own);
+  SafetySearch search;
+  if (result.outcome == CountingResult::Outcome::Proved) {
+    Finding finding{.found = search};
+    if (task.certify)
+      finding.certificate = [network, faults, proof = std::move(result.proof)](const Budget &limits) {
+        return certifyCounting(network, faults, proof, limits);
+      };
+    return finding;
+  }
+  search.limit = most < Patience ? own.exceeded() : budget.exceeded();
+  if (search.limit == Budget::Limit::None)
+    return problem(whyNoProof(result.outcome, {faults.error && hasStepToError(network), faults.deadlock}));
+  return Finding{.found = search, .limit = search.limit};
+}
+
+/// There is no certificate, because the equations say nothing of whether the monitor is the formula's.
+static Expected<Finding> formulaByCounting(const Lts &monitor, const Task &task, const Budget &budget) {
+  std::string refusal;
+  Expected<AcceptanceSearch> search = searchBadPrefix(*task.network, monitor, [&](const Network &watched) {
+    Expected<Finding> finding = safetyByCounting(watched, {}, task, budget);
+    if (finding)
+      return std::get<SafetySearch>(finding->found);
+    refusal = toString(finding.takeError());
+    SafetySearch open;
+    open.limit = Budget::Limit::States;
+    return open;
+  });
+  if (!search)
+    return search.takeError();
+  if (!refusal.empty())
+    return problem(refusal);
+  return Finding{.found = *search, .limit = search->limit};
+}
+
+namespace {
+
+class CountingEngine : public Engine {
+public:
+  CountingEngine()
+      : Engine("counting", "solve equations over how often each action happens; this only proves", Input::Network) {}
+
+  bool needsParts() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.network)
+      return whyNoNetwork(task);
+    const auto *formula = std::get_if<FormulaAim>(&task.aim);
+    if (task.network->observer || std::holds_alternative<ProgressAim>(task.aim) || (formula && !formula->monitor))
+      return "the question is about infinite runs";
+    return hasSolver() ? "" : needsSolver("it");
+  }
+
+  std::string obstacleInSchedule(const Task &task) const override {
+    std::string why = obstacle(task);
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (why.empty() && aim && aim->wantError && aim->wantDeadlock && hasStepToError(*task.network))
+      return "it may be able to rule out ERROR, but not a deadlock";
+    return why;
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (const auto *aim = std::get_if<SafetyAim>(&task.aim))
+      return safetyByCounting(*task.network, *aim, task, budget);
+    return formulaByCounting(*std::get<FormulaAim>(task.aim).monitor, task, budget);
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> countingEngine() {
+  return std::make_unique<CountingEngine>();
+}
+
+} // namespace tenon

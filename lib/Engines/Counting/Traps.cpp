@@ -1,0 +1,89 @@
+//===- Traps.cpp - Zones that are never all empty -------------------------===//
+
+#include "Traps.h"
+
+using namespace llvm;
+
+namespace tenon::counting {
+
+TrapFinder::TrapFinder(const ZoneNet &net, WorkMeter &meter)
+    : net(net), meter(meter), arrivals(net.zones.size()), exits(net.roles.size()), isRemoved(net.zones.size()),
+      initialZones(net.leaves.size()) {
+  for (uint32_t role = 0; role < net.roles.size(); ++role)
+    for (auto [source, target] : net.roles[role].moves)
+      arrivals[target].push_back({role, source});
+  for (const std::vector<uint32_t> &roles : net.rules)
+    keepers.push_back(roles.size());
+}
+
+void TrapFinder::remove(ZoneId zone) {
+  if (isRemoved[zone])
+    return;
+  isRemoved[zone] = true;
+  removed.push_back(zone);
+  initialZones -= isInitial(zone);
+}
+
+void TrapFinder::removeSourcesOf(uint32_t rule) {
+  for (uint32_t role : net.rules[rule]) {
+    meter.count(15 * net.roles[role].moves.size());
+    for (auto [source, target] : net.roles[role].moves)
+      if (isRemoved[target])
+        remove(source);
+  }
+}
+
+/// Leaves the greatest trap within the set, or returns false if there is none.
+bool TrapFinder::shrinkToTrap() {
+  for (; followed < removed.size() && initialZones != 0; ++followed) {
+    ZoneId zone = removed[followed];
+    if (isNeeded[zone])
+      return false;
+    meter.count(20 + 10 * arrivals[zone].size());
+    for (auto [role, source] : arrivals[zone]) {
+      uint32_t rule = net.roles[role].rule;
+      if (exits[role]++ == 0 && --keepers[rule] == 0)
+        removeSourcesOf(rule);
+      else if (keepers[rule] == 0)
+        remove(source);
+    }
+  }
+  return initialZones != 0;
+}
+
+/// Puts back all but the first `count` zones that were removed.
+void TrapFinder::restore(size_t count) {
+  for (; followed > count; --followed)
+    for (Arrival arrival : arrivals[removed[followed - 1]])
+      if (--exits[arrival.role] == 0)
+        ++keepers[net.roles[arrival.role].rule];
+  for (; removed.size() > count; removed.pop_back()) {
+    isRemoved[removed.back()] = false;
+    initialZones += isInitial(removed.back());
+  }
+}
+
+std::vector<ZoneId> TrapFinder::findAvoiding(ArrayRef<ZoneId> occupied) {
+  restore(0);
+  isNeeded.assign(net.zones.size(), false);
+  for (ZoneId zone : occupied)
+    remove(zone);
+  if (!shrinkToTrap())
+    return {};
+  // The smaller a trap is, the more solutions it excludes.
+  for (ZoneId zone = 0; zone < net.zones.size() && meter.spend(10); ++zone) {
+    size_t before = removed.size();
+    remove(zone);
+    if (!shrinkToTrap()) {
+      restore(before);
+      isNeeded[zone] = true;
+    }
+  }
+  std::vector<ZoneId> trap;
+  for (ZoneId zone = 0; zone < net.zones.size(); ++zone)
+    if (!isRemoved[zone])
+      trap.push_back(zone);
+  return trap;
+}
+
+} // namespace tenon::counting
