@@ -181,12 +181,15 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
 
 void SmtSolver::Engine::countWork(const Budget &budget) {
   constexpr Work WorkOfCheck = 100'000;
+  // The simplex method counts each entry of a row that it changes, which is far cheaper than other steps.
+  constexpr Work WorkOfLinearEffort = 70;
+  Work unit = theory == SmtTheory::Linear ? WorkOfLinearEffort : WorkOfSmtEffort;
   z3::stats counts = solver.statistics();
   uint32_t before = bridge.countedEffort;
   for (unsigned i = 0; i < counts.size(); ++i)
     if (counts.is_uint(i) && counts.key(i) == "rlimit count")
       bridge.countedEffort = counts.uint_value(i);
-  budget.spend(WorkOfCheck + WorkOfSmtEffort * (bridge.countedEffort - before));
+  budget.spend(WorkOfCheck + unit * (bridge.countedEffort - before));
 }
 
 /// Assumptions are to be literals: others get a name.
