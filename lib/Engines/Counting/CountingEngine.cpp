@@ -24,12 +24,18 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
   return "the counts of the actions do not rule out " + fault;
 }
 
+/// A search in unbounded integers may have no end. Most proofs come at once, so rivals soon get their share back.
+static Work patienceFor(const Network &network, const Task &task) {
+  constexpr Work Alone = 10'000 * WorkPerMillisecond;
+  constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
+  return task.hasRivals ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
+}
+
 static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim, const Task &task,
                                           const Budget &budget) {
-  // A search in unbounded integers may have no end, and other engines may be waiting for it.
-  constexpr Work Patience = 10'000 * WorkPerMillisecond;
+  Work patience = patienceFor(network, task);
   Work most =
-      task.maxStates == 0 ? Patience : std::min(Patience, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
+      task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkOfLimitedState));
   Budget own;
   own.inherit(budget);
   own.limitWork(most);
@@ -45,7 +51,7 @@ static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim,
       };
     return finding;
   }
-  search.limit = most < Patience ? own.exceeded() : budget.exceeded();
+  search.limit = most < patience ? own.exceeded() : budget.exceeded();
   if (search.limit == Budget::Limit::None)
     return problem(whyNoProof(result.outcome, {faults.error && hasStepToError(network), faults.deadlock}));
   return Finding{.found = search, .limit = search.limit};
