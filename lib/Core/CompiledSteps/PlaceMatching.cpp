@@ -5,6 +5,8 @@
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 
+#include <map>
+
 using namespace llvm;
 
 namespace tenon {
@@ -48,6 +50,35 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   }
 }
 
+PlaceMatching PlaceMatching::linkedBy(ArrayRef<DataLink> given) const {
+  constexpr unsigned Rounds = 3; // More would only spare some attempts.
+  PlaceMatching result = *this;
+  std::map<KindAndValue, uint32_t> positions;
+  for (const DataLink &link : given)
+    positions.insert({{link.first, 0}, {link.second, 0}});
+  for (auto &[number, position] : positions) {
+    position = result.numbers.size();
+    result.numbers.push_back(number);
+  }
+  for (const DataLink &link : given)
+    result.links.push_back({link.step, link.role, positions[link.first], positions[link.second]});
+  result.plain.numbers.resize(positions.size());
+  for (unsigned round = 0; round < Rounds; ++round)
+    result.plain = result.refined(result.plain);
+  for (std::vector<uint32_t> &rest : std::exchange(result.classes, {}))
+    while (!rest.empty()) {
+      uint64_t color = result.plain.components[rest.front()];
+      auto isAlike = [&](uint32_t member) { return result.plain.components[member] == color; };
+      std::vector<uint32_t> members;
+      copy_if(rest, std::back_inserter(members), isAlike);
+      std::erase_if(rest, isAlike);
+      auto larger = find_if(result.classes, [&](ArrayRef<uint32_t> other) { return other.size() > members.size(); });
+      if (members.size() > 1)
+        result.classes.insert(larger, std::move(members));
+    }
+  return result;
+}
+
 PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const {
   Colors colors = plain;
   for (auto [number, thread] : enumerate(threads))
@@ -56,8 +87,16 @@ PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const
 }
 
 /// Sums do not depend on the order of their parts.
-PlaceMatching::Colors PlaceMatching::refined(const Colors &colors) const {
+PlaceMatching::Colors PlaceMatching::refined(const Colors &colors) {
   Colors next = colors;
+  work += links.size() + 2 * steps.size() + colors.locations.size();
+  for (const Link &link : links) {
+    uint64_t color = mixedColor(mixedColor(colors.steps[link.step], link.role),
+                                mixedColor(colors.numbers[link.first], colors.numbers[link.second]));
+    next.steps[link.step] += color;
+    next.numbers[link.first] += mixedColor(color, 0);
+    next.numbers[link.second] += mixedColor(color, 1);
+  }
   for (auto [step, color] : zip(steps, next.steps)) {
     for (auto [component, from, to] : step.parts)
       color += mixedColor(mixedColor(colors.components[component], colors.locations[nodeOf(component, from)]),
@@ -101,18 +140,56 @@ static std::optional<std::vector<uint32_t>> matchedByColor(ArrayRef<uint64_t> fr
   return images;
 }
 
-std::optional<PlaceMatch> PlaceMatching::extend(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) const {
-  constexpr unsigned Rounds = 4; // Each carries the colors over one more step.
-  Colors before = colorsFor(threads), after = colorsFor(images);
-  for (unsigned round = 0; round < Rounds; ++round) {
+/// Refines both for as long as their difference spreads. It is false if they turn out not to have the same colors.
+bool PlaceMatching::settle(Colors &before, Colors &after) {
+  constexpr unsigned QuietRounds = 2, MaxRounds = 64; // Each carries the colors over one more step.
+  size_t known = 0;
+  for (unsigned round = 0, quiet = 0; round < MaxRounds && quiet < QuietRounds; ++round) {
     before = refined(before);
     after = refined(after);
+    size_t differing = 0;
+    uint64_t balance = 0;
+    for (auto [one, other] : zip(before.steps, after.steps)) {
+      differing += one != other;
+      balance += one - other;
+    }
+    if (balance != 0)
+      return false;
+    quiet = std::exchange(known, differing) == differing ? quiet + 1 : 0;
   }
+  return true;
+}
+
+/// What has the same color both times need not move, and gets a color of its own. Says whether any had shared one.
+static bool pinUnmoved(std::vector<uint64_t> &before, std::vector<uint64_t> &after) {
+  SmallDenseMap<uint64_t, size_t, 16> counts;
+  bool hasSplit = false;
+  for (size_t node = 0; node < before.size(); ++node)
+    if (before[node] == after[node]) {
+      size_t rank = counts[mixedColor(before[node], 0)]++;
+      hasSplit |= rank != 0;
+      before[node] = after[node] = mixedColor(before[node], rank);
+    }
+  return hasSplit;
+}
+
+std::optional<PlaceMatch> PlaceMatching::extend(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) {
+  Colors before = colorsFor(threads), after = colorsFor(images);
+  if (!settle(before, after) || (pinUnmoved(before.components, after.components) && !settle(before, after)) ||
+      (pinUnmoved(before.numbers, after.numbers) && !settle(before, after)))
+    return std::nullopt;
+  return matchOf(before, after);
+}
+
+std::optional<PlaceMatch> PlaceMatching::matchOf(const Colors &before, const Colors &after) const {
+  std::optional<std::vector<uint32_t>> renamed = matchedByColor(before.numbers, after.numbers);
   std::optional<std::vector<uint32_t>> components = matchedByColor(before.components, after.components);
-  auto groups = components ? groupedByColor(before.steps, after.steps) : std::nullopt;
+  auto groups = components && renamed ? groupedByColor(before.steps, after.steps) : std::nullopt;
   if (!groups)
     return std::nullopt;
   PlaceMatch match{{}, std::move(*groups)};
+  for (auto [number, image] : zip(numbers, *renamed))
+    match.numbers.emplace_back(number, numbers[image]);
   auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor is ever stored in ERROR.
     return ArrayRef(colors.locations)
         .take_front(firstLocation[component + 1])

@@ -146,20 +146,20 @@ SlotFormulas::Formula SlotFormulas::simplify(Node node) {
 // Proofs
 //===----------------------------------------------------------------------===//
 
-SlotFormulas::Formula SlotFormulas::restrict(Formula formula, int64_t slot, size_t value, Restricted &done) {
+SlotFormulas::Formula SlotFormulas::restrict(Formula formula, Case given) {
   Node node = nodes[formula];
   if (node.operands.empty())
     return formula;
-  if (node.kind == Kind::Cases && node.number == slot)
-    return restrict(node.operands[value], slot, value, done);
-  if (auto found = done.find(formula); found != done.end())
+  if (node.kind == Kind::Cases && node.number == given.first)
+    return restrict(node.operands[given.second], given);
+  if (auto found = restricted.find({formula, given}); found != restricted.end())
     return found->second;
   work += node.operands.size();
   SmallVector<Formula, 16> operands;
   for (Formula operand : node.operands)
-    operands.push_back(restrict(operand, slot, value, done));
+    operands.push_back(restrict(operand, given));
   Formula result = node.operands.equals(operands) ? formula : make({node.kind, node.op, node.number, operands});
-  return done[formula] = result;
+  return restricted[{formula, given}] = result;
 }
 
 std::optional<SlotFormulas::Formula> SlotFormulas::firstCases(Formula formula, DenseSet<Formula> &seen) const {
@@ -201,14 +201,31 @@ bool SlotFormulas::agree(Formula condition, Formula a, Formula b) {
     return false;
   Node cases = nodes[*split];
   for (size_t value = 0; value < cases.operands.size(); ++value) {
-    Restricted done;
-    Formula given = restrict(condition, cases.number, value, done);
-    Formula left = given == 0 ? 0 : restrict(a, cases.number, value, done);
-    if (!agree(given, left, given == 0 ? 0 : restrict(b, cases.number, value, done)))
+    Case one(cases.number, value);
+    ++work;
+    Formula given = restrict(condition, one);
+    Formula left = given == 0 ? 0 : restrict(a, one);
+    if (!agree(given, left, given == 0 ? 0 : restrict(b, one)))
       return false;
   }
   proved.insert({condition, a, b});
   return true;
+}
+
+void SlotFormulas::forEachCase(Formula condition, Formula formula, SmallVectorImpl<Case> &path, CaseVisitor visit) {
+  work += path.size();
+  if (hasGivenUp() || condition == 0)
+    return;
+  if (nodes[formula].kind == Kind::Constant)
+    return visit(nodes[formula].number, path);
+  DenseSet<Formula> seen;
+  std::optional<Formula> split = firstCases(formula, seen);
+  for (size_t value = 0; split && value < nodes[*split].operands.size(); ++value) {
+    Case one = path.emplace_back(nodes[*split].number, value);
+    Formula given = restrict(condition, one);
+    forEachCase(given, restrict(formula, one), path, visit);
+    path.pop_back();
+  }
 }
 
 SmallVector<int64_t, 4> SlotFormulas::valuesOf(Formula formula) const {

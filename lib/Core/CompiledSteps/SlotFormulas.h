@@ -38,11 +38,20 @@ public:
   /// The different values in the order of the cases, if it depends on one slot at most.
   llvm::SmallVector<int64_t, 4> valuesOf(Formula formula) const;
 
-  void giveUp() { work = MaxWork; }
-  bool hasGivenUp() const { return work >= MaxWork; }
+  /// A slot, and a value that counts from its least.
+  using Case = std::pair<unsigned, uint32_t>;
+  using CaseVisitor = llvm::function_ref<void(int64_t value, llvm::ArrayRef<Case>)>;
+  /// Splits a formula until it is constant, and visits each value with the cases that lead to it, which are appended
+  /// to `path` meanwhile. It leaves out those in which the condition is plainly false, or a slot is too large to split.
+  void forEachCase(Formula condition, Formula formula, llvm::SmallVectorImpl<Case> &path, CaseVisitor visit);
+
+  void giveUp() { work = limit; }
+  bool hasGivenUp() const { return work >= limit; }
+  /// Allows as much work again as at the start, unless it has given up. The total stays bounded.
+  void allowMore() { limit = hasGivenUp() ? limit : std::min(work + FirstWork, MaxWork); }
 
 private:
-  static constexpr uint64_t MaxWork = 4'000'000;
+  static constexpr uint64_t FirstWork = 4'000'000, MaxWork = 4 * FirstWork;
   enum class Kind : uint8_t { Constant, Slot, Cases, Pick, Operator };
   /// The number is the constant, the slot, the least index or the width. Cases has an operand for each value of a slot.
   using Head = std::tuple<uint8_t, uint8_t, int64_t>;
@@ -53,7 +62,6 @@ private:
     int64_t number;
     llvm::ArrayRef<Formula> operands;
   };
-  using Restricted = llvm::SmallDenseMap<Formula, Formula, 32>;
 
   Formula make(Node node);
   Formula store(Node node);
@@ -61,7 +69,7 @@ private:
   Formula junction(TermOp op, llvm::ArrayRef<Formula> operands);
   Formula fold(Node node);
   Formula distribute(Node node, size_t count);
-  Formula restrict(Formula formula, int64_t slot, size_t value, Restricted &done);
+  Formula restrict(Formula formula, Case given);
   std::optional<Formula> firstCases(Formula formula, llvm::DenseSet<Formula> &seen) const;
   std::optional<Formula> differingCases(Formula a, Formula b) const;
 
@@ -69,7 +77,8 @@ private:
   std::vector<Node> nodes;
   llvm::DenseMap<Key, Formula> made;
   llvm::DenseSet<std::tuple<Formula, Formula, Formula>> proved;
-  uint64_t work = 0;
+  llvm::DenseMap<std::pair<Formula, Case>, Formula> restricted;
+  uint64_t work = 0, limit = FirstWork;
 };
 
 /// Makes formulas of the terms of a step. The slots of its inputs follow those of the system.

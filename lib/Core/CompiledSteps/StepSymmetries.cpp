@@ -1,9 +1,11 @@
 //===- StepSymmetries.cpp - Finding the symmetries of threads -------------===//
 
-#include "ValueMatching.h"
+#include "ElementLinks.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+
+#include <set>
 
 using namespace llvm;
 
@@ -14,9 +16,10 @@ namespace {
 class SymmetryFinder {
 public:
   SymmetryFinder(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers, ArrayRef<StaticStep> all,
-                 const PlaceMatching &matching)
+                 PlaceMatching &matching)
       : system(source), plan(given), slots(numbers), steps(all), places(matching),
-        proof(source, given, numbers, formulas), isWritten(numbers.size()) {
+        proof(source, given, numbers, formulas), values(source, numbers, all, proof, formulas),
+        isWritten(numbers.size()), orbits(source.components.size()) {
     for (const StaticStep &step : steps)
       isWritten |= step.access.writes;
   }
@@ -24,7 +27,13 @@ public:
   std::vector<StepSymmetry> run();
 
 private:
-  bool attempt(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images, unsigned order, const std::string &name);
+  bool isOneOrbit(ArrayRef<uint32_t> threads) const;
+  std::optional<PlaceMatch> extend(PlaceMatching &graph, ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) const;
+  void permuteClass(PlaceMatching &graph, const std::vector<uint32_t> &threads);
+  void exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position);
+  bool attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle);
+  std::optional<StepSymmetry> prove(const PlaceMatch &match);
+  std::string describeThreads(const StepSymmetry &symmetry, ArrayRef<uint32_t> cycle) const;
   bool keepsConstants(const StepSymmetry &symmetry) const;
   std::map<VariableId, std::vector<SystemStep::Update>> findResets(const StepSymmetry &symmetry,
                                                                    const PlaceMatch &match) const;
@@ -37,11 +46,13 @@ private:
   const StepPlan &plan;
   const StepSlots &slots;
   ArrayRef<StaticStep> steps;
-  const PlaceMatching &places;
+  PlaceMatching &places;
   SlotFormulas formulas;
   SymmetryProof proof;
-  std::optional<ValueMatching> values;
+  ValueMatching values;
   BitVector isWritten;
+  IntEqClasses orbits;                   ///< Of the components, under what has been found.
+  std::set<std::vector<uint32_t>> tried; ///< The images of each guess, since several graphs may lead to the same.
   std::vector<StepSymmetry> found;
 };
 
@@ -156,7 +167,7 @@ bool SymmetryFinder::matchSteps(StepSymmetry &symmetry, const PlaceMatch &match)
     for (uint32_t source : group.first) {
       const StaticStep &step = steps[source];
       bool stays = !step.access.reads.anyCommon(concerned) && !step.access.writes.anyCommon(concerned);
-      std::vector<StepSymmetry::Image> inputs = values->inputsOf(source);
+      std::vector<StepSymmetry::Image> inputs = values.inputsOf(source);
       auto *target = find_if(targets, [&](uint32_t number) {
         return (stays && number == source) || proof.corresponds(symmetry.images, inputs, step, steps[number]);
       });
@@ -195,21 +206,35 @@ std::string SymmetryFinder::describeData(const StepSymmetry &symmetry) const {
   return line("locations", locations) + line("elements", elements) + line("values", numbers);
 }
 
-bool SymmetryFinder::attempt(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images, unsigned order,
-                             const std::string &name) {
-  std::optional<PlaceMatch> match = formulas.hasGivenUp() ? std::nullopt : places.extend(threads, images);
-  if (!match)
-    return false;
-  if (!values)
-    values.emplace(system, slots, steps, proof, formulas);
-  std::optional<std::vector<StepSymmetry::Image>> guess = values->extend(*match);
+std::string SymmetryFinder::describeThreads(const StepSymmetry &symmetry, ArrayRef<uint32_t> cycle) const {
+  auto namesOf = [&](ArrayRef<uint32_t> threads, StringRef separator) {
+    return join(map_range(threads, [&](uint32_t thread) { return system.components[thread].name; }), separator) + "\n";
+  };
+  std::vector<uint32_t> others;
+  for (ArrayRef<uint32_t> threads : places.copies())
+    for (uint32_t thread : threads)
+      if (symmetry.images[thread].slot != thread && !is_contained(cycle, thread))
+        others.push_back(thread);
+  return (cycle.size() == 2 ? "exchange " + namesOf(cycle, " and ") : "rotate " + namesOf(cycle, ", ")) +
+         (others.empty() ? "" : "  with the components " + namesOf(others, ", "));
+}
+
+std::optional<StepSymmetry> SymmetryFinder::prove(const PlaceMatch &match) {
+  std::optional<std::vector<StepSymmetry::Image>> guess = values.extend(match);
   if (!guess)
-    return false;
-  StepSymmetry plain{std::move(*guess), {}, order, {}};
-  if (!proof.keepsPlaces(plain) || !keepsConstants(plain))
-    return false;
+    return std::nullopt;
+  StepSymmetry plain;
+  plain.images = std::move(*guess);
+  std::vector<uint32_t> key;
+  for (const StepSymmetry::Image &image : plain.images) {
+    key.push_back(image.slot);
+    key.push_back(image.values.size());
+    append_range(key, image.values);
+  }
+  if (!tried.insert(std::move(key)).second || !proof.keepsPlaces(plain) || !keepsConstants(plain))
+    return std::nullopt;
   exemptDead(plain);
-  std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(plain, *match);
+  std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(plain, match);
   size_t choices = 0;
   for (const std::vector<SystemStep::Update> &flags : make_second_range(resets))
     choices = std::max(choices, flags.size());
@@ -218,34 +243,99 @@ bool SymmetryFinder::attempt(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> imag
     for (const auto &[variable, flags] : resets)
       if (choice < choices)
         exempt(symmetry, variable, flags[choice % flags.size()]);
-    if ((choice == choices || proof.keepsPlaces(symmetry)) && matchSteps(symmetry, *match)) {
-      symmetry.description = name + "\n" + describeData(symmetry);
-      found.push_back(std::move(symmetry));
-      return true;
-    }
+    if ((choice == choices || proof.keepsPlaces(symmetry)) && matchSteps(symmetry, match))
+      return symmetry;
   }
-  return false;
+  return std::nullopt;
+}
+
+/// The match takes each thread of the cycle to the next. A symmetry saves so much that the limits on work start anew.
+bool SymmetryFinder::attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle) {
+  std::optional<StepSymmetry> symmetry = prove(match);
+  if (!symmetry)
+    return false;
+  symmetry->order = cycle.size();
+  symmetry->description = describeThreads(*symmetry, cycle) + describeData(*symmetry);
+  for (unsigned component = 0; component < system.components.size(); ++component)
+    orbits.join(component, symmetry->images[component].slot);
+  found.push_back(std::move(*symmetry));
+  formulas.allowMore();
+  graph.work = 0;
+  return true;
+}
+
+bool SymmetryFinder::isOneOrbit(ArrayRef<uint32_t> threads) const {
+  return all_of(threads, [&](uint32_t thread) { return orbits.findLeader(thread) == orbits.findLeader(threads[0]); });
+}
+
+std::optional<PlaceMatch> SymmetryFinder::extend(PlaceMatching &graph, ArrayRef<uint32_t> threads,
+                                                 ArrayRef<uint32_t> images) const {
+  constexpr uint64_t MaxWorkInVain = 2'000'000;
+  return formulas.hasGivenUp() || graph.work > MaxWorkInVain ? std::nullopt : graph.extend(threads, images);
 }
 
 /// Exchanges of neighbors generate all permutations. Where there is none, the copies may form a ring.
-std::vector<StepSymmetry> SymmetryFinder::run() {
-  auto nameOf = [&](uint32_t component) { return system.components[component].name; };
-  for (const std::vector<uint32_t> &threads : places.copies()) {
-    auto isMoved = [&](uint32_t thread) {
-      return any_of(found, [&](const StepSymmetry &symmetry) { return symmetry.images[thread].slot != thread; });
-    };
-    if (all_of(threads, isMoved))
-      continue;
-    size_t before = found.size();
-    std::vector<uint32_t> images = threads;
-    for (size_t i = 1; i < threads.size(); ++i) {
-      std::swap(images[i - 1], images[i]);
-      attempt(threads, images, 2, "exchange " + nameOf(threads[i - 1]) + " and " + nameOf(threads[i]));
-      std::swap(images[i - 1], images[i]);
+void SymmetryFinder::permuteClass(PlaceMatching &graph, const std::vector<uint32_t> &threads) {
+  std::vector<uint32_t> images = threads;
+  bool hasExchange = false;
+  for (size_t i = 1; i < threads.size(); ++i) {
+    ArrayRef<uint32_t> pair = ArrayRef(threads).slice(i - 1, 2);
+    std::swap(images[i - 1], images[i]);
+    if (std::optional<PlaceMatch> match = isOneOrbit(pair) ? std::nullopt : extend(graph, threads, images))
+      attempt(graph, *match, pair);
+    std::swap(images[i - 1], images[i]);
+    hasExchange |= isOneOrbit(pair);
+  }
+  if (hasExchange || threads.size() == 2 || formulas.hasGivenUp())
+    return;
+  std::rotate(images.begin(), images.begin() + 1, images.end());
+  if (std::optional<PlaceMatch> match = graph.extend(threads, images))
+    attempt(graph, *match, threads);
+}
+
+/// In a family with several indices, other members move with the two. The fewest do if the two differ in one index
+/// only. Among those exchanges the nearest is tried first, because states are sorted by exchanges of neighbors.
+void SymmetryFinder::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position) {
+  uint32_t thread = threads[position];
+  ArrayRef<uint32_t> earlier = threads.take_front(position);
+  if (any_of(earlier, [&](uint32_t other) { return isOneOrbit({other, thread}); }))
+    return;
+  std::multimap<size_t, PlaceMatch> matches;
+  for (uint32_t other : reverse(earlier))
+    if (std::optional<PlaceMatch> match = extend(graph, {other, thread}, {thread, other})) {
+      size_t moved = count_if(threads, [&](uint32_t member) { return match->images[member].slot != member; });
+      matches.emplace(moved, std::move(*match));
     }
-    std::rotate(images.begin(), images.begin() + 1, images.end());
-    if (found.size() == before && threads.size() > 2)
-      attempt(threads, images, threads.size(), "rotate " + join(map_range(threads, nameOf), ", "));
+  for (const PlaceMatch &match : make_second_range(matches))
+    if (attempt(graph, match, {match.images[thread].slot, thread}))
+      return;
+}
+
+/// Links show more of what belongs together, but an accident of the terms can also make them hide a symmetry. So there
+/// are three graphs: one without links, which costs least, one with all, and one without those to constants.
+std::vector<StepSymmetry> SymmetryFinder::run() {
+  auto isDone = [&] {
+    return formulas.hasGivenUp() || all_of(places.copies(), [&](ArrayRef<uint32_t> all) { return isOneOrbit(all); });
+  };
+  for (const std::vector<uint32_t> &threads : places.copies())
+    permuteClass(places, threads);
+  if (isDone())
+    return std::move(found);
+  formulas.allowMore();
+  std::vector<DataLink> links = linksToElements(system, steps, values, proof, formulas);
+  size_t elements = links.size();
+  append_range(links, values.linksToConstants());
+  for (size_t count : {links.size(), elements}) {
+    PlaceMatching graph = places.linkedBy(ArrayRef(links).take_front(count));
+    graph.work = 0;
+    for (const std::vector<uint32_t> &threads : graph.copies())
+      permuteClass(graph, threads);
+    graph.work = 0;
+    for (ArrayRef<uint32_t> threads : graph.copies())
+      for (size_t position = 1; position < threads.size(); ++position)
+        exchangeWithEarlier(graph, threads, position);
+    if (isDone() || elements == links.size())
+      break;
   }
   return std::move(found);
 }

@@ -208,7 +208,10 @@ bool SymmetryProof::corresponds(SlotImages images, SlotImages inputs, const Stat
       return false;
   TermFormulas own = formulasOf(step);
   auto sourceOf = [&](unsigned slot) {
-    return images[slot].slot == slot ? slot : find_if(images, [&](auto &i) { return i.slot == slot; }) - images.begin();
+    unsigned source = slot;
+    while (images[source].slot != slot)
+      source = images[source].slot;
+    return source;
   };
   TermFormulas other(formulas, slots, [&](unsigned slot) {
     unsigned source = slot < slots.size() ? sourceOf(slot) : slot;

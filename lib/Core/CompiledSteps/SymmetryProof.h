@@ -32,6 +32,8 @@ public:
   Location imageOf(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
   /// The variable that a slot after the locations belongs to.
   VariableId variableOf(unsigned slot) const { return owners[slot]; }
+  /// The values of a slot of the system, or of an input of the step.
+  SmallDomain domainOf(const StaticStep &step, unsigned slot) const;
 
   const std::vector<SmallDomain> domains; ///< By slot.
 
@@ -42,7 +44,6 @@ private:
   bool keepsVariables(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
   bool movesAlike(llvm::ArrayRef<StepSymmetry::Image> images, const StaticStep &step, const StaticStep &image) const;
   bool isLiveAfter(const StaticStep &step, unsigned slot) const;
-  SmallDomain domainOf(const StaticStep &step, unsigned slot) const;
   Formula after(const StaticStep &step, TermFormulas &terms, unsigned slot);
   Formula renamed(const StepSymmetry::Image &image, SmallDomain domain, Formula value,
                   llvm::function_ref<Formula(unsigned)> valueOf);

@@ -2,6 +2,8 @@
 
 #include "ValueMatching.h"
 
+#include "tenon/Core/Program/Clean.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <array>
@@ -27,6 +29,12 @@ ValueMatching::ValueMatching(const ProgramSystem &source, const StepSlots &numbe
 ValueMatching::Kind ValueMatching::newKind() {
   written.grow(kindCount += 2);
   return kindCount - 2;
+}
+
+/// In the first row of a flat array, the index is just the column. That must not make columns and elements one kind.
+static bool staysInFirstRow(Term access, ArrayRef<ProgramVariable> variables) {
+  TermBounds bounds = boundsOf(access->operand(1), variables);
+  return bounds.high && bounds.high->numerator < static_cast<int64_t>(access->operand(0)->sort().length / 2);
 }
 
 /// Counters and constant variables have no kind. What is computed from them counts as the constants that it can be.
@@ -70,7 +78,10 @@ void ValueMatching::addStep(size_t number) {
     }
     Kind kind = *(found[term] = newKind());
     for (auto [position, operand] : enumerate(term->operands()))
-      join(position == 1 && (op == TermOp::Select || op == TermOp::Store) ? kind + 1 : kind, operand);
+      if (position != 1 || (op != TermOp::Select && op != TermOp::Store))
+        join(kind, operand);
+      else if (!found.lookup(operand) || !staysInFirstRow(term, system.variables))
+        join(kind + 1, operand);
   };
   visit(step.step.guard);
   for (auto [variable, value] : step.step.updates)
@@ -80,15 +91,46 @@ void ValueMatching::addStep(size_t number) {
     }
 }
 
+unsigned ValueMatching::kindOfValues(size_t step, unsigned slot) const {
+  return written.findLeader(slot < slots.size() ? 2 * proof.variableOf(slot)
+                                                : firstInput[step] + 2 * (slot - slots.size()));
+}
+
+std::vector<DataLink> ValueMatching::linksToConstants() const {
+  BitVector isStored(kindCount);
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    isStored.set(written.findLeader(2 * id));
+  auto statementOf = [&](size_t step) {
+    return std::pair(transitionAt(system, steps[step].step.movers.front()).range.Start.getPointer(), steps[step].fails);
+  };
+  using Counts = std::map<KindAndValue, uint32_t>;
+  std::vector<Counts> counts(steps.size());
+  std::map<std::pair<const char *, bool>, Counts> common;
+  for (size_t step = 0; step < steps.size(); ++step) {
+    for (Use use : uses[step])
+      if (Kind kind = written.findLeader(use.kind); isStored[kind])
+        ++counts[step][{kind, use.value}];
+    for (auto &[number, least] : common.try_emplace(statementOf(step), counts[step]).first->second)
+      least = std::min(least, counts[step][number]);
+  }
+  std::vector<DataLink> links;
+  for (uint32_t step = 0; step < steps.size(); ++step)
+    for (auto [number, count] : counts[step])
+      if (count > common[statementOf(step)][number])
+        links.push_back({step, 0, number, number});
+  return links;
+}
+
 /// Pairs the constants of each kind in two steps, if there are equally many. Fewer make a better guess.
-void ValueMatching::learn(ArrayRef<Use> one, ArrayRef<Use> other,
+void ValueMatching::learn(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
                           std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
   std::map<Kind, std::array<SmallVector<int64_t, 4>, 2>> lists;
   for (auto [side, list] : enumerate(std::array{one, other}))
     for (Use use : list)
       lists[kinds[use.kind]][side].push_back(use.value);
   for (const auto &[kind, sides] : lists)
-    if (sides[0].size() == sides[1].size())
+    if (sides[0].size() == sides[1].size() &&
+        (trustsOrder || !std::is_permutation(sides[0].begin(), sides[0].end(), sides[1].begin())))
       for (auto [from, to] : zip(sides[0], sides[1]))
         if (from != to)
           votes.emplace_back(std::set(sides[0].begin(), sides[0].end()).size(), kind, from, to);
@@ -99,7 +141,15 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   for (const auto &[sources, targets] : match.steps)
     for (auto [source, target] : zip(sources, targets))
       if (source != target)
-        learn(uses[source], uses[target], votes);
+        learn(uses[source], uses[target], match.numbers.empty(), votes);
+  // Where the graph moves some number of a kind, it is trusted first for all of them.
+  BitVector isMoved(kindCount);
+  for (auto [number, image] : match.numbers)
+    if (number.second != image.second)
+      isMoved.set(kinds[number.first]);
+  for (auto [number, image] : match.numbers)
+    if (isMoved[kinds[number.first]])
+      votes.emplace_back(0, kinds[number.first], number.second, image.second);
   sort(votes);
   renamings.clear();
   std::map<std::pair<Kind, int64_t>, int64_t> sources;

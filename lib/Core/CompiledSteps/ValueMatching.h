@@ -30,6 +30,13 @@ public:
   /// After extend(), these are the images of the inputs of a step.
   std::vector<StepSymmetry::Image> inputsOf(size_t step) const;
 
+  /// The kind of the values of a slot, which may be an input of the step.
+  unsigned kindOfValues(size_t step, unsigned slot) const;
+  unsigned kindOfIndices(VariableId array) const { return written.findLeader(2 * array + 1); }
+  /// Links each step to the constants that it stores in variables or compares them with, in the role 0. Those that all
+  /// steps of its statement have are left out, because they identify nobody.
+  std::vector<DataLink> linksToConstants() const;
+
 private:
   /// The kinds of the values of a term and of its indices are this number and the next.
   using Kind = unsigned;
@@ -40,7 +47,7 @@ private:
 
   void addStep(size_t number);
   Kind newKind();
-  void learn(llvm::ArrayRef<Use> one, llvm::ArrayRef<Use> other,
+  void learn(llvm::ArrayRef<Use> one, llvm::ArrayRef<Use> other, bool trustsOrder,
              std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const;
   void findRenamings(const PlaceMatch &match);
   int64_t renamed(Kind kind, int64_t value) const;
