@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Ltl/Buchi.h"
 #include "LetterBuchi.h"
+#include "tenon/Core/Ltl/FluentValuations.h"
 #include "tenon/Core/Ltl/LtlProgression.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -62,7 +63,7 @@ public:
   Translation(const LtlPool &pool, const Budget &budget)
       : pool(pool), steps(pool.alphabet()), budget(budget), progression(pool, budget) {}
   /// Nullopt when the budget ends.
-  std::optional<GeneralizedAutomaton> translate(LtlId formula);
+  std::optional<GeneralizedAutomaton> translate(LtlId formula, FluentValuations *possible, bool acceptsStrays);
 
 private:
   struct State {
@@ -141,7 +142,8 @@ std::vector<Translation::Move> Translation::moves(const LtlClause &clause) {
   return kept;
 }
 
-std::optional<GeneralizedAutomaton> Translation::translate(LtlId formula) {
+std::optional<GeneralizedAutomaton> Translation::translate(LtlId formula, FluentValuations *possible,
+                                                           bool acceptsStrays) {
   const LtlPool::Node &root = pool[formula];
   LtlClause initial;
   if (root.kind == LtlPool::Kind::And)
@@ -153,10 +155,16 @@ std::optional<GeneralizedAutomaton> Translation::translate(LtlId formula) {
     if (s % 64 == 0 && budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
     State state = states[s];
+    BitVector support = progression.support(state.clause);
     std::vector<GeneralizedAutomaton::Edge> row;
     for (Letter letter = 0; letter < steps.size(); ++letter) {
       BitVector values = state.values;
       steps.step(values, letter);
+      if (possible && !possible->admits(values, support)) {
+        if (acceptsStrays)
+          row.push_back({letter, number({}, values), numberPending({})});
+        continue;
+      }
       progression.setStep(letter, values);
       for (Move &move : moves(state.clause)) {
         PendingId pending = numberPending(move.pending);
@@ -290,10 +298,16 @@ std::optional<LetterBuchi> Degeneralization::run(unsigned letterCount, const Bud
 
 std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                              const BuchiOptions &options) {
+  return buchiAutomaton(model, formula, budget, options, nullptr, false);
+}
+
+std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
+                                             const BuchiOptions &options, FluentValuations *possible,
+                                             bool acceptsStrays) {
   StepAlphabet steps(model, formula, options.occurring);
   LtlPool pool(steps);
   LtlId root = pool.normalize(formula, options.negate);
-  std::optional<GeneralizedAutomaton> generalized = Translation(pool, budget).translate(root);
+  std::optional<GeneralizedAutomaton> generalized = Translation(pool, budget).translate(root, possible, acceptsStrays);
   if (!generalized)
     return std::nullopt;
   std::optional<LetterBuchi> automaton = Degeneralization(*generalized).run(steps.size(), budget);

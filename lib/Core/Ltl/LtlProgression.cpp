@@ -28,8 +28,9 @@ static void dropDuplicates(LtlObligation &obligation) {
 }
 
 bool LtlProgression::withinBudget() {
-  if (++work % 4096 == 0 && limitReached == Budget::Limit::None)
-    limitReached = budget.exceeded();
+  constexpr Work Portion = 4096, WorkOfFormula = 250;
+  if (++work % Portion == 0 && limitReached == Budget::Limit::None)
+    limitReached = budget.spend(Portion * WorkOfFormula);
   return limitReached == Budget::Limit::None;
 }
 

@@ -1,6 +1,7 @@
 //===- SafetyMonitor.cpp - Safety formulas as automata --------------------===//
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Ltl/FluentValuations.h"
 #include "tenon/Core/Ltl/LtlProgression.h"
 #include "tenon/Core/Lts/Minimize.h"
 
@@ -26,21 +27,22 @@ public:
   }
 
   /// False when the budget ends.
-  bool explore();
-  /// A state that cannot go on for ever satisfies nothing.
-  void propagateErrors();
+  bool explore(FluentValuations *possible = nullptr);
 
   StateId stateCount() const { return static_cast<StateId>(rows.size()); }
   StateId target(StateId state, Letter letter) const { return rows[state][letter]; }
-  bool isDead(StateId state) const { return dead[state]; }
 
 private:
   struct State {
     BitVector values; ///< Those of the fluents that the obligation depends on, the others false.
     LtlObligation obligation;
+    BitVector support;          ///< Those fluents.
+    std::optional<bool> goesOn; ///< What canGoOn() has found.
   };
   StateId number(State state);
   std::optional<State> step(const State &state, Letter letter);
+  bool canGoOn(StateId start);
+  StateId targetOf(StateId from, Letter letter, FluentValuations *possible);
 
   const StepAlphabet &steps;
   const Budget &budget;
@@ -48,7 +50,6 @@ private:
   std::map<std::vector<uintptr_t>, StateId> numbers;
   std::vector<State> states;
   std::vector<std::vector<StateId>> rows;
-  std::vector<bool> dead;
 };
 
 StateId ProgressionAutomaton::number(State state) {
@@ -60,6 +61,7 @@ StateId ProgressionAutomaton::number(State state) {
     append_range(key, clause);
   }
   state.values &= live;
+  state.support = std::move(live);
   append_range(key, state.values.getData());
   auto [entry, isNew] = numbers.try_emplace(std::move(key), static_cast<StateId>(states.size()));
   if (isNew)
@@ -81,49 +83,60 @@ std::optional<ProgressionAutomaton::State> ProgressionAutomaton::step(const Stat
   return next;
 }
 
-bool ProgressionAutomaton::explore() {
+/// A state that cannot go on for ever satisfies nothing. This searches depth first for a cycle, which OtherLetter
+/// mostly closes at once. The states on the path count as going on, because to meet one of them again is to find a
+/// cycle.
+bool ProgressionAutomaton::canGoOn(StateId start) {
+  if (std::optional<bool> known = states[start].goesOn)
+    return *known;
+  states[start].goesOn = true;
+  std::vector<std::pair<StateId, Letter>> path{{start, OtherLetter}};
+  while (!path.empty() && progression.limit() == Budget::Limit::None) {
+    StateId from = path.back().first;
+    Letter letter = path.back().second++;
+    if (letter == steps.size()) {
+      states[from].goesOn = false;
+      path.pop_back();
+    } else if (std::optional<State> next = step(states[from], letter)) {
+      StateId to = number(std::move(*next));
+      if (states[to].goesOn == true)
+        return true;
+      if (!states[to].goesOn.has_value()) {
+        states[to].goesOn = true;
+        path.emplace_back(to, OtherLetter);
+      }
+    }
+  }
+  return false;
+}
+
+StateId ProgressionAutomaton::targetOf(StateId from, Letter letter, FluentValuations *possible) {
+  if (possible) {
+    BitVector values = states[from].values;
+    steps.step(values, letter);
+    if (!possible->admits(std::move(values), states[from].support))
+      return ErrorState;
+  }
+  std::optional<State> next = step(states[from], letter);
+  if (!next)
+    return ErrorState;
+  StateId to = number(std::move(*next));
+  return canGoOn(to) ? to : ErrorState;
+}
+
+bool ProgressionAutomaton::explore(FluentValuations *possible) {
   for (StateId s = 0; s < states.size(); ++s) {
     if (s % 64 == 0 && budget.exceeded() != Budget::Limit::None)
       return false;
     std::vector<StateId> row;
     for (Letter letter = 0; letter < steps.size(); ++letter) {
-      std::optional<State> next = step(State(states[s]), letter);
+      row.push_back(targetOf(s, letter, possible));
       if (progression.limit() != Budget::Limit::None)
         return false;
-      row.push_back(next ? number(std::move(*next)) : ErrorState);
     }
     rows.push_back(std::move(row));
   }
-  propagateErrors();
   return true;
-}
-
-void ProgressionAutomaton::propagateErrors() {
-  std::vector<std::vector<StateId>> predecessors(stateCount());
-  std::vector<unsigned> waysOn(stateCount(), 0);
-  std::vector<StateId> work;
-  for (StateId s = 0; s < stateCount(); ++s) {
-    for (StateId t : rows[s])
-      if (t != ErrorState) {
-        predecessors[t].push_back(s);
-        ++waysOn[s];
-      }
-    if (waysOn[s] == 0)
-      work.push_back(s);
-  }
-  dead.assign(stateCount(), false);
-  while (!work.empty()) {
-    StateId s = work.back();
-    work.pop_back();
-    dead[s] = true;
-    for (StateId p : predecessors[s])
-      if (--waysOn[p] == 0)
-        work.push_back(p);
-  }
-  for (std::vector<StateId> &row : rows)
-    for (StateId &t : row)
-      if (t != ErrorState && dead[t])
-        t = ErrorState;
 }
 
 /// The labels of the letters that some state does not treat like a step with any other label.
@@ -159,12 +172,17 @@ bool isSafety(const Model &model, const TemporalFormula &formula, const Alphabet
 
 std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                  const Alphabet *occurring) {
+  return safetyMonitor(model, formula, budget, occurring, nullptr);
+}
+
+std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
+                                 const Alphabet *occurring, FluentValuations *possible) {
   StepAlphabet steps(model, formula, occurring);
   LtlPool pool(steps);
   LtlId root = pool.normalize(formula);
   assert(pool[root].isSafety && "only safety formulas have monitors");
   ProgressionAutomaton automaton(pool, root, budget);
-  if (!automaton.explore())
+  if (!automaton.explore(possible))
     return std::nullopt;
   Alphabet alphabet(model.labels, distinguishedLabels(automaton, steps));
   LtsBuilder builder(alphabet);
@@ -189,7 +207,7 @@ std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &c
   LtsBuilder builder(alphabet);
   builder.reserveStates(automaton.stateCount());
   for (StateId s = 0; s < automaton.stateCount(); ++s)
-    for (Action action = 1; !automaton.isDead(s) && action <= alphabet.size(); ++action)
+    for (Action action = 1; action <= alphabet.size(); ++action)
       if (StateId t = automaton.target(s, steps.letterOf(alphabet.label(action))); t != ErrorState)
         builder.addAction(s, action, t);
   return expectedToStdOptional(minimized(builder.build(constraint.name.text.str()), Equivalence::Strong, budget));

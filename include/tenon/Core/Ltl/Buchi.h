@@ -19,6 +19,8 @@
 
 namespace tenon {
 
+class FluentValuations;
+
 /// An automaton with accepting states. It accepts an infinite sequence of steps if some run on it visits accepting
 /// states infinitely often; a state without a transition for a step ends its runs. It has no transition to ERROR and
 /// no END.
@@ -48,6 +50,13 @@ struct BuchiOptions {
 /// the formula in the worst case.
 std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                              const BuchiOptions &options = {});
+
+/// The same for the sequences that keep the fluents within `possible`, if that is not null. It lists no other
+/// combinations of fluents. Where a run of the automaton sees the sequence stray, it ends, or with `acceptsStrays`
+/// accepts whatever follows.
+std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
+                                             const BuchiOptions &options, FluentValuations *possible,
+                                             bool acceptsStrays);
 
 /// Builds an automaton for the same language that is deterministic from every accepting state on, where it also has
 /// exactly one transition for each label of the alphabet and for action 0. Returns nullopt when the budget ends.

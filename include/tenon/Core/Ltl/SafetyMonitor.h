@@ -11,6 +11,8 @@
 
 namespace tenon {
 
+class FluentValuations;
+
 /// Appends the labels of a formula and of its fluents.
 void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels);
 
@@ -30,6 +32,12 @@ bool isSafety(const Model &model, const TemporalFormula &formula, const Alphabet
 /// model goes to ERROR with every first step.
 std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
                                  const Alphabet *occurring = nullptr);
+
+/// The same for the sequences that keep the fluents within `possible`, if that is not null. Where the monitor sees a
+/// sequence stray, it moves to ERROR. Other combinations of fluents are visited only to find one continuation of a
+/// prefix.
+std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
+                                 const Alphabet *occurring, FluentValuations *possible);
 
 /// The monitor as a property process if the steps that it does not name leave it where it is, and else null.
 LtsRef asProperty(const Lts &monitor);

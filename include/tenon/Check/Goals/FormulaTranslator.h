@@ -1,0 +1,60 @@
+//===- tenon/Check/Goals/FormulaTranslator.h - Automata for one system ----===//
+//
+// An automaton keeps the values of fluents in its states. So n fluents can take 2^n states, although most systems reach
+// few of these combinations. A translation that takes long therefore shares its time with a search for the combinations
+// that the system does reach. If that search ends first, the formula is translated for these alone. The cost is within
+// a constant factor of the cheaper way, and the result depends on no clock.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_FORMULATRANSLATOR_H
+#define TENON_CHECK_GOALS_FORMULATRANSLATOR_H
+
+#include "tenon/Core/Ltl/Buchi.h"
+#include "tenon/Core/Ltl/FluentValuations.h"
+#include "tenon/Core/Search/Liveness.h"
+
+namespace tenon {
+
+/// Its automata are right about all runs of the network. Each function returns nullopt when the budget ends.
+class FormulaTranslator {
+public:
+  /// The arguments must outlive it. The network is left alone until a translation has taken the work `headStart`.
+  FormulaTranslator(const Network &network, const Model &model, const TemporalFormula &formula, const Budget &budget,
+                    Work headStart = 20 * WorkPerMillisecond)
+      : network(network), model(model), formula(formula), budget(budget), headStart(headStart),
+        occurring(network.visibleAlphabet()) {}
+
+  /// As safetyMonitor().
+  std::optional<Lts> monitor();
+  /// The automaton of the runs that violate the formula, as the search needs it for this kind of choice.
+  std::optional<BuchiAutomaton> violations(Choice choice);
+
+  struct Reducible {
+    BuchiAutomaton violations;
+    /// Unless this is set, a reduction may add and remove the steps outside of the automaton's alphabet.
+    bool noticesOthers;
+  };
+  /// The same for a search that reduces the network.
+  std::optional<Reducible> reducibleViolations(Choice choice);
+
+  /// Whether the automata have only the combinations of fluents that the network reaches.
+  bool isRestricted() const { return possible != nullptr; }
+
+private:
+  void race(llvm::function_ref<void(const Budget &)> translate);
+  std::optional<BuchiAutomaton> automaton(bool negate, bool acceptsStrays);
+  std::optional<BuchiAutomaton> forChoice(std::optional<BuchiAutomaton> bad, Choice choice) const;
+
+  const Network &network;
+  const Model &model;
+  const TemporalFormula &formula;
+  const Budget &budget;
+  Work headStart;
+  Alphabet occurring;
+  std::unique_ptr<FluentValuations> possible;
+};
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_FORMULATRANSLATOR_H

@@ -1,0 +1,171 @@
+//===- FormulaTranslator.cpp - Automata for one system --------------------===//
+
+#include "tenon/Check/Goals/FormulaTranslator.h"
+
+#include "tenon/Core/Ltl/Ltl.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Search/Compositional.h"
+#include "tenon/Core/Search/LazyProduct.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Visits the pairs of a state of a network and the values of the fluents, in portions.
+class ValuationSearch {
+public:
+  ValuationSearch(const Network &network, const StepAlphabet &steps, const Budget &budget)
+      : steps(steps), product(network, budget), letters{OtherLetter} {
+    for (LabelId rule : product.alphabet().labels())
+      letters.push_back(steps.letterOf(network.visible(rule)));
+    reach(0, numberOf(steps.initialValues()));
+  }
+
+  /// Goes on for about so much work. The result is null unless all pairs have been visited.
+  std::unique_ptr<FluentValuations> advance(Work work);
+
+private:
+  uint32_t numberOf(const BitVector &values) {
+    auto [entry, isNew] = numbers.try_emplace(values, valuations.size());
+    if (isNew)
+      valuations.push_back(values);
+    return entry->second;
+  }
+  void reach(StateId state, uint32_t valuation) {
+    if (state != ErrorState && seen.insert({state, valuation}).second)
+      pending.emplace_back(state, valuation);
+  }
+
+  const StepAlphabet &steps;
+  LazyProduct product;
+  std::vector<Letter> letters; ///< By action.
+  std::vector<BitVector> valuations;
+  DenseMap<BitVector, uint32_t> numbers;
+  DenseSet<std::pair<StateId, uint32_t>> seen;
+  std::vector<std::pair<StateId, uint32_t>> pending;
+  bool lacksMemory = false;
+};
+
+} // namespace
+
+std::unique_ptr<FluentValuations> ValuationSearch::advance(Work work) {
+  constexpr Work WorkOfTransition = 150;
+  std::vector<Transition> row;
+  for (Work done = 0; !pending.empty(); done += WorkOfTransition * (row.size() + 1)) {
+    auto [state, valuation] = pending.back();
+    if (done > work)
+      return nullptr;
+    lacksMemory = lacksMemory || !product.expand(state, row);
+    if (lacksMemory)
+      return nullptr;
+    pending.pop_back();
+    for (const Transition &transition : row) {
+      BitVector values = valuations[valuation];
+      steps.step(values, letters[transition.action]);
+      reach(transition.target, values == valuations[valuation] ? valuation : numberOf(values));
+    }
+  }
+  return std::make_unique<FluentValuations>(valuations);
+}
+
+static std::vector<LabelId> labelsOfLetters(const StepAlphabet &steps) {
+  std::vector<LabelId> labels;
+  for (Letter letter = 0; letter < steps.size(); ++letter)
+    append_range(labels, steps.labels(letter));
+  return labels;
+}
+
+/// A network with too many states may be small once all that the formula does not name is hidden.
+static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &network, const StepAlphabet &steps,
+                                                                Work work, const Budget &budget) {
+  if (network.priority || network.observer || network.components.size() < 2)
+    return nullptr;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(work);
+  ProjectedNetwork projection = project(network, labelsOfLetters(steps), 0, share);
+  if (projection.limit != Budget::Limit::None || projection.network.components.front().lts->hasError())
+    return nullptr;
+  return ValuationSearch(projection.network, steps, budget).advance(work);
+}
+
+/// Calls `translate`. If the combinations are found meanwhile, it ends that call and makes another.
+void FormulaTranslator::race(function_ref<void(const Budget &)> translate) {
+  StepAlphabet steps(model, formula, &occurring);
+  if (!possible && steps.trackedCount() > 1 && !network.components.empty()) {
+    std::optional<ValuationSearch> search;
+    Work total = 0, nextProjection = 2 * headStart;
+    Budget share;
+    share.inherit(budget);
+    share.onWork = [&](Work work) {
+      total += work;
+      if (!possible && total >= headStart)
+        possible = (search ? *search : search.emplace(network, steps, budget)).advance(work);
+      if (!possible && total >= nextProjection) {
+        possible = valuationsOfProjection(network, steps, total / 2, budget);
+        nextProjection = 2 * total;
+      }
+      return !possible;
+    };
+    if (headStart != 0 || share.onWork(WorkPerMillisecond))
+      translate(share);
+    if (!possible)
+      return;
+  }
+  translate(budget);
+}
+
+std::optional<Lts> FormulaTranslator::monitor() {
+  std::optional<Lts> result;
+  race([&](const Budget &share) { result = safetyMonitor(model, formula, share, &occurring, possible.get()); });
+  return result;
+}
+
+std::optional<BuchiAutomaton> FormulaTranslator::automaton(bool negate, bool acceptsStrays) {
+  std::optional<BuchiAutomaton> result;
+  race([&](const Budget &share) {
+    result = buchiAutomaton(model, formula, share, {negate, &occurring}, possible.get(), acceptsStrays);
+  });
+  return result;
+}
+
+std::optional<BuchiAutomaton> FormulaTranslator::forChoice(std::optional<BuchiAutomaton> bad, Choice choice) const {
+  return bad && !bad->isEmpty() && choice == Choice::Fair ? limitDeterministic(*bad, budget) : std::move(bad);
+}
+
+/// It accepts what strays, because an empty automaton would claim that the formula holds in any system.
+std::optional<BuchiAutomaton> FormulaTranslator::violations(Choice choice) {
+  return forChoice(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
+}
+
+/// The same observer over a larger alphabet.
+static Lts observerOver(const Alphabet &alphabet, const Lts &observer) {
+  LtsBuilder builder(alphabet);
+  builder.reserveStates(observer.stateCount());
+  for (Action action = 0; action <= alphabet.size(); ++action) {
+    Action own = observer.alphabet().find(alphabet.label(action)).value_or(TauAction);
+    for (StateId state = 0; state < observer.stateCount(); ++state)
+      for (const Transition &transition : observer.successors(state, own))
+        builder.addAction(state, action, transition.target);
+  }
+  return builder.build("", LtsBuilder::Keep::All);
+}
+
+std::optional<FormulaTranslator::Reducible> FormulaTranslator::reducibleViolations(Choice choice) {
+  std::optional<BuchiAutomaton> bad = forChoice(automaton(/*negate=*/true, /*acceptsStrays=*/false), choice);
+  std::optional<BuchiAutomaton> good = automaton(/*negate=*/false, /*acceptsStrays=*/false);
+  if (!bad || !good)
+    return std::nullopt;
+  // The two say nothing about a run that strays, so a reduction must keep every step that changes a fluent.
+  if (possible)
+    bad->lts =
+        observerOver(Alphabet(model.labels, labelsOfLetters(StepAlphabet(model, formula, &occurring))), bad->lts);
+  std::optional<bool> notices = acceptAlike(*bad, *good, budget);
+  if (!notices)
+    return std::nullopt;
+  return Reducible{std::move(*bad), *notices};
+}
+
+} // namespace tenon

@@ -1,0 +1,19 @@
+//===- FluentValuations.cpp - The values that fluents take together -------===//
+
+#include "tenon/Core/Ltl/FluentValuations.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool FluentValuations::admits(BitVector values, const BitVector &support) {
+  if (support.none())
+    return true;
+  auto [entry, isNew] = bySupport.try_emplace(support);
+  if (isNew)
+    for (BitVector combination : all)
+      entry->second.insert(combination &= support);
+  return entry->second.contains(values &= support);
+}
+
+} // namespace tenon
