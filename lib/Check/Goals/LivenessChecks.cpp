@@ -280,7 +280,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     collectLabels(model, *assertion.formula, view.labels);
     live = graphFor(asked, view, lowering, options, [&](const LiveSystem &reduced) {
       FormulaOverValues over(*assertion.formula, reduced.network, reduced.graph.get(), lowering);
-      return noticesOthers({over.model, *over.formula}, over.occurring, lowering.theBudget()) == false;
+      return noticesOthers({over.model, *over.formula}, reduced.network, lowering.theBudget()) == false;
     });
   } else if (Lowered<Network> network = parts()) {
     live = watched(LiveSystem(std::move(*network)), lowering.language());

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/SearchEngines.h"
 
+#include "tenon/Check/Goals/FormulaTranslator.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
@@ -172,14 +173,6 @@ static void addConjuncts(const TemporalFormula &formula, bool isAlways, std::vec
   }
 }
 
-/// The automaton of the runs that violate a formula, as the search needs it for the question's kind of choice.
-static std::optional<BuchiAutomaton> violationsOf(const TemporalFormula &formula, const FormulaQuestion &question,
-                                                  const Alphabet &occurring, const Budget &budget) {
-  std::optional<BuchiAutomaton> automaton = buchiAutomaton(question.model, formula, budget, {true, &occurring});
-  return automaton && !automaton->isEmpty() && question.choice == Choice::Fair ? limitDeterministic(*automaton, budget)
-                                                                               : automaton;
-}
-
 static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
                                         const FormulaQuestion &question, const LivenessOptions &options,
                                         const Budget &budget) {
@@ -192,7 +185,6 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
 /// By stubborn sets if the options say so, and else by projections.
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
                                                   const LivenessOptions &options, const Budget &budget) {
-  Alphabet occurring = network.visibleAlphabet();
   std::vector<TemporalFormula> conjuncts;
   addConjuncts(question.formula, false, conjuncts);
   AcceptanceSearch result;
@@ -202,20 +194,18 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
     result.reachesError = goesOnAfter(result, safety) && safety.error;
   }
   for (const TemporalFormula &conjunct : conjuncts) {
-    std::optional<BuchiAutomaton> bad = violationsOf(conjunct, question, occurring, budget),
-                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
-    std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt;
-    if (!notices)
+    auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(question.choice);
+    if (!bad)
       return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
-    if (*notices)
+    if (bad->noticesOthers)
       return createStringError(NoticesOthers);
     std::optional<ProjectedNetwork> projection;
     if (!options.partialOrder)
-      projection = projectFor(result, network, bad->lts.alphabet().labels(), options.maxStates, budget);
+      projection = projectFor(result, network, bad->violations.lts.alphabet().labels(), options.maxStates, budget);
     if (!isConclusive(result))
       break;
     AcceptanceSearch part =
-        searchViolation(projection ? projection->network : network, *bad, question, options, budget);
+        searchViolation(projection ? projection->network : network, bad->violations, question, options, budget);
     result.reachesError = part.reachesError;
     if (goesOnAfter(result, part) && part.found) {
       result.found = projection ? projection->lift(*part.found) : part.found;
@@ -240,26 +230,27 @@ static Lasso withoutRests(const Lasso &source) {
   return run;
 }
 
-std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget) {
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget) {
   std::vector<TemporalFormula> conjuncts;
   addConjuncts(question.formula, false, conjuncts);
   for (const TemporalFormula &conjunct : conjuncts) {
-    std::optional<BuchiAutomaton> bad = buchiAutomaton(question.model, conjunct, budget, {true, &occurring}),
-                                  good = buchiAutomaton(question.model, conjunct, budget, {false, &occurring});
-    if (std::optional<bool> notices = bad && good ? acceptAlike(*bad, *good, budget) : std::nullopt; notices != false)
-      return notices;
+    auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(Choice::Arbitrary);
+    if (!bad)
+      return std::nullopt;
+    if (bad->noticesOthers)
+      return true;
   }
   return false;
 }
 
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       function_ref<Finding(FormulaAim)> search) {
-  Alphabet occurring = network.visibleAlphabet();
+  FormulaTranslator translator(network, question.model, question.formula, budget);
   FormulaAim aim{question};
   if (question.byPrefix) {
-    if (std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget, &occurring))
+    if (std::optional<Lts> monitor = translator.monitor())
       aim.monitor = std::make_shared<const Lts>(std::move(*monitor));
-  } else if (std::optional<BuchiAutomaton> violations = violationsOf(question.formula, question, occurring, budget)) {
+  } else if (std::optional<BuchiAutomaton> violations = translator.violations(question.choice)) {
     aim.violations = std::make_shared<const BuchiAutomaton>(std::move(*violations));
   }
   if (!aim.monitor && !aim.violations)

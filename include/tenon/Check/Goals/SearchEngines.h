@@ -39,8 +39,9 @@ std::string whyNoNetwork(const Task &task);
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
 
-/// Whether steps that a formula does not name can change its value. It is nullopt when the budget ends.
-std::optional<bool> noticesOthers(const FormulaQuestion &question, const Alphabet &occurring, const Budget &budget);
+/// Whether steps that a formula does not name can change its value, with the combinations of fluents that the network
+/// reaches. It is nullopt when the budget ends.
+std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget);
 
 /// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
 /// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
