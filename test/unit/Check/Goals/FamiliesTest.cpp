@@ -21,8 +21,8 @@ static const TextGrammar Families = {
      {"a[$i] = true;", "a[I] = !a[I];", "turn = I;", "m[I][$i] = true;", "assert($b || $b);",
       "for (int k = 0; k < 3; k++) m[I][k] = a[k];"}},
     {'p',
-     {"when (a[I] && turn == J) m[I][J] = true;", "when (m[I][J]) turn = J;", "when (m[I][J] && m[J][I]) assert(a[I]);",
-      "when (m[I][J] && I < J) a[J] = false;"}},
+     {"when (a[I] && turn == J) m[I][J] = true;", "when (m[I][J]) turn = J;",
+      "when (m[I][J] && m[J][I]) atomic { assert(a[I]); }", "when (m[I][J] && I < J) a[J] = false;"}},
 };
 
 static bool failsInReference(const Model &model, const SystemModel &source) {
