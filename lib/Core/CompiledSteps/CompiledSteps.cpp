@@ -351,16 +351,15 @@ std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const B
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.initial)
       values.push_back(table->isLive(place, id) ? *chosen++ : leastValue(variable));
-  TraceFormula formula(system);
   std::vector<SystemStep> steps;
+  steps.reserve(trail.size());
   for (size_t depth = 1; depth < trail.size(); ++depth) {
     for (auto [component, location] : trail[depth]->targets)
       place[component] = location;
     steps.emplace_back(trail[depth]->source).target = place;
-    formula.push(steps.back());
     append_range(values, inputsOf(depth));
   }
-  return runOf(system, steps, formula, values);
+  return runOf(system, steps, TraceFormula(system), values);
 }
 
 } // namespace tenon

@@ -119,8 +119,9 @@ ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const 
     if (Term value = system.variables[id].initial)
       run.initialValues[id] = evaluate(value, [&](VariableId other) { return run.initialValues[other]; });
   size_t next = 0;
-  while (next < values.size() && formula.choices()[next].step == 0)
+  while (next < formula.choices().size() && formula.choices()[next].step == 0)
     ++next;
+  run.moves.reserve(steps.size());
   for (const SystemStep &step : steps) {
     run.moves.push_back(moveOf(system, step, values.slice(next, step.inputs.size())));
     next += step.inputs.size();
