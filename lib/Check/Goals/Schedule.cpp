@@ -276,8 +276,12 @@ bool Tournament::mayWin(const Contestant &contestant) const {
 double Tournament::weightOf(const Contestant &contestant) const {
   if (contestant.hasEnded() || isWaiting(contestant.turn))
     return 0;
+  // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
+  double fading = std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
   if (contestant.turn.onlyRefutes)
-    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
+    return task.programs && isHopeless ? 1 : fading;
+  if (contestant.turn.suits && !contestant.turn.suits(task))
+    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(contestant.workSpent() + 1)));
   bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
   return leads ? 2 : 1;
 }
