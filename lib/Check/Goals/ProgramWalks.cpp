@@ -8,6 +8,7 @@
 #include "tenon/Check/Goals/ProgramWalks.h"
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/SteeredWalks.h"
 #include "tenon/Core/Search/Walkable.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -34,6 +35,10 @@ public:
   /// A path through the same states. There is none if it takes more work, or the initial values do not fit into a
   /// choice.
   std::optional<Path> pathOf(const ProgramRun &run, Work most);
+  /// The same for a path of steps that do not reduce. There is none unless it leads to a fault within the budget.
+  std::optional<Path> pathOf(const CompiledSteps &steps, const StatePath &packed);
+  /// The most choices that any rule has had so far.
+  uint64_t mostChoices() const { return widest; }
 
 private:
   static constexpr uint32_t Start = 0;
@@ -44,6 +49,7 @@ private:
 
   bool apply(Move move) override;
   void update();
+  bool hasArrivedAt(const CompiledSteps &steps, const uint64_t *packed);
   const FiniteStates::Offer *offerOf(uint32_t rule);
   bool chooseInputs(const FiniteStates::Offer &offer, uint64_t choice);
   static int64_t pickFrom(uint64_t &choice, SmallDomain domain) {
@@ -53,6 +59,7 @@ private:
   const ProgramSystem &system;
   bool wantsDeadlock;
   FiniteStates states{system};
+  uint64_t widest = states.initialCount();
   PlacesOfRest rest{system};
   std::vector<uint32_t> owners;
   std::vector<Rule> rules{1};
@@ -97,6 +104,7 @@ void WalkedPrograms::update() {
     auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
     if (isNew) {
       rules.push_back({offer.action->label, to_vector<2>(make_first_range(offer.movers))});
+      widest = std::max(widest, countValues(offer.inputs));
       count(20'000); // The step was compiled.
     }
     offered.push_back(known->second);
@@ -206,15 +214,14 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
       value.elements.assign(value.elements.size(),
                             Rational(DynamicAPInt(std::clamp<int64_t>(0, domain.low, domain.high))));
   }
-  TraceFormula formula(system);
   std::vector<SystemStep> steps;
   for (Move move : drop_begin(path)) {
     uint32_t position = offerOf(move.rule)->position;
-    formula.push(steps.emplace_back(std::move(stepsFrom(system, now.place)[position])));
+    steps.push_back(std::move(stepsFrom(system, now.place)[position]));
     take(move);
     append_range(values, inputs);
   }
-  return runOf(system, steps, formula, values);
+  return runOf(system, steps, TraceFormula(system), values);
 }
 
 std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work most) {
@@ -254,6 +261,41 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work
   return path;
 }
 
+bool WalkedPrograms::hasArrivedAt(const CompiledSteps &steps, const uint64_t *packed) {
+  count(20 * owners.size());
+  for (auto [part, location] : enumerate(next.place))
+    if (location != steps.locationIn(packed, part))
+      return false;
+  RowLayout layout(system.variables);
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    if (std::optional<DataValue> value = steps.valueIn(packed, id);
+        value && value->elements != layout.valueOf(id, next.row).elements)
+      return false;
+  return true;
+}
+
+std::optional<Walkable::Path> WalkedPrograms::pathOf(const CompiledSteps &steps, const StatePath &packed) {
+  Path path;
+  restart();
+  for (Action position : packed.actions) {
+    update();
+    Move move{Start, 0};
+    for (auto [offer, rule] : zip(offers, offered))
+      if (offer.position == position)
+        move.rule = rule;
+    for (size_t target = path.size() + 1;; ++move.choice) {
+      if (move.choice == choices(move.rule) || !goesOn())
+        return std::nullopt;
+      if (take(move) &&
+          (target == packed.states.size() ? hasFailed() : hasArrivedAt(steps, packed.states[target].data())))
+        break;
+      undo();
+    }
+    path.push_back(move);
+  }
+  return isFault() ? std::optional(std::move(path)) : std::nullopt;
+}
+
 /// A step with data costs as much as many of a network.
 static constexpr Work RunShorteningWork = 3 * ShorteningWork;
 
@@ -272,20 +314,62 @@ struct ProgramWalks::Walks {
   Budget own;
   WalkedPrograms system;
   Walker walker;
+  const ProgramSystem &programs;
+  bool wantsDeadlock;
+  uint64_t seed;
+  std::optional<SteeredWalks> steered;
+  WalkCounts steeredCounts;
 
-  Walks(const ProgramSystem &programs, bool wantsDeadlock, uint64_t seed, const Budget &budget)
-      : system(programs, wantsDeadlock, own), walker(system, seed) {
+  Walks(const ProgramSystem &source, bool isDeadlock, uint64_t givenSeed, const Budget &budget)
+      : system(source, isDeadlock, own), walker(system, givenSeed), programs(source), wantsDeadlock(isDeadlock),
+        seed(givenSeed) {
     own.inherit(budget);
-    own.onProgress = budget.onProgress;
+    own.onProgress = [this, &budget](const SearchProgress &) { budget.progress({.text = counts().text()}); };
   }
+
+  WalkCounts counts() const {
+    const WalkCounts &biased = walker.counts();
+    return {biased.walks + steeredCounts.walks, biased.steps + steeredCounts.steps,
+            std::max(biased.depth, steeredCounts.depth)};
+  }
+  std::optional<Walkable::Path> steer(Work until);
+  std::optional<Walkable::Path> search(Work until, bool mayTire);
 };
+
+std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
+  if (system.mostChoices() > SteeredWalks::MaxSuccessors || system.work() >= until)
+    return std::nullopt;
+  SteeredWalks &course = steered ? *steered : steered.emplace(programs, wantsDeadlock, seed);
+  while (!course.haveEnded() && system.work() < until && system.goesOn()) {
+    system.count(course.advance(steeredCounts));
+    if (const std::optional<StatePath> &fault = course.fault())
+      return system.pathOf(course.steps(), *fault);
+  }
+  return std::nullopt;
+}
+
+/// The two kinds of walks take turns. The biased ones find most of their faults early, so their share falls.
+std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool mayTire) {
+  constexpr Work BiasedTurn = 20 * WorkPerMillisecond, GreatestLead = 7;
+  for (Work lead = 0; system.work() < until; lead = std::min(lead + 1, GreatestLead)) {
+    Work before = system.work(), end = std::min(until, before + BiasedTurn);
+    if (walker.run(end, mayTire))
+      return walker.path();
+    if (system.work() < end) // They are tired, or the budget has ended.
+      break;
+    if (std::optional<Walkable::Path> path = steer(std::min(until, system.work() + lead * (system.work() - before))))
+      return path;
+  }
+  return std::nullopt;
+}
 
 ProgramWalks::ProgramWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, const Budget &budget)
     : walks(std::make_unique<Walks>(system, wantsDeadlock, seed, budget)) {}
 ProgramWalks::~ProgramWalks() = default;
 
 std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire, const Budget *shortening) {
-  if (!walks->walker.run(until, mayTire)) {
+  std::optional<Walkable::Path> path = walks->search(until, mayTire);
+  if (!path) {
     walks->system.report();
     return std::nullopt;
   }
@@ -293,11 +377,11 @@ std::optional<ProgramRun> ProgramWalks::run(Work until, bool mayTire, const Budg
     walks->system.report();
     walks->own.inherit(*shortening);
   }
-  return walks->system.runAlong(shortenPath(walks->system, walks->walker.path(), RunShorteningWork));
+  return walks->system.runAlong(shortenPath(walks->system, *path, RunShorteningWork));
 }
 
-const WalkCounts &ProgramWalks::counts() const {
-  return walks->walker.counts();
+WalkCounts ProgramWalks::counts() const {
+  return walks->counts();
 }
 
 } // namespace tenon

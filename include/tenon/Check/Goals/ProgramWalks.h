@@ -10,7 +10,7 @@ namespace tenon {
 
 /// Takes the walks of Search/Walkable.h through the concrete states of programs, so no component is ever enumerated.
 /// Inputs and arbitrary initial values are drawn at random. A step is not taken if a value would need more than 32
-/// bits.
+/// bits. If these walks find nothing at once and steps have few inputs, most of the work goes to SteeredWalks.
 class ProgramWalks {
 public:
   /// They look for a deadlock, or else for a violation. FiniteStates::canEnumerate() must hold.
@@ -20,7 +20,7 @@ public:
   /// Goes on as Walker::run() does, and returns a shortened run to the fault, if it finds one. If there is a
   /// budget for `shortening`, that takes the place of the first one from then on.
   std::optional<ProgramRun> run(Work until, bool mayTire = false, const Budget *shortening = nullptr);
-  const WalkCounts &counts() const;
+  WalkCounts counts() const;
 
 private:
   struct Walks;

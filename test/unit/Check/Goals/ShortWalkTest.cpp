@@ -7,6 +7,7 @@
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/SteeredWalks.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 
 #include <gtest/gtest.h>
@@ -121,6 +122,36 @@ TEST(ShortWalk, AgreesWithTheSearchOnRandomPrograms) {
   }
   EXPECT_GT(found, 100U);
   EXPECT_GT(found, 20 * (missed + longer));
+}
+
+TEST(SteeredWalk, AgreesWithTheSearchOnRandomPrograms) {
+  unsigned found = 0, missed = 0;
+  for (uint64_t seed = 0; seed < systemsToTry(300) && !HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    RandomProgramSystem example = randomProgramSystem(random);
+    bool isDeadlock = seed % 2 == 0;
+    if (isDeadlock)
+      example.system.monitor.reset();
+    if (!FiniteStates::canEnumerate(example.system))
+      continue;
+    SCOPED_TRACE(example.describe());
+    Budget budget;
+    ProgramAnswer expected = checkProgram(
+        example.system, {.goal = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation}, budget);
+    SteeredWalks walks(example.system, isDeadlock, seed);
+    for (WalkCounts counts; counts.walks < 500 && !walks.haveEnded();)
+      walks.advance(counts);
+    const std::optional<StatePath> &fault = walks.fault();
+    missed += !fault && expected.run;
+    if (!fault)
+      continue;
+    ++found;
+    EXPECT_EQ(expected.verdict, Verdict::Violated);
+    std::optional<ProgramRun> run = walks.steps().runAlong(*fault, budget);
+    EXPECT_TRUE(run && replays(*run, isDeadlock));
+  }
+  EXPECT_GT(found, 75U);
+  EXPECT_GT(found, 20 * missed);
 }
 
 } // namespace

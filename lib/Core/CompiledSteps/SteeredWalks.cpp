@@ -1,0 +1,234 @@
+//===- SteeredWalks.cpp - Walks toward the unseen -------------------------===//
+
+#include "tenon/Core/CompiledSteps/SteeredWalks.h"
+
+#include "PackedCode.h"
+#include "ViewArchive.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <array>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The fields that the monitor reads. If it reads none, they are those that decide whether a step fails, or the
+/// locations for a deadlock.
+static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const PackedLayout &layout, bool isDeadlock) {
+  if (isDeadlock)
+    return layout.locations;
+  BitVector read(system.variables.size());
+  auto addReads = [&](const ProgramTransition &transition) {
+    for (VariableId id : transition.action.variablesRead())
+      read.set(id);
+  };
+  std::vector<BitField> fields;
+  if (system.monitor) {
+    for_each(system.monitor->program.transitions, addReads);
+    fields.push_back(layout.locations.back());
+  }
+  if (read.none())
+    for (const Program &component : system.components)
+      for (const ProgramTransition &transition : component.transitions)
+        if (transition.to == ErrorLocation)
+          addReads(transition);
+  for (VariableId id : read.set_bits())
+    append_range(fields, layout.cellsOf(id));
+  return fields;
+}
+
+class SteeredWalks::Course {
+public:
+  Course(const ProgramSystem &system, bool isDeadlock, uint64_t seed)
+      : steps(system, planSteps(system, {}), /*stopsAtViolation=*/true), layout(system), wantsDeadlock(isDeadlock),
+        randomState(scramble(seed)),
+        focus(fieldsOfFaults(system, layout, isDeadlock)), surveys{Survey{drawView(focus, 0)},
+                                                                   Survey{drawView({}, FewestBits)}} {}
+
+  Work advance(WalkCounts &counts);
+
+  CompiledSteps steps;
+  std::optional<StatePath> fault;
+  bool isTooWide = false;
+
+private:
+  static constexpr unsigned FewestBits = 8;
+
+  /// The walks with one view.
+  struct Survey {
+    ViewArchive archive;
+    size_t tried = 0;                 ///< A walk has begun at each of so many entries.
+    uint64_t walks = 0, lastNews = 0; ///< The second is the number of the last walk that has added an entry.
+
+    bool isOver() const {
+      constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
+      return archive.bytes() > MaxBytes || walks - lastNews > LeastWalks + archive.size() / 4;
+    }
+  };
+
+  size_t below(size_t bound) { return (scramble(randomState += 0x9E3779B97F4A7C15) >> 32) * bound >> 32; }
+  ViewArchive drawView(ArrayRef<BitField> given, unsigned moreBits);
+  size_t chooseStart(Survey &survey);
+  uint32_t linkHere(ViewArchive &archive);
+  void recordFault(const ViewArchive &archive, uint32_t last);
+  bool step(ViewArchive &archive);
+
+  PackedLayout layout;
+  bool wantsDeadlock;
+  uint64_t randomState;
+  std::vector<BitField> focus;
+  std::array<Survey, 2> surveys; ///< The views of the first include the focus.
+  std::unique_ptr<NextState::Generator> generator = steps.generator();
+  SuccessorBuffer successors{static_cast<unsigned>(layout.words())};
+
+  std::vector<uint64_t> here;
+  uint32_t link = 0, depth = 0;
+  std::vector<uint32_t> unlinked; ///< The steps from `link` to here. They are stored only if they lead to an entry.
+  std::vector<uint32_t> moving, novel; ///< Successors that differ from here, and those that are new in the view.
+};
+
+/// Adds random variables and locations to some fields. Of an array that is too large, it takes one element.
+ViewArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned moreBits) {
+  std::vector<uint64_t> view(layout.words());
+  view[layout.hasBegun.word] = layout.hasBegun.mask;
+  for (const BitField &field : given)
+    view[field.word] |= field.mask;
+  size_t variables = layout.variables.size();
+  for (unsigned tries = 0, added = 0; tries < 2 * moreBits && added < moreBits; ++tries) {
+    size_t drawn = below(variables + layout.locations.size());
+    ArrayRef<BitField> fields = drawn < variables ? layout.cellsOf(drawn) : layout.locations[drawn - variables];
+    if (!fields.empty() && fields.size() * llvm::popcount(fields.front().mask) > moreBits)
+      fields = fields.slice(below(fields.size()), 1);
+    for (const BitField &field : fields) {
+      added += llvm::popcount(field.mask & ~view[field.word]);
+      view[field.word] |= field.mask;
+    }
+  }
+  return ViewArchive(std::move(view));
+}
+
+/// Half of the walks take the entries in turn, and the others the least visited of a few.
+size_t SteeredWalks::Course::chooseStart(Survey &survey) {
+  constexpr unsigned Rivals = 3;
+  ViewArchive &archive = survey.archive;
+  if (survey.tried < archive.size() && below(2) == 0)
+    return survey.tried++;
+  size_t best = below(archive.size());
+  for (unsigned i = 0; i < Rivals; ++i)
+    if (size_t rival = below(archive.size()); archive.entry(rival).visits < archive.entry(best).visits)
+      best = rival;
+  return best;
+}
+
+uint32_t SteeredWalks::Course::linkHere(ViewArchive &archive) {
+  for (uint32_t successor : unlinked)
+    link = archive.extend(link, successor);
+  unlinked.clear();
+  return link;
+}
+
+void SteeredWalks::Course::recordFault(const ViewArchive &archive, uint32_t last) {
+  StatePath &path = fault.emplace();
+  path.states.emplace_back(layout.words());
+  std::vector<uint32_t> way = archive.wayBack(last);
+  for (uint32_t taken : reverse(way)) {
+    successors.clear();
+    generator->expand(path.states.back().data(), successors);
+    path.actions.push_back(successors.action(taken));
+    if (!successors.isError(taken))
+      path.states.emplace_back(successors.vector(taken), successors.vector(taken) + layout.words());
+  }
+}
+
+/// Shows all successors to the archive, and goes to one of them, a new one if possible. It is false if the walk ends.
+bool SteeredWalks::Course::step(ViewArchive &archive) {
+  successors.clear();
+  generator->expand(here.data(), successors);
+  isTooWide = successors.size() > MaxSuccessors || steps.isIncomplete();
+  if (isTooWide)
+    return false;
+  if (wantsDeadlock && successors.size() == 0 && !steps.mayRest(here.data())) {
+    recordFault(archive, linkHere(archive));
+    return false;
+  }
+  moving.clear();
+  novel.clear();
+  uint64_t ownKey = archive.keyOf(here.data());
+  for (uint32_t i = 0; i < successors.size(); ++i) {
+    auto linkThere = [&] { return archive.extend(linkHere(archive), i); };
+    if (successors.isError(i) && !wantsDeadlock) {
+      recordFault(archive, linkThere());
+      return false;
+    }
+    ArrayRef<uint64_t> there(successors.vector(i), here.size());
+    if (successors.isError(i) || there.equals(here) ||
+        (!moving.empty() && there.equals({successors.vector(moving.back()), here.size()})))
+      continue;
+    moving.push_back(i);
+    if (uint64_t key = archive.keyOf(there.data());
+        key != ownKey && archive.visit(key, there.data(), depth + 1, linkThere))
+      novel.push_back(i);
+  }
+  if (moving.empty())
+    return false;
+  const std::vector<uint32_t> &best = novel.empty() ? moving : novel;
+  unlinked.push_back(best[below(best.size())]);
+  std::copy_n(successors.vector(unlinked.back()), here.size(), here.begin());
+  ++depth;
+  return true;
+}
+
+Work SteeredWalks::Course::advance(WalkCounts &counts) {
+  constexpr size_t ShortestPatience = 2, Doublings = 8;
+  bool isFocused = below(3) != 0;
+  Survey &survey = surveys[isFocused ? 0 : 1];
+  if (survey.isOver())
+    survey = {drawView(isFocused ? ArrayRef(focus) : ArrayRef<BitField>(), FewestBits << below(4))};
+  ViewArchive &archive = survey.archive;
+  size_t start = chooseStart(survey);
+  here.assign(archive.state(start).begin(), archive.state(start).end());
+  link = archive.entry(start).link;
+  depth = archive.entry(start).depth;
+  unlinked.clear();
+  ++archive.entry(start).visits;
+  ++survey.walks;
+  ++counts.walks;
+  // A walk ends after so many steps without news. Twice the patience is half as likely, so each gets the same work.
+  size_t patience = ShortestPatience << llvm::countr_zero(1 + below(size_t(1) << Doublings));
+  Work work = 200;
+  bool goesOn = true;
+  for (size_t idle = 0; goesOn && idle < patience && work < WorkPerMillisecond; ++idle) {
+    goesOn = step(archive);
+    ++counts.steps;
+    work += 2 * steps.workOfState() + (10 + here.size()) * successors.size() + 30 * moving.size() + 200 * novel.size();
+    if (!novel.empty()) {
+      idle = 0;
+      survey.lastNews = survey.walks;
+    }
+  }
+  counts.depth = std::max<uint64_t>(counts.depth, depth);
+  return work;
+}
+
+SteeredWalks::SteeredWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed)
+    : course(std::make_unique<Course>(system, wantsDeadlock, seed)) {}
+SteeredWalks::~SteeredWalks() = default;
+
+Work SteeredWalks::advance(WalkCounts &counts) {
+  return course->advance(counts);
+}
+
+bool SteeredWalks::haveEnded() const {
+  return course->fault || course->isTooWide;
+}
+
+const std::optional<StatePath> &SteeredWalks::fault() const {
+  return course->fault;
+}
+
+const CompiledSteps &SteeredWalks::steps() const {
+  return course->steps;
+}
+
+} // namespace tenon

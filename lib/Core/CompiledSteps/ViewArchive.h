@@ -1,0 +1,79 @@
+//===- ViewArchive.h - The states that walks go on from ---------*- C++ -*-===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
+
+#include "tenon/Core/Search/Walkable.h"
+
+namespace tenon {
+
+/// Keeps the nearest known state for each value of some bits, and the way to it. It begins with the zero vector.
+class ViewArchive {
+public:
+  struct Entry {
+    uint32_t link = 0, depth = 0;
+    uint32_t visits = 0;
+  };
+
+  explicit ViewArchive(std::vector<uint64_t> bits) : view(std::move(bits)), states(view.size()) {}
+
+  size_t size() const { return entries.size(); }
+  Entry &entry(size_t number) { return entries[number]; }
+  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * view.size()], view.size()}; }
+  size_t bytes() const {
+    return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + links.size() * sizeof(Link);
+  }
+
+  /// A hash of what the view shows of a state.
+  uint64_t keyOf(const uint64_t *vector) const {
+    uint64_t key = 0;
+    for (size_t w = 0; w < view.size(); ++w)
+      if (view[w] != 0)
+        key = scramble(key ^ (vector[w] & view[w]));
+    return key >> 1;
+  }
+
+  /// Notes a state at this depth, and says whether its key is new. If the state is kept, `link` gives the way to it.
+  bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
+    auto [known, isNew] = numbers.try_emplace(key, static_cast<uint32_t>(size()));
+    if (isNew) {
+      entries.emplace_back();
+      states.resize(states.size() + view.size());
+    }
+    Entry &kept = entries[known->second];
+    ++kept.visits;
+    if (isNew || depth < kept.depth) {
+      kept = {link(), depth};
+      std::copy_n(vector, view.size(), &states[known->second * view.size()]);
+    }
+    return isNew;
+  }
+
+  /// The link for a way that goes on with the successor of this position. Link 0 is the empty way.
+  uint32_t extend(uint32_t link, uint32_t successor) {
+    links.push_back({link, successor});
+    return static_cast<uint32_t>(links.size() - 1);
+  }
+
+  /// The positions of the successors along a way, from its end to its beginning.
+  std::vector<uint32_t> wayBack(uint32_t link) const {
+    std::vector<uint32_t> way;
+    for (; link != 0; link = links[link].parent)
+      way.push_back(links[link].successor);
+    return way;
+  }
+
+private:
+  struct Link {
+    uint32_t parent = 0, successor = 0;
+  };
+
+  std::vector<uint64_t> view, states;
+  std::vector<Entry> entries{Entry()};
+  std::vector<Link> links{Link()};
+  llvm::DenseMap<uint64_t, uint32_t> numbers;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
