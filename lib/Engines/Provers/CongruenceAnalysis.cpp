@@ -87,6 +87,8 @@ Congruence CongruenceAnalysis::choice(const Octagon &bounds, Term term) const {
 
 Congruence CongruenceAnalysis::value(const Octagon &bounds, Term term) const {
   const Sort &sort = term->sort();
+  if (!meaning.mayVisit())
+    return unknown();
   Congruence result(dimensions);
   switch (term->op()) {
   case TermOp::Constant:

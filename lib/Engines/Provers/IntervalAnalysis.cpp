@@ -50,7 +50,7 @@ IntervalAnalysis::IntervalAnalysis(const StepGraph &stepGraph, const Budget &bud
     : graph(stepGraph), mayGoOn([&budget, pause = std::move(pause)] {
         return budget.exceeded() == Budget::Limit::None && !(pause && pause());
       }),
-      meaning(stepGraph.terms(), dimensionsOf(stepGraph), dimensionsOf(stepGraph).size() <= MaxRelational) {}
+      meaning(stepGraph.terms(), dimensionsOf(stepGraph), dimensionsOf(stepGraph).size() <= MaxRelational, mayGoOn) {}
 
 //===----------------------------------------------------------------------===//
 // Preparation

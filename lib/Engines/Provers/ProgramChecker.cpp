@@ -258,7 +258,7 @@ bool Portfolio::analyzeIntervals() {
   workers.abandonAll();
   provers.clear();
   std::vector<uint32_t> open = analysis.openViolations();
-  if (!all_of(open, [this](uint32_t node) { return !pauseIntervals() && factsExclude(node); })) {
+  if (isAnswered() || !all_of(open, [this](uint32_t node) { return !pauseIntervals() && factsExclude(node); })) {
     if (!isAnswered())
       note("intervals", "a violation is within the bounds");
     return isAnswered();
@@ -349,7 +349,9 @@ bool Portfolio::buildGraph() {
     if ((options.maxSets == 0 && advanceStates(watch.seconds())) || (nodes >= 10 * ManyPlaces && leadWithStates()))
       return true;
   }
-  if (!isFinite && graph.size() <= ManyPlaces)
+  // A wide range is finite, too, and only single states get to the end of a long count.
+  auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
+  if (!all_of(system.variables, isBounded) && graph.size() <= ManyPlaces)
     finite.reset();
   return false;
 }

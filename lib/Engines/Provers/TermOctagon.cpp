@@ -15,8 +15,9 @@ using Wide = Bound::Wide;
 /// Widths of Bits that bounds can tell apart.
 static constexpr unsigned MaxWidth = 100;
 
-TermOctagon::TermOctagon(TermContext &termContext, ArrayRef<Term> variableTerms, bool isRelational)
-    : terms(termContext), variables(variableTerms.begin(), variableTerms.end()) {
+TermOctagon::TermOctagon(TermContext &termContext, ArrayRef<Term> variableTerms, bool isRelational,
+                         function_ref<bool()> poll)
+    : terms(termContext), variables(variableTerms.begin(), variableTerms.end()), mayGoOn(poll) {
   octagonShape.isRelational = isRelational;
   octagonShape.integral.resize(static_cast<unsigned>(variables.size()), true);
   for (auto [dimension, variable] : enumerate(variables)) {
@@ -24,6 +25,12 @@ TermOctagon::TermOctagon(TermContext &termContext, ArrayRef<Term> variableTerms,
     if (variable->sort().kind == SortKind::Real)
       octagonShape.integral.reset(static_cast<unsigned>(dimension));
   }
+}
+
+bool TermOctagon::mayVisit() const {
+  constexpr uint64_t VisitsOfPoll = 512;
+  isStopped = isStopped || (++visits % VisitsOfPoll == 0 && mayGoOn && !mayGoOn());
+  return !isStopped;
 }
 
 std::optional<unsigned> TermOctagon::dimensionOf(VariableId variable) const {
@@ -207,6 +214,8 @@ Interval TermOctagon::truth(const Octagon &octagon, Term condition) const {
 
 LinearBounds TermOctagon::linear(const Octagon &octagon, Term term) const {
   const Sort &sort = term->sort();
+  if (!mayVisit())
+    return interval(sortRange(sort));
   LinearBounds result;
   switch (term->op()) {
   case TermOp::Constant:
@@ -320,7 +329,7 @@ void TermOctagon::assumeComparison(Octagon &octagon, Term condition, bool isTrue
 }
 
 void TermOctagon::assume(Octagon &octagon, Term condition, bool isTrue) const {
-  if (octagon.isEmpty())
+  if (octagon.isEmpty() || !mayVisit())
     return;
   switch (condition->op()) {
   case TermOp::Constant:

@@ -13,8 +13,14 @@ namespace tenon {
 /// condition mean for an octagon.
 class TermOctagon {
 public:
-  /// The variables are numeric or Bool, and different.
-  TermOctagon(TermContext &terms, llvm::ArrayRef<Term> variables, bool isRelational);
+  /// The variables are numeric or Bool, and different. `poll` is asked now and then whether to go on, and must outlive
+  /// this.
+  TermOctagon(TermContext &terms, llvm::ArrayRef<Term> variables, bool isRelational,
+              llvm::function_ref<bool()> poll = nullptr);
+
+  /// Counts the visit of a term, of which nested choices need exponentially many. Once the poll has said no, this is
+  /// false for good, conditions leave out nothing and terms may have any value.
+  bool mayVisit() const;
 
   const OctagonShape &shape() const { return octagonShape; }
   std::optional<unsigned> dimensionOf(VariableId variable) const;
@@ -56,6 +62,9 @@ private:
   std::vector<Term> variables;
   llvm::DenseMap<VariableId, unsigned> dimensions;
   OctagonShape octagonShape;
+  llvm::function_ref<bool()> mayGoOn;
+  mutable uint64_t visits = 0;
+  mutable bool isStopped = false;
 };
 
 } // namespace tenon
