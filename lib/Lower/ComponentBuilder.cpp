@@ -201,6 +201,7 @@ static std::string nameAfter(llvm::ArrayRef<ProgramTransition> transitions, cons
 
 void ComponentBuilder::nameLocations() {
   llvm::StringSet<> used{"STOP", "END", "ERROR"};
+  llvm::StringMap<unsigned> nextNumber;
   std::vector<bool> named;
   for (const ProgramLocation &location : program.locations)
     named.push_back(component.isAutomaton && !location.name.empty() && used.insert(location.name).second);
@@ -213,8 +214,9 @@ void ComponentBuilder::nameLocations() {
       base = nameAfter(program.from(i), program, *model.labels);
     std::string separator = llvm::isDigit(base.back()) ? "_" : "";
     location.name = base;
-    for (unsigned number = 2; !used.insert(location.name).second; ++number)
-      location.name = base + separator + std::to_string(number);
+    unsigned &number = nextNumber.try_emplace(base, 2).first->second;
+    while (!used.insert(location.name).second)
+      location.name = base + separator + std::to_string(number++);
   }
 }
 

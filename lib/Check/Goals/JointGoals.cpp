@@ -8,6 +8,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -47,30 +48,33 @@ static bool asksAboutProperty(const Question &question) {
 }
 
 std::vector<Monitor> Checker::laterMonitors(const Question &question, const ProgramSystem &system,
-                                            std::vector<std::string> &names) {
+                                            std::vector<std::string> &names, size_t most) {
   std::vector<Monitor> monitors;
   const Model &model = lowering.theModel();
-  std::vector<Question> later;
-  if (!question.aim)
-    for (const ObserverModel *invariant :
-         invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
-      later.emplace_back(options, question.system, Goal::Kind::Satisfies, invariant->name);
-  else if (!upcoming.empty() && question.goal == &upcoming.front())
-    for (const Goal *goal : model.goalsAbout(question.system))
-      if (goal > question.goal)
-        later.emplace_back(options, *goal);
-  for (const Question &other : later) {
+  StringSet<> seen;
+  auto add = [&](const Question &other) {
     if (other.system != question.system || !asksAboutProperty(other) || other.property == question.property ||
-        is_contained(names, other.property) || kindOf(other) != CheckKind::Safety ||
+        seen.contains(other.property) || kindOf(other) != CheckKind::Safety ||
         other.expectation == Expectation::Violated || other.method.isBinding || other.method.mayDivide ||
         !takesPrograms(other, lowering))
-      continue;
+      return;
     ProgramSystem watched = system;
     if (addMonitor(watched, *model.findSystem(other.system), other.property, other.observer(), lowering) &&
         onlyWatches(*watched.monitor, system) && mayNotice(*watched.monitor, system)) {
+      seen.insert(other.property);
       names.push_back(other.property);
       monitors.push_back(std::move(*watched.monitor));
     }
+  };
+  if (!question.aim) {
+    for (const ObserverModel *invariant :
+         invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
+      if (monitors.size() < most)
+        add(Question(options, question.system, Goal::Kind::Satisfies, invariant->name));
+  } else if (!upcoming.empty() && question.goal == &upcoming.front()) {
+    ArrayRef<const Goal *> goals = model.goalsAbout(question.system);
+    for (const auto *goal = upper_bound(goals, question.goal); goal != goals.end() && monitors.size() < most; ++goal)
+      add(Question(options, **goal));
   }
   return monitors;
 }
@@ -142,15 +146,16 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<st
   if (task.question->expectation == Expectation::Violated || !search || !search->obstacle(task).empty() ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
-  std::vector<std::string> names;
-  std::vector<Monitor> monitors = laterMonitors(*task.question, *task.programs, names);
-  if (monitors.empty())
+  // Each goal of a small system comes here, so it must not lower the monitors of all later ones.
+  if (std::vector<std::string> first; laterMonitors(*task.question, *task.programs, first, 1).empty())
     return std::nullopt;
   Task glance = task;
   glance.maxStates = FewStates;
   if (Finding finding = decide(glance); finding.limit != Budget::Limit::States)
     return finding.verdict() == Verdict::Unknown ? std::nullopt : std::optional(std::move(finding));
   hasTried = true;
+  std::vector<std::string> names;
+  std::vector<Monitor> monitors = laterMonitors(*task.question, *task.programs, names);
   if (task.programs->monitor)
     monitors.push_back(*task.programs->monitor);
   std::optional<ProgramSystem> watched = watchedByAll(*task.programs, monitors, MaxTransitions);

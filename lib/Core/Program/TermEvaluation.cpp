@@ -29,6 +29,12 @@ std::optional<size_t> positionIn(const DataValue &array, const Rational &index) 
   return static_cast<size_t>(static_cast<int64_t>(index.numerator));
 }
 
+DataValue withElement(DataValue array, const DataValue &index, const DataValue &element) {
+  if (std::optional<size_t> position = positionIn(array, index.scalar()))
+    array.elements[*position] = element.scalar();
+  return array;
+}
+
 DataValue applyToArrays(Term term, llvm::ArrayRef<const DataValue *> operands) {
   switch (term->op()) {
   case TermOp::IfThenElse:
@@ -39,12 +45,8 @@ DataValue applyToArrays(Term term, llvm::ArrayRef<const DataValue *> operands) {
     std::optional<size_t> position = positionIn(*operands[0], operands[1]->scalar());
     return {term->sort(), {position ? operands[0]->elements[*position] : Rational()}};
   }
-  case TermOp::Store: {
-    DataValue result = *operands[0];
-    if (std::optional<size_t> position = positionIn(result, operands[1]->scalar()))
-      result.elements[*position] = operands[2]->scalar();
-    return result;
-  }
+  case TermOp::Store:
+    return withElement(*operands[0], *operands[1], *operands[2]);
   case TermOp::Fill:
     return {term->sort(), std::vector<Rational>(term->sort().length, operands[0]->scalar())};
   default:
@@ -72,16 +74,25 @@ DataValue tenon::evaluate(Term term, llvm::function_ref<DataValue(VariableId)> v
     return valueOf(term->variable());
   std::vector<Term> subterms = subtermsOf(term);
   std::vector<DataValue> values(subterms.size());
-  llvm::SmallDenseMap<Term, const DataValue *, 16> valueOfTerm;
+  llvm::SmallDenseMap<Term, DataValue *, 16> valueOfTerm;
+  // The last user of an array changes it in place, so that a list of initial values takes linear time.
+  llvm::SmallDenseMap<Term, Term, 4> lastUser;
+  for (Term node : subterms)
+    for (Term operand : node->operands())
+      if (operand->sort().kind == SortKind::Array)
+        lastUser[operand] = node;
   llvm::SmallVector<const DataValue *, 4> operands;
   for (size_t i = 0; i < subterms.size(); ++i) {
     Term node = subterms[i];
     operands.clear();
     for (Term operand : node->operands())
       operands.push_back(valueOfTerm.lookup(operand));
-    values[i] = node->op() == TermOp::Constant   ? DataValue{node->sort(), {node->constant()}}
-                : node->op() == TermOp::Variable ? valueOf(node->variable())
-                                                 : evaluateNode(node, operands);
+    if (node->op() == TermOp::Store && lastUser.lookup(node->operand(0)) == node)
+      values[i] = withElement(std::move(*valueOfTerm[node->operand(0)]), *operands[1], *operands[2]);
+    else
+      values[i] = node->op() == TermOp::Constant   ? DataValue{node->sort(), {node->constant()}}
+                  : node->op() == TermOp::Variable ? valueOf(node->variable())
+                                                   : evaluateNode(node, operands);
     valueOfTerm[node] = &values[i];
   }
   return std::move(values.back());

@@ -37,8 +37,9 @@ llvm::SmallVector<LabelId, 32> Interpreter::offeredRules(const Configuration &c)
     const Lts &lts = *network.components[i].lts;
     if (!lts.successors(c[i], TauAction).empty())
       offered.push_back(LabelTable::Tau);
+    Action last = TauAction;
     for (const Transition &t : leads[i].empty() ? llvm::ArrayRef<Transition>() : lts.successors(c[i]))
-      if (leads[i][t.action])
+      if (std::exchange(last, t.action) != t.action && leads[i][t.action])
         if (const auto &[label, all] = *owners.find(lts.alphabet().label(t.action)); llvm::all_of(all, offers))
           offered.push_back(label);
   }

@@ -102,9 +102,10 @@ private:
   /// Lets the properties of later goals watch, too, unless the system is small. Those that hold go to `watching`. There
   /// is no result if the task is still open.
   std::optional<Finding> decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried);
-  /// The monitors of later goals that can watch the search for this one, with the names of their properties.
+  /// The monitors of later goals that can watch the search for this one, with the names of their properties. It stops
+  /// when it has `most`.
   std::vector<Monitor> laterMonitors(const Question &question, const ProgramSystem &system,
-                                     std::vector<std::string> &names);
+                                     std::vector<std::string> &names, size_t most = SIZE_MAX);
 
   // LivenessChecks.cpp
   void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
