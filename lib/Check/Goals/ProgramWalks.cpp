@@ -337,7 +337,7 @@ struct ProgramWalks::Walks {
 };
 
 std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
-  if (system.mostChoices() > SteeredWalks::MaxSuccessors || system.work() >= until)
+  if (system.mostChoices() > SteeredWalks::MaxSuccessors || system.work() >= until || !system.goesOn())
     return std::nullopt;
   SteeredWalks &course = steered ? *steered : steered.emplace(programs, wantsDeadlock, seed);
   while (!course.haveEnded() && system.work() < until && system.goesOn()) {
@@ -355,8 +355,9 @@ std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool mayTi
     Work before = system.work(), end = std::min(until, before + BiasedTurn);
     if (walker.run(end, mayTire))
       return walker.path();
-    if (system.work() < end) // They are tired, or the budget has ended.
-      break;
+    // Tired walks may only be stuck at a narrow place, so the steered ones get a last turn.
+    if (system.work() < end)
+      return steer(std::min(until, 2 * system.work()));
     if (std::optional<Walkable::Path> path = steer(std::min(until, system.work() + lead * (system.work() - before))))
       return path;
   }
