@@ -10,7 +10,7 @@ using namespace tenon;
 
 llvm::ArrayRef<ProgramTransition> Program::from(Location location) const {
   auto first = llvm::partition_point(transitions, [&](const ProgramTransition &t) { return t.from < location; });
-  auto last = std::find_if(first, transitions.end(), [&](const ProgramTransition &t) { return t.from != location; });
+  auto last = llvm::partition_point(transitions, [&](const ProgramTransition &t) { return t.from <= location; });
   return llvm::ArrayRef(transitions)
       .slice(static_cast<size_t>(first - transitions.begin()), static_cast<size_t>(last - first));
 }
