@@ -3,6 +3,7 @@
 #include "tenon/Lower/SystemGraph.h"
 
 #include "DataTerms.h"
+#include "FairQueues.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/Program/FiniteValues.h"
@@ -236,8 +237,10 @@ StepPlan GraphBuilder::plan() const {
       planSteps(watched, {.resetDead = view.passes.resetDead,
                           .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
                           .mergeLocal = view.passes.mergeLocal,
-                          .orderBuffers = view.passes.orderBuffers && !isFair,
+                          .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
                           .mergePrivate = view.passes.mergePrivate});
+  if (isFair)
+    keepOrderAtContestedQueues(system, steps);
   // An eager component has to move, but it never has to crash.
   for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;

@@ -66,6 +66,30 @@ assert ByState = [](ask -> <>Inside)
                  random);
 }
 
+/// A ring of threads and queues. Some queues get a second writer, and some threads wait for a variable as well.
+std::string randomQueues(uint64_t seed) {
+  static const TextGrammar Queues = {
+      {'s', {"x = 0;", "work;", "s = 1-s;", "when (s == 0) x = 0;"}},
+      {'a', {"p!0;", "p!0;", "p!0; r?x;", "r?x;", "select { p!0; or r?x; }", "select { r?x; or $s }"}},
+      {'o', {"p?x;", "p?x;", "p?x; q!0;", "q!0; p?x;", "p?x; $s", "select { p?x; or q!0; }", "select { p?x; or $s }"}},
+      {'t', {"p!0;", "p!0;", "q?x; p!0;", "q?x; r!0;", "q?x;", "r!0; $s", "select { q?x; or r!0; }", "$s"}},
+      {'n', {"1", "1", "2"}}};
+  RandomSystems random(seed);
+  return derived(Queues, R"(channel p, q, r : 0..1 buffer $n;
+shared 0..1 s = 0;
+component Asker { 0..1 x = 0; bool inside = false;
+  if (false) { p!0; r?x; }
+  while (true) { ask; $a served; inside = true; inside = false; } }
+component Other { 0..1 x = 0; if (false) q!0; while (true) { $o } }
+component Third { 0..1 x = 0; if (false) { q?x; r!0; } while (true) { $t } }
+||S = (Asker || Other || Third).
+fluent Inside = [Asker.inside]
+assert ByAction = [](ask -> <>served)
+assert ByState = [](ask -> <>Inside)
+)",
+                 random);
+}
+
 std::string randomProcesses(uint64_t seed) {
   static const TextGrammar Processes = {
       {'l', {"a", "b", "c", "h", "h", "ask", "served"}},
@@ -152,6 +176,19 @@ TEST(Threads, WeakFairnessAndStuckThreadsAgreeWithTheDefinitions) {
   for (const char *question : {"", "ByAction", "ByState"})
     for (const char *verdict : {" holds", " violated"})
       EXPECT_GT(tally[std::string(question) + verdict], wanted / 40) << question << verdict;
+  EXPECT_GT(tally["with passes"], wanted);
+}
+
+TEST(Threads, EagerStepsAtQueuesPreserveWeakFairness) {
+  std::map<std::string, unsigned> tally;
+  uint64_t wanted = systemsToTry(200);
+  for (uint64_t seed = GTEST_FLAG_GET(random_seed); tally["models"] < wanted; ++seed) {
+    std::string source = randomQueues(seed);
+    ThreadComparison(tally).run(source);
+    ASSERT_FALSE(HasFailure()) << "// model " << seed << "\n" << source;
+  }
+  EXPECT_GT(tally["ByAction holds"], wanted / 40);
+  EXPECT_GT(tally["ByAction violated"], wanted / 40);
   EXPECT_GT(tally["with passes"], wanted);
 }
 
