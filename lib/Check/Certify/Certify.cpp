@@ -7,6 +7,7 @@
 
 #include "tenon/Check/Certify/Certify.h"
 
+#include "FairRuns.h"
 #include "RunProperties.h"
 
 #include "tenon/Check/Certify/Lasso.h"
@@ -211,7 +212,7 @@ class FormulaCertifier {
 public:
   FormulaCertifier(const Network &source, const FormulaQuestion &asked, const Budget &budget)
       : network(source), question(asked), formula(asked.model, asked.formula), occurring(occurringLabels(source)),
-        graph(source, MaxCertifiedConfigurations, budget) {}
+        graph(source, MaxCertifiedConfigurations, budget), budget(budget) {}
 
   std::optional<bool> holds();
   std::optional<bool> isBadPrefix(const Trace &trace);
@@ -235,9 +236,15 @@ private:
   FlatFormula formula;
   std::set<LabelId> occurring;
   ConfigurationGraph graph;
+  const Budget &budget;
 };
 
 std::optional<bool> FormulaCertifier::holds() {
+  // A formula with too many positions may still have few on the runs of a small system.
+  if (isWeak() && isPlainGraph(network))
+    if (std::optional<RunGraph> anything = runs({}, RunGraphBuilder::Chaos))
+      if (ValuedRuns valued(*anything, formula, MaxPositions); !valued.isCutOff())
+        return holdsOnFairRuns(network, *question.threads, formula, *anything, valued, budget);
   std::optional<RunGraph> all = runs({}, graph.initial());
   if (!all)
     return std::nullopt;

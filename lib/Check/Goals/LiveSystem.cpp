@@ -83,10 +83,14 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
       return graph.failure();
     return LiveSystem(std::move(graph));
   };
-  if (options.certify || (question.method.engine && !asksForReduction(question)))
+  if ((options.certify && view.threads != GraphView::Threads::Fair) ||
+      (question.method.engine && !asksForReduction(question)))
     return build({}, UINT64_MAX);
-  if (!question.method.engine)
-    if (Lowered<LiveSystem> small = build({}, options.engines->schedule().openingStates);
+  // A certificate that does not rely on the passes is worth about a second, but not the verdict.
+  constexpr uint64_t UnreducedStates = uint64_t(1) << 20;
+  if (options.certify || !question.method.engine)
+    if (Lowered<LiveSystem> small =
+            build({}, options.certify ? UnreducedStates : options.engines->schedule().openingStates);
         !small.failure().hasTooManyStates())
       return small;
   if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);

@@ -263,6 +263,18 @@ static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormul
   return conditions;
 }
 
+/// Only large graphs are reduced when a certificate is wanted.
+static bool isBeyondInterpreter(const LiveSystem &system) {
+  return system.graph &&
+         (system.isReduced() || system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
+}
+
+static void noteCertifiedGraph(Answer &result, const LiveSystem &system) {
+  noteSourceCheck(result, std::nullopt);
+  if (system.isReduced())
+    result.notes.emplace_back("the certificate starts from the reduced graph; --method=direct checks the whole graph");
+}
+
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
@@ -327,7 +339,9 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;
-  if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
+  if (result.certified == true && result.verdict == Verdict::Holds && isBeyondInterpreter(*live))
+    noteCertifiedGraph(result, *live);
+  else if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
     noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
                                 .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
   result.system = system.str();

@@ -44,7 +44,7 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
 
 /// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
 /// or whose question names a method without the passes. Otherwise the passes are used, unless the graph then has
-/// ERROR or is not `enough`.
+/// ERROR or is not `enough`. Under weak fairness, a certificate keeps all states only up to about a million.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
 

@@ -1,0 +1,184 @@
+//===- FairRuns.cpp - The weakly fair runs of one transition system -------===//
+
+#include "FairRuns.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+namespace tenon {
+
+namespace {
+
+class FairRuns {
+public:
+  FairRuns(const Network &network, const ThreadRoles &threads, const FlatFormula &formula, const RunGraph &anything,
+           const ValuedRuns &valued, const Budget &budget);
+
+  std::optional<bool> allSatisfy();
+
+private:
+  /// A node of `anything` with values of the subformulas. Atom 0 stands before the first step of a violating run.
+  struct Atom {
+    uint32_t node;
+    FlatFormula::Values values;
+    Rows next = {}; ///< By letter.
+    /// By state: Unseen, Finished, or the size that `open` had once the pair was put there.
+    std::vector<uint32_t> marks = {};
+  };
+  struct Pair {
+    StateId state;
+    uint32_t atom;
+  };
+  static constexpr uint32_t Unseen = 0, Finished = UINT32_MAX;
+
+  bool prepare(uint32_t number);
+  void forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles::Role &, Pair)> visit) const;
+  uint32_t &markOf(Pair pair) { return atoms[pair.atom].marks[pair.state]; }
+  bool hasFairRun(llvm::ArrayRef<Pair> component);
+
+  const Lts &lts;
+  const FlatFormula &formula;
+  const RunGraph &anything;
+  const Budget &budget;
+  unsigned threadCount;
+  std::map<LabelId, size_t> letters{{LabelTable::Tau, 0}};
+  std::vector<size_t> letterOf;          ///< By action.
+  std::vector<ThreadRoles::Role> roleOf; ///< By action.
+  std::vector<Atom> atoms;
+  Rows atomsAt; ///< By node.
+  uint64_t markCount = 0;
+};
+
+} // namespace
+
+FairRuns::FairRuns(const Network &network, const ThreadRoles &threads, const FlatFormula &formula,
+                   const RunGraph &anything, const ValuedRuns &valued, const Budget &budget)
+    : lts(*network.components.front().lts), formula(formula), anything(anything), budget(budget),
+      threadCount(threads.names.size()), atomsAt(anything.next.size()) {
+  for (LabelId label : formula.labels())
+    letters.emplace(label, letters.size());
+  for (Action action = 0; action <= lts.alphabet().size(); ++action) {
+    LabelId rule = action == TauAction ? LabelTable::Tau : lts.alphabet().label(action);
+    auto letter = letters.find(network.visible(rule));
+    letterOf.push_back(letter == letters.end() ? 0 : letter->second);
+    roleOf.push_back(threads.byRule.lookup(rule));
+  }
+  atoms.push_back({0, {}});
+  std::map<Position, std::set<FlatFormula::Values>> possible = valued.possibleValues();
+  for (uint32_t node = 1; node < anything.next.size(); ++node)
+    for (const FlatFormula::Values &values : possible[anything.positions[node]]) {
+      atomsAt[node].push_back(atoms.size());
+      atoms.push_back({node, values});
+    }
+}
+
+/// Makes the tables of an atom when it is first reached. It is false if there is no room.
+bool FairRuns::prepare(uint32_t number) {
+  constexpr uint64_t MaxMarks = uint64_t(1) << 28;
+  Atom &atom = atoms[number];
+  if (!atom.marks.empty())
+    return true;
+  markCount += lts.stateCount();
+  if (markCount > MaxMarks || !budget.allows(lts.stateCount() * sizeof(uint32_t)))
+    return false;
+  atom.marks.resize(lts.stateCount(), Unseen);
+  atom.next.resize(letters.size());
+  for (uint32_t node : anything.next[atom.node])
+    for (uint32_t after : atomsAt[node])
+      if (number == 0 ? !atoms[after].values.back() : ValuedRuns::agree(formula, atom.values, atoms[after].values))
+        atom.next[letters.at(anything.positions[node].label)].push_back(after);
+  return true;
+}
+
+/// A run that ends goes on silently.
+void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles::Role &, Pair)> visit) const {
+  const Rows &next = atoms[from.atom].next;
+  for (const Transition &t : lts.successors(from.state))
+    for (uint32_t atom : next[letterOf[t.action]])
+      visit(roleOf[t.action], {t.target, atom});
+  if (lts.successors(from.state).empty())
+    for (uint32_t atom : next.front())
+      visit({}, {from.state, atom});
+}
+
+/// Whether a run can stay in a component so that every until arrives, and no thread waits for ever. Each step from a
+/// member leads to a member or to a finished pair.
+bool FairRuns::hasFairRun(llvm::ArrayRef<Pair> component) {
+  if (component.front().atom == 0)
+    return false;
+  for (size_t i = 0; i < formula.size(); ++i) {
+    auto keeps = [&](Pair pair) {
+      const FlatFormula::Values &values = atoms[pair.atom].values;
+      return values[i] == formula.isNegated(i) || formula.arrives(i, values);
+    };
+    if (formula.isUntil(i) && llvm::none_of(component, keeps))
+      return false;
+  }
+  bool hasCycle = false;
+  llvm::BitVector starving(threadCount, true), due(threadCount);
+  for (Pair pair : component) {
+    forEachStep(pair, [&](const ThreadRoles::Role &role, Pair to) {
+      if (markOf(to) == Finished)
+        return;
+      hasCycle = true;
+      starving.reset(role.moves);
+    });
+    due.reset();
+    for (const Transition &t : lts.successors(pair.state))
+      due |= roleOf[t.action].due;
+    starving &= due;
+  }
+  return hasCycle && starving.none();
+}
+
+std::optional<bool> FairRuns::allSatisfy() {
+  struct Visit {
+    uint32_t mark;
+    size_t firstPending;
+  };
+  std::vector<Visit> path;
+  std::vector<Pair> open, pending{{Lts::initial(), 0}};
+  std::vector<uint32_t> roots;
+  for (uint64_t count = 0; !path.empty() || !pending.empty(); ++count) {
+    if (count % 65536 == 0 && budget.exceeded() != Budget::Limit::None)
+      return std::nullopt;
+    if (!path.empty() && path.back().firstPending == pending.size()) {
+      uint32_t mark = path.back().mark;
+      path.pop_back();
+      if (roots.back() != mark)
+        continue;
+      roots.pop_back();
+      if (hasFairRun(llvm::ArrayRef(open).drop_front(mark - 1)))
+        return false;
+      for (; open.size() >= mark; open.pop_back())
+        markOf(open.back()) = Finished;
+      continue;
+    }
+    Pair pair = pending.back();
+    pending.pop_back();
+    if (!prepare(pair.atom))
+      return std::nullopt;
+    uint32_t &mark = markOf(pair);
+    if (mark == Unseen) {
+      open.push_back(pair);
+      mark = open.size();
+      roots.push_back(mark);
+      path.push_back({mark, pending.size()});
+      forEachStep(pair, [&](const ThreadRoles::Role &, Pair to) { pending.push_back(to); });
+    }
+    while (roots.back() > mark)
+      roots.pop_back();
+  }
+  return true;
+}
+
+bool isPlainGraph(const Network &network) {
+  return network.components.size() == 1 && !network.priority && !network.observer &&
+         !network.components.front().lts->hasError();
+}
+
+std::optional<bool> holdsOnFairRuns(const Network &network, const ThreadRoles &threads, const FlatFormula &formula,
+                                    const RunGraph &anything, const ValuedRuns &valued, const Budget &budget) {
+  return FairRuns(network, threads, formula, anything, valued, budget).allSatisfy();
+}
+
+} // namespace tenon

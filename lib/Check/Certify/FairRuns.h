@@ -1,0 +1,29 @@
+//===- FairRuns.h - The weakly fair runs of one transition system ---------===//
+//
+// For the independent checker: nothing here is shared with the translation of formulas to automata or with the searches
+// for accepting cycles.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_CERTIFY_FAIRRUNS_H
+#define TENON_LIB_CHECK_CERTIFY_FAIRRUNS_H
+
+#include "RunProperties.h"
+
+namespace tenon {
+
+/// Whether the network is one transition system without ERROR, whose steps nothing restricts.
+bool isPlainGraph(const Network &network);
+
+/// Whether all weakly fair runs of such a network satisfy the formula. `anything` has all sequences of steps, and
+/// `valued` their values. There is no result if the budget ends or the tables would be too large.
+///
+/// This is the check of ValuedRuns, but it stores no edges, and only 4 bytes for each pair of a state and a position
+/// with values. Its time is linear in the edges between these pairs. The components are found as in Gabow, "Path-Based
+/// Depth-First Search for Strong and Biconnected Components", 2000.
+std::optional<bool> holdsOnFairRuns(const Network &network, const ThreadRoles &threads, const FlatFormula &formula,
+                                    const RunGraph &anything, const ValuedRuns &valued, const Budget &budget);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_CERTIFY_FAIRRUNS_H
