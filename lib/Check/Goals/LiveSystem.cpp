@@ -71,6 +71,16 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network) {
   return LiveSystem(std::move(*network));
 }
 
+/// The size at which the graph without the passes is thrown away. Fair cycles are not shortest in either graph, so for
+/// them the attempt may cost only about as much as the passes. A certificate without the passes is worth a second.
+static uint64_t maxUnreducedStates(const GraphView &view, const CheckOptions &options) {
+  constexpr uint64_t CertifiedStates = uint64_t(1) << 20, FairStates = uint64_t(1) << 12;
+  if (options.certify)
+    return CertifiedStates;
+  uint64_t opening = options.engines->schedule().openingStates;
+  return view.threads == GraphView::Threads::Fair ? std::min(opening, FairStates) : opening;
+}
+
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              function_ref<bool(const LiveSystem &)> isEnough) {
   auto build = [&](StepPasses passes, uint64_t maxStates) -> Lowered<LiveSystem> {
@@ -86,12 +96,8 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
   if ((options.certify && view.threads != GraphView::Threads::Fair) ||
       (question.method.engine && !asksForReduction(question)))
     return build({}, UINT64_MAX);
-  // A certificate that does not rely on the passes is worth about a second, but not the verdict.
-  constexpr uint64_t UnreducedStates = uint64_t(1) << 20;
   if (options.certify || !question.method.engine)
-    if (Lowered<LiveSystem> small =
-            build({}, options.certify ? UnreducedStates : options.engines->schedule().openingStates);
-        !small.failure().hasTooManyStates())
+    if (Lowered<LiveSystem> small = build({}, maxUnreducedStates(view, options)); !small.failure().hasTooManyStates())
       return small;
   if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
       !large || !large->isReduced() ||
