@@ -105,9 +105,10 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const auto &aim = std::get<SafetyAim>(task.aim);
     // A certificate is about all states, so the search shows that they are within reach.
+    bool visitsAll = task.certify || (task.wantsCounts && !options.sharedSteps);
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
-                         task.certify && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
+                         visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
                          !task.wantsPasses, options.sharedSteps},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
