@@ -99,6 +99,8 @@ private:
   static constexpr size_t CheckInterval = 4096;
   /// Smaller levels are left to one thread.
   static constexpr size_t LevelForMany = 512;
+  /// A search of fewer states takes less time than it does to start the threads.
+  static constexpr size_t StatesForMany = 8192;
 
   struct alignas(64) Worker {
     Worker(Explorer &explorer, unsigned ownNumber)
@@ -377,12 +379,22 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
       return Budget::Limit::Memory;
     beginLevel();
   }
-  std::barrier<> barrier(jobs());
-  std::vector<Thread> threads = startThreads(jobs(), [&](unsigned k) { runThread(workers[k], visitor, barrier); });
-  threadCount = threads.size() + 1;
-  for (unsigned k = threadCount; k < jobs(); ++k)
-    barrier.arrive_and_drop();
-  runThread(workers.front(), visitor, barrier);
+  phase = Phase::Level;
+  while (phase != Phase::Done && states.states().size() < StatesForMany) {
+    phase = supervise(visitor);
+    if (phase == Phase::Level)
+      work(workers.front(), visitor);
+    else if (phase == Phase::Grow)
+      growAlone();
+  }
+  if (phase != Phase::Done) {
+    std::barrier<> barrier(jobs());
+    std::vector<Thread> threads = startThreads(jobs(), [&](unsigned k) { runThread(workers[k], visitor, barrier); });
+    threadCount = threads.size() + 1;
+    for (unsigned k = threadCount; k < jobs(); ++k)
+      barrier.arrive_and_drop();
+    runThread(workers.front(), visitor, barrier);
+  }
   // A search too small for a batch still counts, because a rule makes thousands of them.
   if (paid == 0 && !isResumed)
     budget.spend(product.setUpWork() + product.workOf(statesBefore, transitionsBefore));
