@@ -87,6 +87,6 @@ void printMethods() {
   std::printf("\n");
 }
 
-const BenchTable MethodTable("methods", printMethods);
+const BenchTable MethodTable("engines", printMethods);
 
 } // namespace
