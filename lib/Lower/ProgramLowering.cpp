@@ -146,19 +146,29 @@ void tenon::gatherVariables(ProgramSystem &system) {
   }
 }
 
-bool tenon::prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property) {
-  if (system.isFlat || !whyInfinite(system).empty())
-    return false;
+bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
   const Model &model = lowering.theModel();
   SystemChannels channels(system, model);
   auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
-  LtsRef watcher = property && whyNotExplicit(system).empty() ? lowering.lts(*property) : nullptr;
-  bool namesValues = watcher && llvm::any_of(watcher->alphabet().labels(), isValue);
+  bool isNamed = property && llvm::any_of(property->alphabet().labels(), isValue);
   for (const SystemLeaf &leaf : system.leaves)
     if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf))
       for (LabelId label : lts->alphabet().labels())
-        namesValues |= llvm::any_of(labelsInSystem(label, leaf, *model.labels), isValue);
-  return namesValues && !lowering.networkNamed(system.name).failure().hasTooManyStates();
+        isNamed |= llvm::any_of(labelsInSystem(label, leaf, *model.labels), isValue);
+  return isNamed;
+}
+
+bool tenon::namesMissingValue(const Lts &property, const SystemModel &system, const Model &model) {
+  SystemChannels channels(system, model);
+  return llvm::any_of(property.alphabet().labels(), [&](LabelId label) {
+    auto suffix = channels.suffixOf(label);
+    return suffix && !suffix->values;
+  });
+}
+
+bool tenon::isShownByLabels(const SystemModel &system, Lowering &lowering) {
+  return !system.isFlat && whyInfinite(system).empty() && namesValues(system, lowering) &&
+         !lowering.networkNamed(system.name).failure().hasTooManyStates();
 }
 
 /// Of the variables of a component, and of what it receives, the first that has too many values.
@@ -307,7 +317,9 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     return process.failure();
   SystemChannels channels(system, model);
   const ProcessModel *process = model.findProcess(property);
-  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/true,
+  // Over plain finite channels, a process may name values that do not exist, like any other action that never happens.
+  bool isStrict = bound || system.isFlat || !whyNotExplicit(system).empty();
+  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/isStrict,
                             bound     ? bound->range
                             : process ? process->name.range
                                       : system.range,

@@ -156,6 +156,8 @@ static ExitCode checkAndLeave(Session &session) {
 /// The supervisor ends the process. It gets a thread of its own, because MPI has to be left by the one that joined it.
 static void lead(Options &options) {
   options.maxMemory = memoryOfRank(options.maxMemory);
+  if (!options.givenNames.contains("jobs"))
+    options.jobs = 1; // The other processors have ranks of their own.
   std::shared_ptr<const EngineTable> table = standardEngines();
   bool countsAllStates = options.method && options.method->name == table->direct().name;
   if (!options.method)

@@ -3,6 +3,7 @@
 #include "IgnoredOptions.h"
 #include "Session.h"
 
+#include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Lts/Failures.h"
@@ -180,6 +181,18 @@ static std::optional<Answer> simulate(const Session &session, std::deque<LoadedF
   return result;
 }
 
+/// Tells a large side from a small one without composing it, if a trace does that.
+static std::optional<Answer> refuteOnDemand(const Side &left, const Side &right, StringRef relation,
+                                            const Budget &budget) {
+  std::optional<ComparisonResult> difference = differenceOnDemand({left.file->workspace->lowering(), left.name},
+                                                                  {right.file->workspace->lowering(), right.name});
+  if (!difference)
+    return std::nullopt;
+  Answer result = describe({std::move(*difference), std::nullopt}, relation, left, right);
+  result.notes = costsOf(left, right, budget);
+  return result;
+}
+
 ExitCode runCompare(Session &session) {
   const Options &options = session.options();
   ArrayRef<std::string> paths = ArrayRef(options.arguments).take_front(options.arguments.size() == 2 ? 2 : 1);
@@ -203,6 +216,9 @@ ExitCode runCompare(Session &session) {
   if (left.isInfinite() || right.isInfinite())
     for (const std::string &cost : costsOf(left, right, session.budget()))
       session.warn(Warning::ChangedBehavior, cost);
+  if (std::optional<Answer> refuted = refuteOnDemand(left, right, relation, session.budget()))
+    return printDiagnostics(session, files) ? ExitCode::BadInput
+                                            : conclude(session, {join(paths, " "), {std::move(*refuted)}});
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     LoweredLts lts = side->file->workspace->lowering().ltsNamed(side->name);

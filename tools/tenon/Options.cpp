@@ -118,11 +118,11 @@ cl::opt<uint64_t> maxStates("max-states",
                                      "data). In view, it limits the graphs instead (default: 100000)"),
                             cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
                             cl::cat(category));
-cl::opt<unsigned> jobs(
-    "jobs",
-    cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in test, grade and repair, "
-             "as many as processors and memory allow)"),
-    cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned>
+    jobs("jobs",
+         cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in check, verify, test, "
+                  "grade and repair, as many as processors and memory allow)"),
+         cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
@@ -581,8 +581,12 @@ static void readCommonOptions(Options &options) {
       std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
   // A repair has thousands of edits to try, but few enough at a time that more jobs than these would wait.
   constexpr size_t JobsOfRepair = 8;
-  bool takesAll = jobs.getNumOccurrences() == 0 && options.command == Command::Repair;
-  options.jobs = std::min<size_t>(takesAll ? std::min<size_t>(processorCount(), JobsOfRepair) : jobs, mostJobs);
+  size_t wanted = jobs;
+  if (jobs.getNumOccurrences() == 0 && options.command == Command::Repair)
+    wanted = std::min<size_t>(processorCount(), JobsOfRepair);
+  else if (jobs.getNumOccurrences() == 0 && is_contained({Command::Check, Command::Verify}, options.command))
+    wanted = std::min(processorCount(), MaxJobs);
+  options.jobs = std::clamp<size_t>(wanted, 1, mostJobs);
   options.ltsa = compatibility == Compatibility::Ltsa;
 }
 

@@ -98,6 +98,29 @@ void Session::logProgress(void (*listener)(const SearchProgress &)) {
   };
 }
 
+/// Nobody waits for the mutex, since a worker process or a thread without memory may never see it released.
+std::function<std::string()> Session::rememberProgress() {
+  struct Latest {
+    std::mutex mutex;
+    SearchProgress progress;
+  };
+  auto latest = std::make_shared<Latest>();
+  limits.onProgress = [latest, show = limits.onProgress](const SearchProgress &now) {
+    if (std::unique_lock lock(latest->mutex, std::try_to_lock); lock)
+      latest->progress = now;
+    if (show)
+      show(now);
+  };
+  return [latest]() -> std::string {
+    std::unique_lock lock(latest->mutex, std::try_to_lock);
+    const SearchProgress &last = latest->progress;
+    if (!lock || (last.text.empty() && last.states == 0))
+      return "";
+    return "; in the last search, " +
+           (last.text.empty() ? countOf(last.states, "state") : join(split(last.text, '\n'), "; "));
+  };
+}
+
 Session::Session(const Options &options, raw_ostream &messages)
     : settings(options), messages(messages), known(options) {
   if (options.timeout > 0 && options.command != Command::Lsp) // There it is that of each check.
@@ -130,8 +153,13 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
       session.onInterrupt();
     session.cancel();
   };
-  auto giveUp = [&](const std::string &reason) { session.exit(session.undecided(reason)); };
   const Options &options = session.options();
+  std::function<std::string()> progress;
+  if (is_contained({Command::Check, Command::Verify, Command::Compare}, options.command))
+    progress = session.rememberProgress();
+  auto giveUp = [&](const std::string &reason) {
+    session.exit(session.undecided(progress ? reason + progress() : reason));
+  };
   // A server has nothing to tell before its end, and its limits are those of each check.
   runSupervised({run, cancel, giveUp, &session.budget(), options.timeout, /*isWatched=*/options.command != Command::Lsp,
                  /*readsTerminal=*/options.command == Command::Animate});

@@ -30,6 +30,8 @@ public:
   bool isCancelled() const { return limits.exceeded() == Budget::Limit::Cancelled; }
   /// Shows the progress of searches also where standard error is no terminal, and passes it on to `listener`.
   void logProgress(void (*listener)(const SearchProgress &));
+  /// From now on, remembers how far the searches get. Any thread may call the result, which tells that in a clause.
+  std::function<std::string()> rememberProgress();
   /// Called by the supervisor as soon as an ending signal has come; may be null.
   void (*onInterrupt)() = nullptr;
 

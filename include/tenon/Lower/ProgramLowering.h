@@ -38,9 +38,16 @@ Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms
 /// It fails if a part cannot be lowered, or if a process names values of a channel that has too many.
 Lowered<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
 
-/// Whether the system is better searched as transition systems: a process in it, or `property` that is to watch it, has
-/// `ch.v` for a channel, and the components are small enough, without operations and buffers. Lowers the processes.
-bool prefersLabels(const SystemModel &system, Lowering &lowering, const DefinitionRef *property = nullptr);
+/// Whether a process in the system, or the `property` that is to watch it, has `ch.v` for a channel. It lowers the
+/// processes, but no component.
+bool namesValues(const SystemModel &system, Lowering &lowering, const Lts *property = nullptr);
+
+/// Whether a property has `ch.v` for a channel of the system that has no value `v`.
+bool namesMissingValue(const Lts &property, const SystemModel &system, const Model &model);
+
+/// Whether animations and drawings show the system as transition systems, because its processes name values and it has
+/// no operations or buffers. It lowers the components to see that they are not too large. No verdict depends on it.
+bool isShownByLabels(const SystemModel &system, Lowering &lowering);
 
 /// Makes the labels `ch.v` of a monitor's program pick these values of the system's channels, as addMonitor() does.
 void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms);

@@ -5,13 +5,10 @@
 #include "SourceCertificate.h"
 #include "WatchedVariables.h"
 
-#include "tenon/Check/Certify/CertifyRefinement.h"
 #include "tenon/Check/Goals/LiveSystem.h"
-#include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
-#include "tenon/Core/Lts/Relations.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
@@ -152,14 +149,6 @@ Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional
     blockFailures(*network, *monitor);
   network->components.insert(network->components.begin(), {question.property, network->seenPartOf(*monitor)});
   return network;
-}
-
-std::optional<Network> Checker::divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition) {
-  const SystemModel *data = lowering.theModel().findSystem(question.system);
-  if (lowering.theModel().findObserver(question.property) || (data && !whyNotExplicit(*data).empty()))
-    return std::nullopt;
-  std::optional<Network> network = watchedNetwork(question, definition);
-  return network && !network->priority && network->components.size() > 2 ? network : std::nullopt;
 }
 
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
@@ -320,6 +309,8 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
     return;
   addUnknown(question, kind, property, failure.reason);
   results.back().isUnlowered = true;
+  if (failure.limit == Budget::Limit::Time)
+    results.back().attempts = {{"translation", "not finished"}};
 }
 
 //===----------------------------------------------------------------------===//
@@ -501,15 +492,9 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
   Lowered<ProgramSystem> programs;
   Lowered<Network> network;
-  unsigned errors = lowering.theDiagnostics().errorCount();
-  if (question.method.mayDivide && !isDeadlock)
-    network = divisibleNetwork(question, definition);
-  if (lowering.theDiagnostics().errorCount() != errors)
-    return;
-  bool isDivided = network.has_value();
-  if (!network && takesPrograms(question, lowering))
+  if (takesPrograms(question, lowering))
     programs = lowerPrograms(question, lowering);
-  else if (!network)
+  else
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
   if (!network && !programs) {
     const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
@@ -523,44 +508,11 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   Finding finding = programs ? decidePrograms(task, definition) : decide(task);
   if (std::holds_alternative<LoweringFailure>(finding.found))
     return;
-  Answer result = safetyResult(task, finding, isDeadlock);
-  if (isDivided) {
+  Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
+  if (question.method.mayDivide && !isDeadlock && network && !network->priority && network->components.size() > 2) {
     result.method = "auto";
     result.engine = finding.engine->name;
   }
-  add(question, std::move(result));
-}
-
-void Checker::checkRefines(const Question &question) {
-  const Model &model = lowering.theModel();
-  LoweredLts left = lowering.lts(*model.findDefinition(question.system));
-  LoweredLts right = left ? lowering.property(*model.findDefinition(question.property), left->alphabet()) : left;
-  if (!right)
-    return addLimit(question, right.failure());
-  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
-    Expected<ComparisonResult> comparison = refinesTraces(*one, *other, lowering.theBudget());
-    if (!comparison)
-      return comparison.takeError();
-    Answer result;
-    result.kind = CheckKind::Refinement;
-    result.verdict = comparison->equivalent ? Verdict::Holds : Verdict::Violated;
-    if (!comparison->equivalent) {
-      Run counterexample;
-      for (const std::string &action : comparison->trace)
-        counterexample.trace.emplace_back().action = action;
-      result.counterexample = std::move(counterexample);
-      result.reason = question.property + " does not have this trace of " + question.system;
-    }
-    if (options.certify && comparison->equivalent)
-      setCertified(result, certifyRefinement(*one, *other, lowering.theBudget()));
-    else if (options.certify)
-      result.certified = certifyDifference(*one, *other, *comparison);
-    return result;
-  };
-  Answer result;
-  if (Error error = compare(left, right).moveInto(result))
-    return addLimit(question, LoweringFailure::of(std::move(error), lowering.theBudget()));
-  compareAmongOthers(result, {lowering, question.system}, {lowering, question.property}, compare);
   add(question, std::move(result));
 }
 
@@ -622,7 +574,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     // A race that corrupts data has a great many states behind it, and they all go when it is mended.
     constexpr size_t NearStates = 20'000;
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
-    add(question, safetyResult(task, decidePrograms(task, definition), isDeadlock));
+    add(question, programResult(task, decidePrograms(task, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
     isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;

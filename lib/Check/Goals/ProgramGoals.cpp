@@ -64,8 +64,12 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
     if (bool wantsPrograms = engine->input == Engine::Input::Programs;
         wantsPrograms || getsNetwork(*engine, *data, lowering))
       return wantsPrograms;
+  // `verify` accepts a property with values that a buffer or an operation does not have, and addMonitor() does not.
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
-  return !prefersLabels(*data, lowering) && !(property && prefersLabels(*data, lowering, &*property));
+  if (!property || !question.method.mayDivide || !data->isFlat || !whyNotExplicit(*data).empty())
+    return true;
+  LtsRef watcher = lowering.lts(*property);
+  return !watcher || !namesMissingValue(*watcher, *data, model);
 }
 
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {

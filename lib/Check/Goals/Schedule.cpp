@@ -419,7 +419,7 @@ Expected<Finding> Tournament::contest() {
       ;
   }
   totalWork += clock;
-  if (!winner && finding.limit != Limit::None && !contestants.empty())
+  if (!winner && finding.limit != Limit::None && (!contestants.empty() || task.programs))
     finding.attempts = attempts();
   dismissAll();
   if (!internalError.empty())
@@ -491,7 +491,8 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
     return true;
   };
   own.onProgress = [&](const SearchProgress &now) {
-    progress = now.text;
+    // The result of a search of a network has its own counts.
+    progress = task.programs ? describeProgress(now) : now.text;
     budget.progress(now);
   };
   Expected<Finding> finding = engine.attempt(task, own);

@@ -337,7 +337,7 @@ private:
   /// The engine that does the work for programs, if there is one.
   const Engine *searchOfPrograms(const Task &task) const {
     const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
-    return alsoReadsPrograms() && search && search->obstacle(task).empty() ? search : nullptr;
+    return !needsParts() && search && search->obstacle(task).empty() ? search : nullptr;
   }
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {

@@ -23,7 +23,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 bool Systems::hasLargeParts(const SystemModel &data) {
-  return options.maxPartTransitions && !prefersLabels(data, lowering) &&
+  return options.maxPartTransitions && !isShownByLabels(data, lowering) &&
          !lowering.hasSmallParts(data, *options.maxPartTransitions);
 }
 
@@ -36,7 +36,7 @@ Lowered<Network> Systems::network(StringRef name) {
 
 Lowered<ProgramSystem> Systems::program(StringRef name, StringRef property) {
   const SystemModel *data = model().findSystem(name);
-  if (!data || prefersLabels(*data, lowering))
+  if (!data || isShownByLabels(*data, lowering))
     return std::nullopt;
   Lowered<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())

@@ -97,8 +97,8 @@ OrFailure<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const
 
 OrFailure<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef system, const Run *run) {
   const SystemModel *data = model().findSystem(system);
-  if (data &&
-      (run ? run->programs && (!run->network || !prefersLabels(*data, *lowered)) : !prefersLabels(*data, *lowered))) {
+  if (data && (run ? run->programs && (!run->network || !isShownByLabels(*data, *lowered))
+                   : !isShownByLabels(*data, *lowered))) {
     Lowered<ProgramSystem> programs = lowerSystem(*data, *lowered);
     if (!programs)
       return programs.failure();

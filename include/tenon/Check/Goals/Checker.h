@@ -51,14 +51,11 @@ private:
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition);
-  void checkRefines(const Question &question);
   CheckKind kindOf(const Question &question) const;
 
   /// The network to explore; its `property` modifier takes effect.
   Lowered<Network> networkOf(std::optional<DefinitionRef> definition);
   Lowered<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
-  /// The same, if the system has several components that are not too large as transition systems.
-  std::optional<Network> divisibleNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
   Finding decide(const Task &task, const Engine *method) const {
     return tenon::decide(task, *options.engines, lowering.theBudget(), method);
@@ -83,6 +80,18 @@ private:
   /// For a system that could not be lowered: an Unknown result at a limit, and none after an error.
   void addLimit(const Question &question, const LoweringFailure &failure);
   void addLimit(const Question &question, CheckKind kind, llvm::StringRef property, const LoweringFailure &failure);
+
+  // RefinementGoals.cpp
+  void checkRefines(const Question &question);
+  /// Decides `refines` without composing the one side that is large. There is no result if both have to be composed.
+  std::optional<Answer> refinesOnDemand(const Question &question);
+  /// Has the schedule decide it, with the specification as a safety property.
+  std::optional<Answer> refinesAsSafety(const Question &question);
+
+  // LabelledRuns.cpp
+  /// safetyResult() for programs. A violation is told by labels such as `put.1` where the user speaks in these, if that
+  /// takes only a moment.
+  Answer programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition);
 
   // StateGoals.cpp
   /// dispatch(), with what invariants, targets and `errorfree` need before and after it.

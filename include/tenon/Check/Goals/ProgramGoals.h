@@ -10,8 +10,8 @@ namespace tenon {
 /// Whether a system uses the constructs of docs/protocols.md. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
 
-/// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, for data
-/// whose values a process names, and for the methods that need them.
+/// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and
+/// for the methods that need them.
 bool takesPrograms(const Question &question, Lowering &lowering);
 
 /// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.

@@ -25,8 +25,8 @@ struct Meaning {
 /// Who is to answer. The default is `auto`, which follows the schedule of the table.
 struct Method {
   const Engine *engine = nullptr;
-  /// `auto` was asked for by `verify` or by name. Reports then call the method so, and components with finite data
-  /// become transition systems if they are small, so that the system can be divided.
+  /// `auto` was asked for by `verify` or by name. The schedule is the same, but reports call the method so if a system
+  /// of processes can be divided, and tell the runs of small components by their labels.
   bool mayDivide = false;
   /// The engine was named for this very question. A rule is then asked for its proof, so nothing answers in its place.
   bool isBinding = false;

@@ -1,0 +1,49 @@
+//===- LabelledRuns.cpp - Runs of programs, told by their labels ----------===//
+//
+// Whoever writes `put[1]` in a process expects `put.1` in a trace, and an animation of that system takes such labels.
+// The verdict is known before anything here runs, and the work is bounded.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool speaksInLabels(const Question &question, const SystemModel &data, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const Engine *named = question.method.engine;
+  if ((named && !named->alsoReadsPrograms()) || model.findObserver(question.property) || !whyNotExplicit(data).empty())
+    return false;
+  if (question.method.mayDivide && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
+    return true;
+  LtsRef watcher;
+  if (std::optional<DefinitionRef> property = model.findDefinition(question.property))
+    watcher = lowering.lts(*property);
+  return !data.isFlat && namesValues(data, lowering, watcher.get());
+}
+
+Answer Checker::programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition) {
+  const Question &question = *task.question;
+  const SystemModel &data = *lowering.theModel().findSystem(question.system);
+  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  uint64_t few = options.engines->schedule().openingStates;
+  std::optional<Network> network;
+  if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
+      lowering.hasSmallParts(data, few))
+    network = watchedNetwork(question, definition);
+  if (network) {
+    Task again = taskFor(question, task.aim, &*network);
+    again.maxStates = few;
+    Finding labelled = decide(again, question.method.engine ? question.method.engine : &options.engines->direct());
+    labelled.work += finding.work;
+    if (labelled.verdict() == Verdict::Violated)
+      return safetyResult(again, labelled, isDeadlock);
+  }
+  return safetyResult(task, finding, isDeadlock);
+}
+
+} // namespace tenon

@@ -1,0 +1,166 @@
+//===- LargeSides.cpp - Comparing on demand -------------------------------===//
+
+#include "tenon/Check/Goals/LargeSides.h"
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/Search/LazyProduct.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether the transition system of a side is just the product of its network.
+static bool isPlainProduct(const SimulationSide &side) {
+  const Model &model = side.lowering.theModel();
+  std::optional<DefinitionRef> definition = model.findDefinition(side.name);
+  if (!definition || definition->kind != DefinitionKind::Composite)
+    return definition && definition->kind == DefinitionKind::Component;
+  const CompositeModel &composite = model.composites[definition->index];
+  return composite.control == ControlKind::None && !composite.modifiers.property &&
+         !composite.modifiers.deterministic && !composite.modifiers.minimal;
+}
+
+bool isLargeSide(const SimulationSide &side, uint64_t few) {
+  Lowering &lowering = side.lowering;
+  const SystemModel *data = lowering.theModel().findSystem(side.name);
+  if (!isPlainProduct(side) || (data && !whyNotExplicit(*data).empty()))
+    return false;
+  if (data && !lowering.hasSmallParts(*data, few))
+    return true;
+  std::optional<Network> network = lowering.networkNamed(side.name);
+  if (!network)
+    return false;
+  uint64_t combinations = 1;
+  for (const Component &component : network->components)
+    combinations = SaturatingMultiply<uint64_t>(combinations, component.lts->stateCount());
+  if (combinations <= few)
+    return false;
+  Budget glance;
+  glance.inherit(lowering.theBudget());
+  glance.onProgress = [&](const SearchProgress &progress) {
+    if (progress.states > few)
+      glance.cancel();
+  };
+  return errorToBool(compose(*network, glance).takeError());
+}
+
+namespace {
+
+/// A breadth-first search of the pairs of a state of the guide and one of the network.
+class GuidedSearch {
+public:
+  GuidedSearch(const Network &network, const Lts &leader, const Budget &budget)
+      : guide(leader), product(network, budget), alphabet(network.visibleAlphabet()), part(alphabet), meter(budget) {
+    visibleActions.push_back(TauAction);
+    for (Action rule = 1; rule <= product.alphabet().size(); ++rule)
+      visibleActions.push_back(alphabet.find(network.visible(product.alphabet().label(rule))).value_or(TauAction));
+    for (Action action = 0; action <= guide.alphabet().size(); ++action)
+      sharedActions.push_back(alphabet.find(guide.alphabet().label(action)).value_or(TauAction));
+  }
+
+  std::optional<Lts> run(const std::string &name) {
+    constexpr uint64_t PairsOfState = 16;
+    part.addState();
+    visit(Lts::initial(), Lts::initial());
+    for (size_t next = 0; next != pairs.size();) {
+      auto [lead, state] = pairs[next++];
+      if (!expand(state) || !meter.spend(WorkOfStep) ||
+          pairs.size() > PairsOfState * (uint64_t(guide.stateCount()) + part.stateCount()))
+        return std::nullopt;
+      follow(lead, state);
+    }
+    return part.build(name);
+  }
+
+private:
+  static constexpr Work WorkOfStep = 50;
+
+  /// The network is never in ERROR here, so no pair is a reserved key of the set.
+  void visit(StateId lead, StateId state) {
+    meter.count(WorkOfStep);
+    if (state != ErrorState)
+      pairs.insert({lead, state});
+  }
+
+  bool expand(StateId state) {
+    auto [entry, isNew] = rows.try_emplace(state);
+    if (!isNew)
+      return true;
+    std::vector<Transition> &row = entry->second;
+    if (!product.expand(state, row))
+      return false;
+    for (Transition &step : row) {
+      step.action = visibleActions[step.action];
+      if (step.target != ErrorState)
+        part.reserveStates(step.target + 1);
+      part.addAction(state, step.action, step.target);
+    }
+    meter.count(WorkOfStep * row.size());
+    llvm::sort(row);
+    return true;
+  }
+
+  /// Silent steps go on after an ERROR of the guide, because they may lead to one that matches it.
+  void follow(StateId lead, StateId state) {
+    const std::vector<Transition> &row = rows[state];
+    auto take = [&](Action action, StateId nextLead) {
+      for (auto step = lower_bound(row, Transition{action, 0}); step != row.end() && step->action == action; ++step)
+        visit(nextLead, step->target);
+    };
+    take(TauAction, lead);
+    if (lead == ErrorState)
+      return;
+    for (const Transition &step : guide.successors(lead))
+      if (sharedActions[step.action] == TauAction)
+        visit(step.target, state);
+      else
+        take(sharedActions[step.action], step.target);
+  }
+
+  const Lts &guide;
+  LazyProduct product;
+  Alphabet alphabet;
+  LtsBuilder part;
+  WorkMeter meter;
+  /// What each action of the product and of the guide is in `alphabet`, or else tau.
+  std::vector<Action> visibleActions, sharedActions;
+  DenseMap<StateId, std::vector<Transition>> rows;
+  SetVector<std::pair<StateId, StateId>> pairs;
+};
+
+} // namespace
+
+std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget) {
+  return GuidedSearch(network, guide, budget).run(network.name);
+}
+
+std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right) {
+  // Equivalent systems have to be composed after all, so the search for a difference stays short.
+  const Schedule schedule;
+  bool isLeftLarge = isLargeSide(left, schedule.openingStates);
+  if (isLeftLarge == isLargeSide(right, schedule.openingStates))
+    return std::nullopt;
+  const SimulationSide &large = isLeftLarge ? left : right, &small = isLeftLarge ? right : left;
+  const SystemModel *data = large.lowering.theModel().findSystem(large.name);
+  if (data && !large.lowering.hasSmallParts(*data, schedule.openingStates))
+    return std::nullopt;
+  LtsRef guide = small.lowering.ltsNamed(small.name);
+  std::optional<Network> network = large.lowering.networkNamed(large.name);
+  if (!guide || !network || network->table != guide->alphabet().table())
+    return std::nullopt;
+  Budget glance;
+  glance.inherit(large.lowering.theBudget());
+  glance.limitWork(schedule.openingWork);
+  std::optional<Lts> part = partAlong(*network, *guide, glance);
+  if (!part)
+    return std::nullopt;
+  std::optional<ComparisonResult> comparison = expectedToStdOptional(
+      compareLts(isLeftLarge ? *part : *guide, isLeftLarge ? *guide : *part, Equivalence::Trace, glance));
+  return comparison && !comparison->equivalent ? comparison : std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,171 @@
+//===- RefinementGoals.cpp - The goal `refines` ---------------------------===//
+//
+// For a large system, the specification becomes a safety property, which the schedule decides. Of a large
+// specification, only the part is built that the system leads to. Otherwise both sides are composed.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "tenon/Check/Certify/CertifyRefinement.h"
+#include "tenon/Check/Goals/LargeSides.h"
+#include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Core/Lts/Subsets.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/WorkMeter.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static Answer refinementAnswer(const ComparisonResult &comparison, const Question &question) {
+  Answer result;
+  result.kind = CheckKind::Refinement;
+  result.verdict = comparison.equivalent ? Verdict::Holds : Verdict::Violated;
+  if (comparison.equivalent)
+    return result;
+  Run counterexample;
+  for (const std::string &action : comparison.trace)
+    counterexample.trace.emplace_back().action = action;
+  result.counterexample = std::move(counterexample);
+  result.reason = question.property + " does not have this trace of " + question.system;
+  return result;
+}
+
+/// The property that allows just the traces of a specification. It is null if that takes more than the `most` work, or
+/// if the specification has ERROR, which would allow the system to fail.
+static LtsRef propertyOfTraces(const LtsRef &specification, Work most, const Budget &budget) {
+  constexpr Work WorkOfMember = 20;
+  if (!specification || specification->hasError())
+    return nullptr;
+  WorkMeter meter(budget, {.most = most});
+  Subsets sets(*specification, Subsets::OnError::Keep);
+  LtsBuilder builder(specification->alphabet());
+  for (Subsets::Id set = sets.initial(); set < sets.size(); ++set) {
+    builder.addState();
+    for (Action action = 1; action <= specification->alphabet().size(); ++action) {
+      Subsets::Id next = sets.after(set, action);
+      builder.addAction(set, action, sets[next].empty() ? ErrorState : next);
+      if (!meter.spend(WorkOfMember * (1 + sets[set].size() + sets[next].size())))
+        return nullptr;
+    }
+  }
+  return std::make_shared<const Lts>(builder.build(specification->name()));
+}
+
+/// The programs of a system with data, which the traces of a specification without data watch.
+static std::optional<ProgramSystem> watchedByTraces(const Question &question, Work most, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.system);
+  if (!data || model.hasData(question.property))
+    return std::nullopt;
+  LtsRef property = propertyOfTraces(lowering.ltsNamed(question.property), most, lowering.theBudget());
+  if (!property || namesMissingValue(*property, *data, model))
+    return std::nullopt;
+  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+  if (!programs)
+    return std::nullopt;
+  Monitor &monitor = programs->monitor.emplace(monitorOf(*property, *programs->terms));
+  followValues(monitor.program, *data, model, *programs->terms);
+  return programs;
+}
+
+static Answer refinementAnswer(const Finding &finding, const Question &question, const Lowering &lowering) {
+  ComparisonResult comparison;
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found); search && search->error) {
+    comparison.equivalent = false;
+    for (const Step &step : search->error->trace.steps)
+      if (step.label != LabelTable::Tau)
+        comparison.trace.push_back(lowering.theModel().labels->text(step.label).str());
+  }
+  Answer result = refinementAnswer(comparison, question);
+  result.verdict = finding.verdict();
+  result.engine = finding.engine->title();
+  result.work = finding.work;
+  if (result.verdict == Verdict::Unknown) {
+    result.reason = finding.reason.empty() ? lowering.theBudget().describe(finding.limit) : finding.reason;
+    result.attempts = finding.attempts;
+  }
+  return result;
+}
+
+std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
+  Work most = options.engines->schedule().openingWork;
+  if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
+    Finding finding =
+        decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = true}, nullptr);
+    // The trace of a violation consists of labels, so it comes from the network.
+    if (finding.verdict() == Verdict::Holds ||
+        (finding.verdict() == Verdict::Unknown && lowering.theBudget().exceeded() != Budget::Limit::None))
+      return refinementAnswer(finding, question, lowering);
+  }
+  std::optional<DefinitionRef> specification = lowering.theModel().findDefinition(question.property);
+  std::optional<Network> network = lowering.networkNamed(question.system);
+  if (!network || !specification)
+    return std::nullopt;
+  LtsRef property =
+      propertyOfTraces(lowering.property(*specification, network->visibleAlphabet()), most, lowering.theBudget());
+  if (!property)
+    return std::nullopt;
+  network->components.insert(network->components.begin(),
+                             {question.property, network->seenPartOf(*network->overRules(property))});
+  Finding finding = decide({.aim = SafetyAim(), .network = &*network, .jobs = options.jobs}, nullptr);
+  return refinementAnswer(finding, question, lowering);
+}
+
+std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
+  uint64_t few = options.engines->schedule().openingStates;
+  bool isSystemLarge = isLargeSide({lowering, question.system}, few);
+  if (isSystemLarge == isLargeSide({lowering, question.property}, few))
+    return std::nullopt;
+  if (isSystemLarge)
+    return refinesAsSafety(question);
+  LtsRef system = lowering.ltsNamed(question.system);
+  std::optional<Network> network = lowering.networkNamed(question.property);
+  if (!system || !network)
+    return std::nullopt;
+  // A label that stands for all values of a channel is replaced by these only in the whole specification.
+  std::vector<LabelId> labels = network->visibleAlphabet().labels();
+  if (lowering.overValues(labels, system->alphabet()) != labels)
+    return std::nullopt;
+  std::optional<Lts> part = partAlong(*network, *system, lowering.theBudget());
+  if (!part)
+    return std::nullopt;
+  std::optional<ComparisonResult> comparison =
+      expectedToStdOptional(refinesTraces(*system, *part, lowering.theBudget()));
+  if (!comparison)
+    return std::nullopt;
+  return refinementAnswer(*comparison, question);
+}
+
+void Checker::checkRefines(const Question &question) {
+  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
+    Expected<ComparisonResult> comparison = refinesTraces(*one, *other, lowering.theBudget());
+    if (!comparison)
+      return comparison.takeError();
+    Answer answer = refinementAnswer(*comparison, question);
+    if (options.certify && comparison->equivalent)
+      setCertified(answer, certifyRefinement(*one, *other, lowering.theBudget()));
+    else if (options.certify)
+      answer.certified = certifyDifference(*one, *other, *comparison);
+    return answer;
+  };
+  unsigned errors = lowering.theDiagnostics().errorCount();
+  // The independent check reads both sides whole.
+  std::optional<Answer> result = options.certify ? std::nullopt : refinesOnDemand(question);
+  if (lowering.theDiagnostics().errorCount() != errors)
+    return;
+  if (!result) {
+    LoweredLts left = lowering.ltsNamed(question.system);
+    LoweredLts right =
+        left ? lowering.property(*lowering.theModel().findDefinition(question.property), left->alphabet()) : left;
+    if (!right)
+      return addLimit(question, right.failure());
+    if (Error error = compare(left, right).moveInto(result))
+      return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
+  }
+  compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare);
+  add(question, std::move(*result));
+}
+
+} // namespace tenon
