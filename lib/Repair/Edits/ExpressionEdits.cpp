@@ -54,7 +54,7 @@ private:
     if (made.kind != EditKind::Operator && made.kind != EditKind::Number)
       return;
     std::string changed = withPartReplaced(root, old, text);
-    if (!where->isCondition && !made.changesValues)
+    if (made.kind == EditKind::Number && !where->isCondition && !made.changesValues)
       compareWithOthers(made, root, changed);
     noteTypo(root, changed, shown);
   }

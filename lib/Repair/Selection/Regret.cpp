@@ -231,7 +231,7 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
   DenseSet<StringRef> lone;
   for (LabelId action : before.lone)
     if (unsigned partners = after.partners.lookup(action);
-        partners == 0 || (partners == 1 && after.possible.contains(action)))
+        (partners == 0 && !before.stray.contains(action)) || (partners == 1 && after.possible.contains(action)))
       lone.insert(nameOf(action));
   return lone.size();
 }
