@@ -120,6 +120,8 @@ inline StepOutcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t compon
 template <unsigned Words, bool Records>
 inline void StepGenerator<Words, Records>::emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
                                                 SuccessorBuffer &out) {
+  if (Words == 0 && outcomes.count == 0)
+    return;
   out.reserve(outcomes.count);
   const uint64_t *outcome = outcomes.data;
   for (uint32_t i = 0; i < outcomes.count; ++i, outcome += words() + 1) {

@@ -105,7 +105,7 @@ ViewArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned mo
       view[field.word] |= field.mask;
     }
   }
-  return ViewArchive(std::move(view));
+  return ViewArchive(view);
 }
 
 /// Half of the walks take the entries in turn, and the others the least visited of a few.

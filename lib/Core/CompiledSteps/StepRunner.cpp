@@ -37,8 +37,9 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
 const int64_t *StepRunner::choose(const PackedStep &step, uint64_t choice) {
   ArrayRef<SmallDomain> domains = step.code.inputDomains();
   sent.resize(domains.size());
-  for (size_t i = domains.size(); i-- > 0; choice /= domains[i].size()) {
-    auto digit = static_cast<int64_t>(choice % domains[i].size());
+  for (size_t i = domains.size(); i-- > 0;) {
+    uint64_t size = domains[i].size();
+    auto digit = static_cast<int64_t>(std::exchange(choice, choice / size) % size);
     int64_t upwards = std::max<int64_t>(domains[i].low, 0) + digit;
     sent[i] = upwards <= domains[i].high ? upwards : domains[i].high - digit;
   }

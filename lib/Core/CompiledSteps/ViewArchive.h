@@ -3,6 +3,8 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_VIEWARCHIVE_H
 
+#include "BitSelection.h"
+
 #include "tenon/Core/Search/Walkable.h"
 
 namespace tenon {
@@ -15,21 +17,22 @@ public:
     uint32_t visits = 0;
   };
 
-  explicit ViewArchive(std::vector<uint64_t> bits) : view(std::move(bits)), states(view.size()) {}
+  explicit ViewArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
+    view.add(bits);
+  }
 
   size_t size() const { return entries.size(); }
   Entry &entry(size_t number) { return entries[number]; }
-  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * view.size()], view.size()}; }
+  llvm::ArrayRef<uint64_t> state(size_t number) const { return {&states[number * words], words}; }
   size_t bytes() const {
     return states.size() * sizeof(uint64_t) + size() * sizeof(Entry) + links.size() * sizeof(Link);
   }
 
   /// A hash of what the view shows of a state.
-  uint64_t keyOf(const uint64_t *vector) const {
+  uint64_t keyOf(const uint64_t *vector) {
     uint64_t key = 0;
-    for (size_t w = 0; w < view.size(); ++w)
-      if (view[w] != 0)
-        key = scramble(key ^ (vector[w] & view[w]));
+    for (uint64_t word : view.keyOf(vector))
+      key = scramble(key ^ word);
     return key >> 1;
   }
 
@@ -38,13 +41,13 @@ public:
     auto [known, isNew] = numbers.try_emplace(key, static_cast<uint32_t>(size()));
     if (isNew) {
       entries.emplace_back();
-      states.resize(states.size() + view.size());
+      states.resize(states.size() + words);
     }
     Entry &kept = entries[known->second];
     ++kept.visits;
     if (isNew || depth < kept.depth) {
       kept = {link(), depth};
-      std::copy_n(vector, view.size(), &states[known->second * view.size()]);
+      std::copy_n(vector, words, &states[known->second * words]);
     }
     return isNew;
   }
@@ -68,7 +71,9 @@ private:
     uint32_t parent = 0, successor = 0;
   };
 
-  std::vector<uint64_t> view, states;
+  size_t words;
+  BitSelection<0> view;
+  std::vector<uint64_t> states;
   std::vector<Entry> entries{Entry()};
   std::vector<Link> links{Link()};
   llvm::DenseMap<uint64_t, uint32_t> numbers;
