@@ -73,7 +73,8 @@ def measure(tenon: str, model: pathlib.Path, goal: str, methods: list[str]) -> b
         one = runs[method] = run([*check, f"--method={method}"], cutoff)
         if one.verdicts() and one.seconds < cutoff:
             cutoff, fault = one.seconds, f"FAILS: {method} takes {one.seconds:.2f}"
-    if len({tuple(one.verdicts()) for one in runs.values() if one.verdicts()}) > 1:
+    # Before the goal, `check` also reports the interfaces and controllers of the file.
+    if any(len(set(same)) > 1 for same in zip(*(one.verdicts()[::-1] for one in runs.values() if one.verdicts()))):
         fault = "FAILS: the verdicts differ"
     print(f"{model.name:24} {goal or 'the default checks':50}", *row, fault, sep="  ", flush=True)
     return not fault

@@ -36,11 +36,13 @@ static Error checkQuestion(const Model &model, const Options &options) {
     return Error::success();
   if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
     return Error::success(); // Any process specifies what may be done.
+  if (const AssertionModel *formula = model.findAssertion(options.property);
+      formula && formula->property && !options.usesRule())
+    return Error::success();
   if (model.findDefinition(options.property))
     return checkIsProperty(model, options.property);
   bool isAssertion = model.findAssertion(options.property);
-  bool isProgress =
-      any_of(model.progressTests, [&](const ProgressTest &test) { return test.name == options.property; });
+  bool isProgress = !model.findProgressTests(options.property).empty();
   if (!isAssertion && !isProgress)
     return findDefinition(model, options.property).takeError();
   if (!options.usesRule())
