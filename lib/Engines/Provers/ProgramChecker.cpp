@@ -15,7 +15,6 @@
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
-#include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Stopwatch.h"
 #include "tenon/Support/WorkerPool.h"
 
@@ -23,9 +22,7 @@
 #include "llvm/Support/FormatVariadic.h"
 
 #include <chrono>
-#include <ctime>
 #include <limits>
-#include <thread>
 
 using namespace llvm;
 
@@ -306,8 +303,10 @@ bool Portfolio::tryStates() {
     isEnumerated = options.wantInvariant && finite->stateCount() > quicklyConfirmed;
     return !isEnumerated && proveByStates();
   }
-  if (status == FiniteSearch::Status::Violated)
+  if (status == FiniteSearch::Status::Violated) {
+    workers.abandonAll();
     answer.run = finite->run();
+  }
   if (answer.run) {
     answer.verdict = Verdict::Violated;
     answer.engine = ProgramEngine::States;
@@ -570,19 +569,8 @@ void Portfolio::look() {
     answer.reason = backwards.reason;
 }
 
-/// Z3 does not count all that Spacer does, so a turn can take a thousand times its share while all other engines wait.
-/// Such a worker ends itself, and its prover gets no further turn. Processor time does not depend on the load.
-static void endWorkerOnOverrun(Work share) {
-  constexpr double StartSeconds = 0.5, Tolerance = 20;
-  double most = StartSeconds + Tolerance * double(share) / double(1000 * WorkPerMillisecond);
-  startWithLargeStack([most, start = std::clock()] {
-    while (double(std::clock() - start) < most * CLOCKS_PER_SEC)
-      std::this_thread::sleep_for(std::chrono::milliseconds(WorkerPool::PollMilliseconds));
-    std::_Exit(EXIT_FAILURE);
-  });
-}
-
-/// Spacer does not tell of its work, so its turn is paid in advance.
+/// Spacer does not tell of its work, so its turn is paid in advance. Z3 does not count all of it either, so a turn can
+/// take a thousand times its share while the other engines wait. Such a turn is cut off, and paid by the clock.
 bool Portfolio::takeTurn(Prover &prover, Work share) {
   ++prover.turns;
   Budget limits;
@@ -595,17 +583,18 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
   if (budget.spend(share) != Budget::Limit::None)
     return false;
   auto solve = [&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits); };
-  auto solveInWorker = [&] {
-    endWorkerOnOverrun(share);
-    return solve().pack();
-  };
   std::optional<EngineAnswer> found;
   if (!hasWorkers()) {
     found = solve();
-  } else if (workers.start(jobOf(prover), solveInWorker)) {
-    std::optional<EndedJob> ended = workers.wait([&] { return budget.spend(0) != Budget::Limit::None; });
+  } else if (workers.start(jobOf(prover), [&] { return solve().pack(); })) {
+    constexpr Work WorkOfSecond = 1000 * WorkPerMillisecond, Tolerance = 10;
+    Work most = WorkOfSecond / 2 + Tolerance * share;
+    Stopwatch watch;
+    std::optional<EndedJob> ended = workers.wait(
+        [&] { return budget.spend(0) != Budget::Limit::None || watch.seconds() * WorkOfSecond > double(most); });
     if (!ended) {
       workers.abandon(jobOf(prover));
+      budget.spend(most);
       return false;
     }
     found = EngineAnswer::unpack(graph.terms(), ended->answer);
