@@ -2,13 +2,8 @@
 
 #include "tenon/Lower/SystemGraph.h"
 
-#include "DataTerms.h"
-#include "FairQueues.h"
-
-#include "tenon/Core/CompiledSteps/CompiledSteps.h"
-#include "tenon/Core/Program/FiniteValues.h"
-#include "tenon/Core/Search/StateGraph.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ViewedSteps.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -22,38 +17,24 @@ namespace {
 
 /// The compiled steps of a system, and all its states. What the states mean is read from here.
 struct ExploredSystem {
-  ExploredSystem(const ProgramSystem &source, StepPlan plan)
-      : system(source), steps(source, naming(std::move(plan)), true) {}
+  ExploredSystem(const ProgramSystem &source, std::shared_ptr<const CompiledSteps> compiled, StateGraph states)
+      : system(source), steps(std::move(compiled)), graph(std::move(states)) {}
 
-  static StepPlan naming(StepPlan plan) {
-    plan.namesSteps = true;
-    return plan;
+  Budget::Limit limit() const {
+    return graph.limit == Budget::Limit::None && steps->isIncomplete() ? Budget::Limit::States : graph.limit;
   }
-  Budget::Limit explore(uint64_t maxStates, unsigned jobs, const Budget &budget) {
-    graph = exploreAll(steps, maxStates, jobs, budget);
-    return graph.limit == Budget::Limit::None && steps.isIncomplete() ? Budget::Limit::States : graph.limit;
-  }
-  LabelId labelOf(const NamedStep &named) const;
   Lts takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart);
   const uint64_t *vector(StateId s) const { return graph.vector(s + skipped); }
   bool isStart(StateId s) const { return s + skipped == 0; }
   StateMeaning meaningOf(StateId s) const;
 
   const ProgramSystem &system;
-  CompiledSteps steps;
+  std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
   StateId skipped = 0; ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
 };
 
 } // namespace
-
-/// The rule of a step with the values of its message.
-LabelId ExploredSystem::labelOf(const NamedStep &named) const {
-  if (named.step->movers.empty())
-    return LabelTable::Tau;
-  const ProgramAction &action = transitionAt(system, named.step->movers.front()).action;
-  return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
-}
 
 /// Moves the rows into an LTS whose alphabet also has `labels`. States in which the system may rest are idle.
 Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart) {
@@ -72,7 +53,7 @@ Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> label
     t = {actions[t.action], t.target == ErrorState ? ErrorState : t.target - skipped};
   std::vector<bool> idle(graph.size());
   for (StateId s = 0; s < idle.size(); ++s)
-    idle[s] = !isStart(s) && steps.mayRest(vector(s));
+    idle[s] = !isStart(s) && steps->mayRest(vector(s));
   return LtsBuilder::fromRows("system", alphabet, std::move(graph.rowStart), std::move(graph.transitions), std::nullopt,
                               LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
@@ -80,9 +61,9 @@ Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> label
 StateMeaning ExploredSystem::meaningOf(StateId s) const {
   StateMeaning meaning{{}, {}, /*isChoosing=*/isStart(s)};
   for (uint32_t component = 0; !isStart(s) && component < system.components.size(); ++component)
-    meaning.locations.push_back(steps.locationIn(vector(s), component));
+    meaning.locations.push_back(steps->locationIn(vector(s), component));
   for (VariableId id = 0; !isStart(s) && id < system.variables.size(); ++id)
-    meaning.values.push_back(steps.valueIn(vector(s), id));
+    meaning.values.push_back(steps->valueIn(vector(s), id));
   return meaning;
 }
 
@@ -96,15 +77,12 @@ static std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
   return labels;
 }
 
-/// The label that the world sees of a step with this `rule`. It joins the `values` of its channel.
-static LabelId seenLabel(const ProgramSystem &system, const NamedStep &named, LabelId rule, ChannelValues &values) {
-  LabelId name = named.step->movers.empty() ? rule : transitionAt(system, named.step->movers.front()).action.label;
-  LabelId seen = system.visible(name);
-  if (seen == LabelTable::Tau || rule == name)
-    return seen;
-  LabelId label = seen == name ? rule : system.labels->intern(nameOfRule(system.labels->text(rule)));
-  values[seen].push_back(label);
-  return label;
+/// The label that the world sees of a step. It joins the `values` of its channel.
+static LabelId seenLabel(const ProgramSystem &system, const NamedStep &named, ChannelValues &values) {
+  SeenStep seen = seenAs(system, named);
+  if (seen.label != seen.channel)
+    values[seen.channel].push_back(seen.label);
+  return seen.label;
 }
 
 static void removeRepeats(ChannelValues &values) {
@@ -117,13 +95,16 @@ static void removeRepeats(ChannelValues &values) {
 Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values,
                          StateMeanings *meanings) {
   assert(!findInfiniteVariable(system.variables));
-  auto explored = std::make_shared<ExploredSystem>(system, planSteps(system, {}));
-  if (Budget::Limit limit = explored->explore(UINT64_MAX, 1, budget); limit != Budget::Limit::None)
+  StepPlan plan = planSteps(system, {});
+  plan.namesSteps = true;
+  auto steps = std::make_shared<const CompiledSteps>(system, std::move(plan), /*stopsAtViolation=*/true);
+  auto explored = std::make_shared<ExploredSystem>(system, steps, exploreAll(*steps, UINT64_MAX, 1, budget));
+  if (Budget::Limit limit = explored->limit(); limit != Budget::Limit::None)
     return createStringError("states of the system: " + budget.describe(limit));
   ChannelValues unwanted;
   std::vector<LabelId> labels;
-  for (const NamedStep &named : explored->steps.namedSteps())
-    labels.push_back(seenLabel(system, named, explored->labelOf(named), values ? *values : unwanted));
+  for (const NamedStep &named : explored->steps->namedSteps())
+    labels.push_back(seenLabel(system, named, values ? *values : unwanted));
   removeRepeats(values ? *values : unwanted);
   Lts whole = explored->takeLts(visibleEvents(system), labels, /*keepsStart=*/false);
 
@@ -154,34 +135,27 @@ namespace {
 
 class GraphBuilder {
 public:
-  GraphBuilder(std::shared_ptr<const ProgramSystem> given, const SystemModel &source, const Model &model,
-               const GraphView &wanted, ChannelValues &channelValues);
-  SystemGraph run(const Budget &budget);
+  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted,
+               ChannelValues &channelValues)
+      : programs(std::move(given)), system(*programs), viewed(steps), view(wanted), values(channelValues) {}
+  SystemGraph run(StateGraph found, const std::string &name);
 
 private:
-  bool isCrash(uint32_t component, const ProgramTransition &transition) const {
-    const ComponentModel *source = leaves[component].component;
-    return source && source->crash && transition.range.Start == source->crash->range.Start;
-  }
-  bool isAwaited(uint32_t component) const;
-  StepPlan plan() const;
-  ThreadRoles::Role roleOf(const NamedStep &named) const;
-  std::vector<uint32_t> evaluateConditions();
+  void numberRules();
   Action ruleOf(const NamedStep &named, uint32_t from, uint32_t to);
   void addRests();
   void addAbsentLabels();
 
   std::shared_ptr<const ProgramSystem> programs;
   const ProgramSystem &system;
-  ArrayRef<SystemLeaf> leaves;
+  ViewedSteps &viewed;
   const GraphView &view;
   ChannelValues &values;
-  std::vector<Term> conditions;
-  BitVector passive; ///< These are buffers, properties and the providers of shared variables.
+  ArrayRef<DataExprRef> conditions = view.conditions;
   std::shared_ptr<ExploredSystem> explored;
   std::shared_ptr<ComponentOrigin> origin = std::make_shared<ComponentOrigin>();
   SystemGraph result;
-  std::vector<BitVector> valuations; ///< Each has the conditions that hold in some state.
+  const std::vector<BitVector> &valuations = viewed.valuations;
   std::vector<LabelId> rules, plainLabels;
   std::map<std::vector<uint32_t>, Action> ruleNumbers;
   std::map<std::vector<uint32_t>, LabelId> changeLabels;
@@ -189,123 +163,12 @@ private:
 
 } // namespace
 
-GraphBuilder::GraphBuilder(std::shared_ptr<const ProgramSystem> given, const SystemModel &source, const Model &model,
-                           const GraphView &wanted, ChannelValues &channelValues)
-    : programs(std::move(given)), system(*programs), leaves(source.leaves), view(wanted), values(channelValues) {
-  DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
-  for (const DataExprRef &condition : view.conditions) {
-    DefinedTerm term = expressions.lower(*condition);
-    conditions.push_back(system.terms->andOf({term.defined, term.value}));
-  }
-  for (auto [leaf, program] : zip(leaves, system.components)) {
-    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
-    result.threads.names.push_back(program.name);
-  }
-}
-
-/// Whether it can depend on the location or the variables of this component that another thread is able to move.
-bool GraphBuilder::isAwaited(uint32_t component) const {
-  return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
-    const ProgramAction &action = transition.action;
-    return any_of(system.components, [&](const Program &other) {
-      bool isServed =
-          system.buffered.contains(action.label) || (action.isOperation() && action.kind == ActionKind::Write);
-      return &other != &system.components[component] &&
-             (binary_search(other.events, action.label) || (binary_search(other.channels, action.label) && !isServed));
-    });
-  });
-}
-
-/// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
-StepPlan GraphBuilder::plan() const {
-  ProgramSystem watched = system;
-  if (!conditions.empty() || !view.labels.empty()) {
-    Program &monitor = watched.monitor.emplace().program;
-    monitor.locations.emplace_back();
-    for (Term condition : conditions)
-      monitor.transitions.push_back({0, ProgramAction::constraint(condition), 0, {}, {}});
-    for (const Program &component : system.components)
-      for (LabelId rule : concat<const LabelId>(component.events, component.channels))
-        if (StringRef name = system.labels->text(system.visible(rule));
-            any_of(view.labels, [&](LabelId label) { return isLabelPrefix(name, system.labels->text(label)); }))
-          monitor.events.push_back(system.visible(rule));
-    llvm::sort(monitor.events);
-  }
-  bool isFair = view.threads == GraphView::Threads::Fair;
-  // Whether a call has changed its provider shows only in the variables that are kept.
-  StepPlan steps =
-      planSteps(watched, {.resetDead = view.passes.resetDead,
-                          .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
-                          .mergeLocal = view.passes.mergeLocal,
-                          .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
-                          .mergePrivate = view.passes.mergePrivate});
-  if (isFair)
-    keepOrderAtContestedQueues(system, steps);
-  // An eager component has to move, but it never has to crash.
-  for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
-    if (const ComponentModel *source = leaves[component].component;
-        (source && source->crash) || (isFair && isAwaited(component)))
-      for (StepPlan::AtLocation &at : steps.components[component])
-        at.safe.clear();
-  return steps;
-}
-
-ThreadRoles::Role GraphBuilder::roleOf(const NamedStep &named) const {
-  BitVector nobody(leaves.size());
-  ThreadRoles::Role role{nobody, nobody, nobody};
-  ArrayRef<std::pair<uint32_t, uint32_t>> movers = named.step->movers;
-  role.isCrash = any_of(movers, [&](auto mover) { return isCrash(mover.first, transitionAt(system, mover)); });
-  if (movers.empty() || role.isCrash)
-    return role;
-  bool acts = transitionAt(system, movers.front()).action.label != LabelTable::Tau, onlyReads = false;
-  for (auto mover : movers) {
-    const ProgramTransition &transition = transitionAt(system, mover);
-    const ProgramAction &action = transition.action;
-    if (action.kind == ActionKind::Read && action.isOperation())
-      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
-    else if (!transition.isBystander && !passive[mover.first])
-      role.moves.set(mover.first);
-  }
-  // The environment is as fair as a thread.
-  if (role.moves.none())
-    role.moves.set(movers.front().first);
-  role.due = named.isEager ? BitVector(leaves.size(), true) : role.moves;
-  role.acts = acts ? role.moves : nobody;
-  if (onlyReads)
-    role.acts.reset(movers.front().first);
-  return role;
-}
-
-/// Returns the number in `valuations` for each state. Nothing holds in the zero vector.
-std::vector<uint32_t> GraphBuilder::evaluateConditions() {
-  const StateGraph &graph = explored->graph;
-  std::vector<std::function<bool(const uint64_t *)>> tests;
-  tests.reserve(conditions.size());
-  for (Term condition : conditions)
-    tests.push_back(explored->steps.testOf(condition));
-  BitVector holding(tests.size());
-  valuations = {holding};
-  std::vector<uint32_t> valuationOf(graph.size());
-  if (tests.empty())
-    return valuationOf;
-  DenseMap<BitVector, uint32_t> numbers{{holding, 0}};
-  for (StateId s = 1; s < graph.size(); ++s) {
-    for (size_t i = 0; i < tests.size(); ++i)
-      holding[i] = tests[i](graph.vector(s));
-    auto [entry, isNew] = numbers.try_emplace(holding, valuations.size());
-    if (isNew)
-      valuations.push_back(holding);
-    valuationOf[s] = entry->second;
-  }
-  return valuationOf;
-}
-
 /// The position in `rules` for a step between two valuations. Steps share a rule unless something tells them apart.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
   auto numbered = [&](LabelId label, StringRef kind, size_t number) {
     return system.labels->intern((system.labels->text(label) + kind + Twine(number)).str());
   };
-  LabelId own = explored->labelOf(named), seen = plainLabels.emplace_back(seenLabel(system, named, own, values));
+  LabelId own = ruleWithValues(system, named), seen = plainLabels.emplace_back(seenLabel(system, named, values));
   if (from != to) {
     SystemGraph::Change change{seen, seen, valuations[to], valuations[from]};
     change.started.reset(valuations[from]);
@@ -319,7 +182,7 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
     if (isNew)
       result.changes.push_back(std::move(change));
   }
-  ThreadRoles::Role role = roleOf(named);
+  ThreadRoles::Role role = viewed.roleOf(named);
   SmallVector<uint32_t, 2> movers(make_first_range(named.step->movers));
   std::vector<uint32_t> key{own, seen, role.isCrash, named.isEager, static_cast<uint32_t>(role.acts.count())};
   append_range(key, movers);
@@ -366,23 +229,22 @@ void GraphBuilder::addAbsentLabels() {
   for (const Program &component : system.components)
     for (LabelId channel : component.channels)
       if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
-        for (LabelId label : view.labels)
+        for (LabelId label : view.labels) {
           if (isLabelPrefix(system.labels->text(seen), system.labels->text(label)) &&
               (label != seen || !values.contains(seen)))
             plainLabels.push_back(label);
+          else if (label == seen && result.isPart)
+            append_range(plainLabels, values[seen]);
+        }
 }
 
-SystemGraph GraphBuilder::run(const Budget &budget) {
-  StepPlan steps = plan();
-  result.isReduced = steps.reduces;
-  explored = std::make_shared<ExploredSystem>(system, std::move(steps));
-  if ((result.limit = explored->explore(view.maxStates, view.jobs, budget)) != Budget::Limit::None)
-    return std::move(result);
-
-  // Rules are numbered as they first occur, which does not depend on the jobs.
+/// Rules are numbered as they first occur, which does not depend on the jobs. Nothing holds in the zero vector.
+void GraphBuilder::numberRules() {
   StateGraph &graph = explored->graph;
-  const std::deque<NamedStep> &named = explored->steps.namedSteps();
-  std::vector<uint32_t> valuationOf = evaluateConditions();
+  const std::deque<NamedStep> &named = explored->steps->namedSteps();
+  std::vector<uint32_t> valuationOf(graph.size());
+  for (StateId s = 1; s < graph.size() && !conditions.empty(); ++s)
+    valuationOf[s] = viewed.valuationOf(graph.vector(s));
   std::vector<std::optional<Action>> unchanging(named.size());
   DenseMap<std::tuple<Action, uint32_t, uint32_t>, std::optional<Action>> changing;
   for (StateId s = 0; s < graph.size(); ++s)
@@ -394,6 +256,15 @@ SystemGraph GraphBuilder::run(const Budget &budget) {
         rule = ruleOf(named[t.action], from, to);
       t.action = *rule;
     }
+}
+
+SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
+  result.isReduced = viewed.compiled->reduces();
+  result.isPart = found.isPart;
+  explored = std::make_shared<ExploredSystem>(system, viewed.compiled, std::move(found));
+  if ((result.limit = explored->limit()) != Budget::Limit::None)
+    return std::move(result);
+  numberRules();
   removeRepeats(values);
   if (view.threads == GraphView::Threads::Fair)
     addRests();
@@ -403,13 +274,16 @@ SystemGraph GraphBuilder::run(const Budget &budget) {
   origin->system = programs;
   origin->meaningOf = [all = explored](StateId s) { return all->meaningOf(s); };
   result.network.table = system.labels;
-  result.network.components.push_back({"", lts, {}, origin});
-  result.threads.mayRest = [all = explored, owner = programs, exempt = passive](uint32_t thread,
-                                                                                ArrayRef<StateId> states) {
+  result.network.name = name;
+  result.network.components.push_back({name, lts, {}, origin});
+  for (const Program &program : system.components)
+    result.threads.names.push_back(program.name);
+  result.threads.mayRest = [all = explored, owner = programs, exempt = viewed.passive](uint32_t thread,
+                                                                                       ArrayRef<StateId> states) {
     const Program &program = owner->components[thread];
     if (exempt[thread] || all->isStart(states.front()))
       return true;
-    const ProgramLocation &at = program.locations[all->steps.locationIn(all->vector(states.front()), thread)];
+    const ProgramLocation &at = program.locations[all->steps->locationIn(all->vector(states.front()), thread)];
     return at.end || at.idle;
   };
   return std::move(result);
@@ -418,11 +292,26 @@ SystemGraph GraphBuilder::run(const Budget &budget) {
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
                          const GraphView &view, ChannelValues &values, const Budget &budget) {
   assert(!findInfiniteVariable(programs->variables) && !programs->monitor);
-  SystemGraph graph = GraphBuilder(std::move(programs), system, model, view, values).run(budget);
-  graph.network.name = system.name;
-  for (Component &component : graph.network.components)
-    component.name = system.name;
-  return graph;
+  ViewedSteps steps(*programs, system, model, view);
+  auto build = [&](StateGraph states) {
+    return GraphBuilder(programs, steps, view, values).run(std::move(states), system.name);
+  };
+  if (view.choosePart)
+    return build(view.choosePart(steps));
+  if (steps.compiled->initialCount() > view.maxStates) {
+    SystemGraph none;
+    none.limit = Budget::Limit::States;
+    return none;
+  }
+  std::optional<SystemGraph> part;
+  StateGraph whole =
+      exploreAll(*steps.compiled, view.maxStates, view.jobs, budget, view.firstPart, [&](StateGraph states) {
+        part = build(std::move(states));
+        if (part->limit == Budget::Limit::None && !view.isEnough(*part))
+          part.reset();
+        return part.has_value();
+      });
+  return part ? std::move(*part) : build(std::move(whole));
 }
 
 } // namespace tenon

@@ -10,11 +10,15 @@
 #define TENON_LOWER_SYSTEMGRAPH_H
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Search/StateGraph.h"
 #include "tenon/Core/Search/ThreadSearch.h"
 #include "tenon/Front/Sema/Model.h"
 #include "tenon/Lower/FiniteProgram.h"
 
 namespace tenon {
+
+struct SystemGraph;
+class ViewedSteps;
 
 /// What a question looks at in a graph. The passes leave all of that as it is.
 struct GraphView {
@@ -29,6 +33,11 @@ struct GraphView {
   StepPasses passes = {};                   ///< Of these, it uses those that the view allows.
   uint64_t maxStates = UINT64_MAX;
   unsigned jobs = 1;
+  /// From this size on, `isEnough` is shown growing parts of the graph. The first that it accepts is the result.
+  uint64_t firstPart = UINT64_MAX;
+  std::function<bool(const SystemGraph &)> isEnough = {};
+  /// If this is set, it explores the steps in its own way, and returns the states that the graph is to have.
+  std::function<StateGraph(ViewedSteps &)> choosePart = {};
 };
 
 struct SystemGraph {
@@ -39,6 +48,8 @@ struct SystemGraph {
   /// The passes have left out states. The graph then has the same terminal sets up to their sizes, and the same runs
   /// up to the steps that the view does not see, as long as it has no ERROR.
   bool isReduced = false;
+  /// It has only some states, and ERROR stands for the others. Its cycles and terminal sets are real.
+  bool isPart = false;
   /// A step that changes conditions is seen as one of these labels, in place of its `plain` one.
   struct Change {
     LabelId label, plain;

@@ -23,7 +23,7 @@ FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Networ
         (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
     condition += fluent.condition != nullptr;
   }
-  formula = expand(&source);
+  formula = withLabels(&source, [this](std::vector<LabelId> &labels) { labels = expand(labels); });
 }
 
 std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
@@ -35,13 +35,13 @@ std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
   return all;
 }
 
-TemporalFormulaRef FormulaOverValues::expand(const TemporalFormula *source) const {
-  if (!source)
+TemporalFormulaRef withLabels(const TemporalFormula *formula, function_ref<void(std::vector<LabelId> &)> change) {
+  if (!formula)
     return nullptr;
-  auto copy = std::make_shared<TemporalFormula>(*source);
-  copy->labels = expand(source->labels);
-  copy->lhs = expand(source->lhs.get());
-  copy->rhs = expand(source->rhs.get());
+  auto copy = std::make_shared<TemporalFormula>(*formula);
+  change(copy->labels);
+  copy->lhs = withLabels(formula->lhs.get(), change);
+  copy->rhs = withLabels(formula->rhs.get(), change);
   return copy;
 }
 

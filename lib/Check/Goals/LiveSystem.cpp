@@ -71,36 +71,37 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network) {
   return LiveSystem(std::move(*network));
 }
 
-/// The size at which the graph without the passes is thrown away. Fair cycles are not shortest in either graph, so for
-/// them the attempt may cost only about as much as the passes. A certificate without the passes is worth a second.
-static uint64_t maxUnreducedStates(const GraphView &view, const CheckOptions &options) {
-  constexpr uint64_t CertifiedStates = uint64_t(1) << 20, FairStates = uint64_t(1) << 12;
-  if (options.certify)
-    return CertifiedStates;
-  uint64_t opening = options.engines->schedule().openingStates;
-  return view.threads == GraphView::Threads::Fair ? std::min(opening, FairStates) : opening;
+Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering) {
+  auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), view);
+  if (!graph)
+    return graph.failure();
+  return LiveSystem(std::move(graph));
 }
 
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+                             function_ref<bool(const LiveSystem &)> isViolated,
                              function_ref<bool(const LiveSystem &)> isEnough) {
-  auto build = [&](StepPasses passes, uint64_t maxStates) -> Lowered<LiveSystem> {
+  auto build = [&](StepPasses passes, uint64_t maxStates) {
     GraphView own = view;
     own.passes = passes;
     own.maxStates = std::min(maxStates, view.maxStates);
     own.jobs = options.jobs;
-    auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), own);
-    if (!graph)
-      return graph.failure();
-    return LiveSystem(std::move(graph));
+    return graphWithView(question, own, lowering);
   };
-  if ((options.certify && view.threads != GraphView::Threads::Fair) ||
-      (question.method.engine && !asksForReduction(question)))
+  uint64_t opening = options.engines->schedule().openingStates;
+  if (isViolated && !question.method.engine) {
+    view.firstPart = opening;
+    view.isEnough = [&](const SystemGraph &part) {
+      return isViolated(LiveSystem(std::make_shared<const SystemGraph>(part)));
+    };
+  }
+  if (options.certify || (question.method.engine && !asksForReduction(question)))
     return build({}, UINT64_MAX);
-  if (options.certify || !question.method.engine)
-    if (Lowered<LiveSystem> small = build({}, maxUnreducedStates(view, options)); !small.failure().hasTooManyStates())
+  if (!question.method.engine)
+    if (Lowered<LiveSystem> small = build({}, opening); !small.failure().hasTooManyStates())
       return small;
   if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
-      !large || !large->isReduced() ||
+      !large || !large->isReduced() || large->isPart() ||
       (!large->network.components.front().lts->hasError() && (!isEnough || isEnough(*large))))
     return large;
   return build({}, UINT64_MAX);

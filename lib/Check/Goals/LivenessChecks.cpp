@@ -1,6 +1,8 @@
 //===- LivenessChecks.cpp - Progress and temporal formulas ----------------===//
 
 #include "BoundedActions.h"
+#include "FormulaGraph.h"
+#include "FormulaOverSteps.h"
 #include "SourceCertificate.h"
 #include "Starvation.h"
 
@@ -80,6 +82,15 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   return labels;
 }
 
+static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTest *> tests, const Alphabet &occurring,
+                                                       const Lowering &lowering) {
+  std::vector<ProgressRequirement> requirements;
+  for (const ProgressTest *test : tests)
+    requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
+                            lowering.overValues(test->labels, occurring), false});
+  return requirements;
+}
+
 Finding Checker::decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
   return decide(taskFor(question, std::move(aim), &system.network), methodFor(system, question, *options.engines));
 }
@@ -91,13 +102,10 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   bool hasDeadlock = faults && faults->deadlock;
   LiveSystem seen = watched(whole, lowering.language());
   const Network &network = seen.network;
-  std::vector<ProgressRequirement> requirements;
   Alphabet occurring = network.visibleAlphabet();
+  std::vector<ProgressRequirement> requirements = requirementsOf(tests, occurring, lowering);
   for (const ProgressTest *test : tests)
     review->warnOfAbsentLabels(*test, question, occurring, question.aim || isOnlyTarget);
-  for (const ProgressTest *test : tests)
-    requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
-                            lowering.overValues(test->labels, occurring), false});
   if (tests.empty())
     requirements.push_back({false,
                             {},
@@ -195,7 +203,7 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
   result.verdict = Verdict::Violated;
   auto &sets = result.evidence.emplace<TerminalSets>();
   // The terminal sets of a reduced graph are parts of the real ones, so neither their number nor their sizes are known.
-  sets.count = system.isReduced() ? 1 : violations.count;
+  sets.count = system.isReduced() || system.isPart() ? 1 : violations.count;
   const Network &network = system.network;
   auto shared = std::make_shared<const Network>(network);
   for (uint32_t index : ArrayRef(violations.sets).take_front(sets.count)) {
@@ -263,16 +271,8 @@ static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormul
   return conditions;
 }
 
-/// Only large graphs are reduced when a certificate is wanted.
 static bool isBeyondInterpreter(const LiveSystem &system) {
-  return system.graph &&
-         (system.isReduced() || system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
-}
-
-static void noteCertifiedGraph(Answer &result, const LiveSystem &system) {
-  noteSourceCheck(result, std::nullopt);
-  if (system.isReduced())
-    result.notes.emplace_back("the certificate starts from the reduced graph; --method=direct checks the whole graph");
+  return system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations;
 }
 
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
@@ -288,12 +288,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     return;
   Lowered<LiveSystem> live;
   if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
-    GraphView view{isWeak ? GraphView::Threads::Fair : GraphView::Threads::Ignored, {}, *conditions};
-    collectLabels(model, *assertion.formula, view.labels);
-    live = graphFor(asked, view, lowering, options, [&](const LiveSystem &reduced) {
-      FormulaOverValues over(*assertion.formula, reduced.network, reduced.graph.get(), lowering);
-      return noticesOthers({over.model, *over.formula}, reduced.network, lowering.theBudget()) == false;
-    });
+    live = graphForFormula(asked, *assertion.formula, *conditions, lowering, options);
   } else if (Lowered<Network> network = parts()) {
     live = watched(LiveSystem(std::move(*network)), lowering.language());
     if (isWeak)
@@ -313,13 +308,20 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   CheckedFormula checked{asked,     assertion,           *live, question, expanded ? &*expanded : nullptr,
                          occurring, !conditions->empty()};
   review->warnOfAbsentLabels(checked);
-  question.byPrefix = isSafety(question.model, question.formula, &occurring);
-  Finding finding = decideFormula(network, question, lowering.theBudget(),
-                                  [&](FormulaAim aim) { return decideOn(*live, asked, std::move(aim)); });
+  question.byPrefix = !live->searched && isSafety(question.model, question.formula, &occurring) &&
+                      (!live->isPart() || FormulaOverSteps(model, *assertion.formula).isSafety());
+  Finding finding{.found = AcceptanceSearch(), .engine = &options.engines->direct()};
+  if (live->endOfSearch)
+    std::get<AcceptanceSearch>(finding.found).limit = finding.limit = *live->endOfSearch;
+  else
+    finding = decideFormula(network, question, lowering.theBudget(),
+                            [&](FormulaAim aim) { return decideOn(*live, asked, std::move(aim)); });
   const auto &search = std::get<AcceptanceSearch>(finding.found);
   Answer result;
-  result.statistics = search.statistics;
-  result.searched = search.statistics.states != 0;
+  result.statistics = live->searched.value_or(search.statistics);
+  result.searched = result.statistics.states != 0;
+  if (live->isErrorFree)
+    result.reachesError = false;
   if (!finding.reason.empty()) {
     result.reason = finding.reason;
     result.searched = false;
@@ -337,10 +339,10 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   if (live->isReduced())
     result.method = "reduced";
   if (options.certify && result.verdict == Verdict::Holds)
-    setCertified(result, certifyFormula(network, question, lowering.theBudget()));
+    setCertified(result, live->isPart() ? std::nullopt : certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;
   if (result.certified == true && result.verdict == Verdict::Holds && isBeyondInterpreter(*live))
-    noteCertifiedGraph(result, *live);
+    noteSourceCheck(result, std::nullopt);
   else if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
     noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
                                 .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
@@ -379,6 +381,19 @@ static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRe
   return assertion;
 }
 
+/// Whether a part of a graph violates each test. The review would take an action that the part lacks for a slip.
+static bool violatesAll(const LiveSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
+  Alphabet occurring = part.network.visibleAlphabet();
+  std::vector<ProgressRequirement> requirements = requirementsOf(tests, occurring, lowering);
+  for (const ProgressRequirement &requirement : requirements)
+    for (LabelId label : concat<const LabelId>(requirement.condition, requirement.labels))
+      if (!occurring.contains(label))
+        return false;
+  ProgressSearch search = searchProgress(part.network, requirements, lowering.theBudget());
+  return !tests.empty() && search.limit == Budget::Limit::None &&
+         all_of(search.violations, [](const ProgressSearch::Violations &found) { return found.count != 0; });
+}
+
 void Checker::checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(question.property);
@@ -393,8 +408,10 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
   if (!tests.empty() && !isAboutTerminalSets(question))
     return checkFormula(question, assertionOf(tests, question.property), parts);
-  Lowered<LiveSystem> system =
-      takesParts(question, lowering, options) ? liveSystemOf(parts()) : graphFor(question, {}, lowering, options);
+  auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
+  Lowered<LiveSystem> system = takesParts(question, lowering, options)
+                                   ? liveSystemOf(parts())
+                                   : graphFor(question, {}, lowering, options, isViolated);
   system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
 }
 

@@ -159,7 +159,6 @@ Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
 // Formulas about infinite runs
 //===----------------------------------------------------------------------===//
 
-/// Formulas that all hold if and only if this one does. Each names fewer labels, so that more can be hidden.
 static void addConjuncts(const TemporalFormula &formula, bool isAlways, std::vector<TemporalFormula> &conjuncts) {
   using Op = TemporalFormula::Op;
   if (formula.op == Op::Always || formula.op == Op::And) {
@@ -171,6 +170,12 @@ static void addConjuncts(const TemporalFormula &formula, bool isAlways, std::vec
   } else {
     conjuncts.push_back(formula);
   }
+}
+
+std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula) {
+  std::vector<TemporalFormula> conjuncts;
+  addConjuncts(formula, false, conjuncts);
+  return conjuncts;
 }
 
 static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
@@ -185,15 +190,13 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
 /// By stubborn sets if the options say so, and else by projections.
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
                                                   const LivenessOptions &options, const Budget &budget) {
-  std::vector<TemporalFormula> conjuncts;
-  addConjuncts(question.formula, false, conjuncts);
   AcceptanceSearch result;
   // An observer that has seen enough ends the search, maybe before an ERROR that the direct one would meet.
   if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
     SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
     result.reachesError = goesOnAfter(result, safety) && safety.error;
   }
-  for (const TemporalFormula &conjunct : conjuncts) {
+  for (const TemporalFormula &conjunct : conjunctsOf(question.formula)) {
     auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(question.choice);
     if (!bad)
       return AcceptanceSearch{{}, false, budget.causeOfFailure(), result.statistics};
@@ -231,9 +234,7 @@ static Lasso withoutRests(const Lasso &source) {
 }
 
 std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget) {
-  std::vector<TemporalFormula> conjuncts;
-  addConjuncts(question.formula, false, conjuncts);
-  for (const TemporalFormula &conjunct : conjuncts) {
+  for (const TemporalFormula &conjunct : conjunctsOf(question.formula)) {
     auto bad = FormulaTranslator(network, question.model, conjunct, budget).reducibleViolations(Choice::Arbitrary);
     if (!bad)
       return std::nullopt;

@@ -14,8 +14,11 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
     return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
-  Lowered<LiveSystem> system =
-      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options) : liveSystemOf(networkOf(definition));
+  auto isViolated = [this](const LiveSystem &part) {
+    return searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found.has_value();
+  };
+  Lowered<LiveSystem> system = data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isViolated)
+                                    : liveSystemOf(networkOf(definition));
   if (!system)
     return addLimit(question, system.failure());
   if (!data)

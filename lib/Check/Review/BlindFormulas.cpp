@@ -3,6 +3,7 @@
 #include "BlindFormulas.h"
 
 #include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 
 using namespace llvm;
@@ -24,17 +25,6 @@ bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
     return !asksForSomething(question.formula, false);
   std::optional<Lts> monitor = safetyMonitor(question.model, question.formula, budget);
   return !monitor || labelsDoneBy(*monitor, /*isProperty=*/true).empty();
-}
-
-static TemporalFormulaRef withLabels(const TemporalFormula *formula,
-                                     function_ref<void(std::vector<LabelId> &)> change) {
-  if (!formula)
-    return nullptr;
-  auto copy = std::make_shared<TemporalFormula>(*formula);
-  change(copy->labels);
-  copy->lhs = withLabels(formula->lhs.get(), change);
-  copy->rhs = withLabels(formula->rhs.get(), change);
-  return copy;
 }
 
 std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) const {

@@ -184,7 +184,7 @@ void Review::reviewFormula(Answer &result, const CheckedFormula &formula, const 
     collectLabels(formula.question.model, formula.question.formula, labels);
     markIfUnseen(result, labels, formula.occurring, &formula.question);
   }
-  if (result.verdict == Verdict::Holds && !result.vacuous)
+  if (result.verdict == Verdict::Holds && !result.vacuous && !formula.system.isPart())
     if (std::string why = whyBlind(formula, finding); !why.empty())
       result.setVacuous(why);
 }

@@ -13,6 +13,7 @@
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
 
+#include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
@@ -118,6 +119,12 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
         if (!state.rejecting && transition.target != ErrorTarget && !observer->states[transition.target].rejecting)
           allowed.insert(transition.labels.begin(), transition.labels.end());
       }
+  } else if (question.aim == Goal::Kind::Refines &&
+             isLargeSide({lowering, watcher.name}, options.engines->schedule().openingStates)) {
+    // The check has not composed it, so all its actions count as allowed.
+    if (std::optional<Network> network = lowering.networkNamed(watcher.name))
+      alphabet = network->visibleAlphabet().labels();
+    allowed.insert(alphabet.begin(), alphabet.end());
   } else if (std::optional<DefinitionRef> definition = model.findDefinition(watcher.name)) {
     LtsRef property = lowering.lts(*definition);
     if (!property)
@@ -162,6 +169,13 @@ static LtsRef withoutErrors(const Lts &lts) {
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
+/// Whether it would take more than a moment to make transition systems of components that the check has done without.
+static bool hasLargeParts(StringRef system, Lowering &lowering) {
+  constexpr uint64_t FewTransitions = 10'000;
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
+}
+
 bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
   constexpr uint64_t FewStates = 10'000, FewSets = 100;
   const Model &model = lowering.theModel();
@@ -175,9 +189,11 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
       builder.add(start, label, ErrorState);
     return std::make_shared<const Lts>(builder.build("NEVER"));
   };
-  if (result && result->answeredBy
-          ? result->isAboutPrograms
-          : (!result || result->kind == CheckKind::Repair) && takesPrograms({options, name}, lowering)) {
+  const SystemModel *data = model.findSystem(name);
+  bool isAboutPrograms = result && result->answeredBy ? result->isAboutPrograms
+                                                      : (!result || result->kind == CheckKind::Repair) &&
+                                                            takesPrograms({options, name}, lowering);
+  if (isAboutPrograms || hasLargeParts(name, lowering)) {
     std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
     if (!system)
       return false;
@@ -186,7 +202,6 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     Task task{.aim = SafetyAim(), .programs = &*system, .maxSets = isAsked ? 0 : FewSets};
     return decide(task, *options.engines, lowering.theBudget()).verdict() == Verdict::Holds;
   }
-  const SystemModel *data = model.findSystem(name);
   std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
   if (!network)
     return false;
@@ -268,7 +283,7 @@ void Review::annotate(Answer &result, Subject &subject) {
     return;
   // The engines for data call components as properties do, which is short already.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
-      result.engine.empty() && !result.isAboutPrograms)
+      result.engine.empty() && !result.isAboutPrograms && !hasLargeParts(result.system, lowering))
     if (std::optional<Network> network = lowering.networkNamed(result.system)) {
       std::vector<StringRef> names{result.property};
       for (const Component &component : network->components)

@@ -3,7 +3,7 @@
 #include "tenon/Core/Ltl/Buchi.h"
 #include "LetterBuchi.h"
 #include "tenon/Core/Ltl/FluentValuations.h"
-#include "tenon/Core/Ltl/LtlProgression.h"
+#include "tenon/Core/Ltl/Tableau.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -17,16 +17,13 @@ namespace tenon {
 
 namespace {
 
-/// Untils that a transition leaves unfulfilled; a number of GeneralizedAutomaton::pendingSets.
-using PendingId = uint32_t;
-
 /// A transition-based generalized Büchi automaton. Instead of the sets of marks that a transition has it keeps those
 /// that it lacks, one for each until that is carried on: a run accepts if each until is infinitely often not pending.
 struct GeneralizedAutomaton {
   struct Edge {
     Letter letter;
     StateId target;
-    PendingId pending;
+    Tableau::PendingId pending;
     friend auto operator<=>(const Edge &, const Edge &) = default;
   };
   std::vector<std::vector<Edge>> rows;
@@ -57,128 +54,35 @@ void GeneralizedAutomaton::reduceByBisimulation() {
 // Formula to generalized automaton
 //===----------------------------------------------------------------------===//
 
-/// States are clauses with the values of the fluents in them (Gastin and Oddoux, 2001, §4).
-class Translation {
-public:
-  Translation(const LtlPool &pool, const Budget &budget)
-      : pool(pool), steps(pool.alphabet()), budget(budget), progression(pool, budget) {}
-  /// Nullopt when the budget ends.
-  std::optional<GeneralizedAutomaton> translate(LtlId formula, FluentValuations *possible, bool acceptsStrays);
-
-private:
-  struct State {
-    LtlClause clause;
-    BitVector values; ///< Those of the fluents that the clause depends on, the others false.
-  };
-  struct Move {
-    LtlClause clause;
-    LtlClause pending;
-  };
-  StateId number(LtlClause clause, BitVector values);
-  PendingId numberPending(const LtlClause &pending);
-  std::vector<Move> moves(const LtlClause &clause);
-  bool isFulfilled(LtlId until, const LtlClause &next);
-
-  const LtlPool &pool;
-  const StepAlphabet &steps;
-  const Budget &budget;
-  LtlProgression progression;
-  std::map<std::vector<uintptr_t>, StateId> numbers;
-  std::vector<State> states;
-  std::map<LtlClause, PendingId> pendingNumbers;
+/// Nullopt when the budget ends.
+std::optional<GeneralizedAutomaton> wholeTableau(const LtlPool &pool, LtlId formula, FluentValuations *possible,
+                                                 bool acceptsStrays, const Budget &budget) {
+  Tableau tableau(pool, formula, budget);
   GeneralizedAutomaton result;
-};
-
-StateId Translation::number(LtlClause clause, BitVector values) {
-  values &= progression.support(clause);
-  std::vector<uintptr_t> key(clause.begin(), clause.end());
-  append_range(key, values.getData());
-  auto [entry, isNew] = numbers.try_emplace(std::move(key), static_cast<StateId>(states.size()));
-  if (isNew)
-    states.push_back({std::move(clause), std::move(values)});
-  return entry->second;
-}
-
-PendingId Translation::numberPending(const LtlClause &pending) {
-  auto [entry, isNew] = pendingNumbers.try_emplace(pending, static_cast<PendingId>(result.pendingSets.size()));
-  if (isNew)
-    result.pendingSets.push_back(pending);
-  return entry->second;
-}
-
-/// Whether the step lets an until go on without itself, by what the next state demands anyway.
-bool Translation::isFulfilled(LtlId until, const LtlClause &next) {
-  return any_of(progression.progress(until), [&](const LtlClause &choice) {
-    return !is_contained(choice, until) && std::includes(next.begin(), next.end(), choice.begin(), choice.end());
-  });
-}
-
-/// The moves of a state with the step that the progression is set to. A move that demands more and has fulfilled no
-/// more than another one is left out.
-std::vector<Translation::Move> Translation::moves(const LtlClause &clause) {
-  std::vector<Move> all;
-  for (LtlClause &next : progression.progress(clause, false)) {
-    Move move;
-    for (LtlId id : next)
-      if (pool[id].kind == LtlPool::Kind::Until && !isFulfilled(id, next))
-        move.pending.push_back(id);
-    move.clause = std::move(next);
-    all.push_back(std::move(move));
-  }
-  llvm::sort(all, [](const Move &a, const Move &b) {
-    if (a.clause.size() != b.clause.size())
-      return a.clause.size() < b.clause.size();
-    return a.clause < b.clause;
-  });
-  std::vector<Move> kept;
-  auto includes = [](const LtlClause &a, const LtlClause &b) {
-    return std::includes(a.begin(), a.end(), b.begin(), b.end());
-  };
-  for (Move &move : all)
-    if (none_of(kept, [&](const Move &better) {
-          return includes(move.clause, better.clause) && includes(move.pending, better.pending);
-        }))
-      kept.push_back(std::move(move));
-  return kept;
-}
-
-std::optional<GeneralizedAutomaton> Translation::translate(LtlId formula, FluentValuations *possible,
-                                                           bool acceptsStrays) {
-  const LtlPool::Node &root = pool[formula];
-  LtlClause initial;
-  if (root.kind == LtlPool::Kind::And)
-    initial.assign(root.operands.begin(), root.operands.end());
-  else
-    initial = {formula};
-  number(std::move(initial), steps.initialValues());
-  for (StateId s = 0; s < states.size(); ++s) {
+  for (StateId s = 0; s < tableau.size(); ++s) {
     if (s % 64 == 0 && budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
-    State state = states[s];
-    BitVector support = progression.support(state.clause);
+    BitVector support = tableau.support(s);
     std::vector<GeneralizedAutomaton::Edge> row;
-    for (Letter letter = 0; letter < steps.size(); ++letter) {
-      BitVector values = state.values;
-      steps.step(values, letter);
-      if (possible && !possible->admits(values, support)) {
-        if (acceptsStrays)
-          row.push_back({letter, number({}, values), numberPending({})});
-        continue;
-      }
-      progression.setStep(letter, values);
-      for (Move &move : moves(state.clause)) {
-        PendingId pending = numberPending(move.pending);
-        row.push_back({letter, number(std::move(move.clause), values), pending});
-      }
-      if (progression.limit() != Budget::Limit::None)
+    for (Letter letter = 0; letter < pool.alphabet().size(); ++letter) {
+      BitVector values = tableau.valuesAfter(s, letter);
+      std::optional<std::vector<Tableau::Edge>> edges(std::in_place);
+      if (!possible || possible->admits(values, support))
+        edges = tableau.edges(s, letter, values);
+      else if (acceptsStrays)
+        edges->push_back(tableau.edgeToTruth());
+      if (!edges)
         return std::nullopt;
+      for (Tableau::Edge edge : *edges)
+        row.push_back({letter, edge.target, edge.pending});
     }
     llvm::sort(row);
     row.erase(std::unique(row.begin(), row.end()), row.end());
     result.rows.push_back(std::move(row));
   }
+  result.pendingSets = tableau.pendingSets();
   result.reduceByBisimulation();
-  return std::move(result);
+  return result;
 }
 
 //===----------------------------------------------------------------------===//
@@ -307,7 +211,7 @@ std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalF
   StepAlphabet steps(model, formula, options.occurring);
   LtlPool pool(steps);
   LtlId root = pool.normalize(formula, options.negate);
-  std::optional<GeneralizedAutomaton> generalized = Translation(pool, budget).translate(root, possible, acceptsStrays);
+  std::optional<GeneralizedAutomaton> generalized = wholeTableau(pool, root, possible, acceptsStrays, budget);
   if (!generalized)
     return std::nullopt;
   std::optional<LetterBuchi> automaton = Degeneralization(*generalized).run(steps.size(), budget);

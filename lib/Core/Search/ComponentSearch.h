@@ -38,7 +38,9 @@ public:
     return budget.spend(paid - before);
   }
 
-  /// Calls StoredRows::extend() if there are several jobs.
+  /// Lets stored rows have actions, for a search that expands states several times. They then pay even with one job.
+  void storeActions() { stored = StoredRows(jobs, /*withActions=*/true); }
+  /// Calls StoredRows::extend() where that pays.
   Budget::Limit storeRows(uint64_t count, uint64_t maxStates);
   /// Gives their memory back for good.
   void dropRows() {
@@ -50,7 +52,7 @@ public:
       __builtin_prefetch(segment->data + (s - segment->first));
   }
   const StoredRows &rows() const { return stored; }
-  /// As expand(), but the actions may be left out.
+  /// As expand(), but the actions may be left out unless storeActions() was called.
   bool expandTargets(StateId s);
 
   /// All numbers given out are less than this. With several jobs they have gaps, and differ from run to run.
@@ -103,7 +105,7 @@ private:
 };
 
 template <unsigned Words> Budget::Limit NumberedProduct<Words>::storeRows(uint64_t count, uint64_t maxStates) {
-  if (jobs == 1 || !mayStore)
+  if ((jobs == 1 && !stored.hasActions()) || !mayStore)
     return Budget::Limit::None;
   auto function = [&source = product, sets = stubborn](Expander<Words> &all, const uint64_t *vector,
                                                        SuccessorBuffer &out) mutable {
@@ -127,6 +129,9 @@ template <unsigned Words> bool NumberedProduct<Words>::expandTargets(StateId s) 
   row.resize(segment->row(s).size());
   for (auto [t, target] : llvm::zip_first(row, segment->row(s)))
     t.target = target;
+  if (const Action *action = stored.hasActions() ? segment->actions(s) : nullptr)
+    for (Transition &t : row)
+      t.action = *action++;
   return true;
 }
 

@@ -8,7 +8,18 @@ using namespace llvm;
 
 namespace tenon {
 
-StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget) {
+static StateGraph expandedPart(StateGraph graph) {
+  graph.isPart = true;
+  for (Transition &t : graph.transitions)
+    if (t.target >= graph.size())
+      t.target = ErrorState;
+  return graph;
+}
+
+StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget,
+                      uint64_t firstPart, function_ref<bool(StateGraph)> isEnough) {
+  // The parts are work in vain for a proof, so there are few of them.
+  constexpr uint64_t Growth = 16;
   detail::Product product(source);
   StateGraph graph;
   graph.words = product.words();
@@ -20,8 +31,8 @@ StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs
   detail::Frontier frontier;
   std::vector<StateId> numberOf;
   StateId next = 1;
-  detail::OrderedSearch<0> search(product, table, budget, jobs, &detail::Expander<0>::expand);
-  graph.limit = search.run(frontier, [&](StateId s, ArrayRef<Transition> row, ArrayRef<StateId> fresh) {
+  uint64_t nextPart = firstPart;
+  auto record = [&](StateId s, ArrayRef<Transition> row, ArrayRef<StateId> fresh) {
     numberOf.resize(frontier.seen.size());
     for (StateId target : fresh)
       numberOf[target] = next++;
@@ -29,10 +40,16 @@ StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs
     for (const Transition &t : row)
       graph.transitions.push_back({t.action, t.target == ErrorState ? ErrorState : numberOf[t.target]});
     graph.rowStart.push_back(graph.transitions.size());
-    return next <= maxStates;
-  });
-  if (graph.limit == Budget::Limit::None && next > maxStates)
-    graph.limit = Budget::Limit::States;
+    return next <= maxStates && next <= nextPart;
+  };
+  while (graph.limit == Budget::Limit::None && !frontier.queue.empty()) {
+    graph.limit =
+        detail::OrderedSearch<0>(product, table, budget, jobs, &detail::Expander<0>::expand).run(frontier, record);
+    if (graph.limit == Budget::Limit::None &&
+        (next > maxStates || (!frontier.queue.empty() && isEnough(expandedPart(graph)))))
+      graph.limit = Budget::Limit::States;
+    nextPart = Growth * next;
+  }
   return graph;
 }
 

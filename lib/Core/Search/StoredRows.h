@@ -22,9 +22,13 @@ public:
     uint32_t sibling;         ///< It is the previous segment of the same span plus 1, or 0.
     uint32_t *data = nullptr; ///< The count + 1 borders of the rows come first, and then the targets.
     llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
+    /// If actions are kept, they follow in the order of the targets.
+    const Action *actions(StateId s) const { return data + data[s - first] + (data[count] - data[0]); }
   };
 
-  explicit StoredRows(unsigned jobs) : shares(jobs) {}
+  explicit StoredRows(unsigned jobs, bool withActions = false) : keepsActions(withActions), shares(jobs) {}
+
+  bool hasActions() const { return keepsActions; }
 
   /// Stores rows until there are about `count`. It ends earlier if more than `maxStates` are known, if memory gets
   /// short, or if the rounds are too small for threads. `pay` is called before each round. After a limit the rows must
@@ -91,9 +95,10 @@ private:
   }
   template <unsigned Words> void beginRound(const StateTable<Words> &table);
   template <unsigned Words>
-  static Room fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
-                   const Budget &budget);
+  Room fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
+            const Budget &budget) const;
 
+  bool keepsActions;
   std::vector<Share> shares;
   std::vector<Segment> segments;
   std::vector<uint32_t> spans;   ///< Each span has its last segment plus 1 here, or 0.
@@ -118,7 +123,7 @@ template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &t
 
 template <unsigned Words>
 Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
-                      const Budget &budget) {
+                      const Budget &budget) const {
   uint32_t borders[Span + 1] = {segment.count + 1};
   job.buffer.clear();
   for (StateId k = 0; k < segment.count; ++k) {
@@ -127,7 +132,7 @@ Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, 
   }
   if (Room room = job.lookup.run(table, job.writer, budget, job.buffer, share.found); room != Room::Enough)
     return room;
-  size_t length = borders[segment.count];
+  size_t length = borders[segment.count] + (keepsActions ? share.found.size() : 0);
   if (share.room.size() < length) {
     PageBuffer &page = share.pages.emplace_back(std::max(length, PageLength) * sizeof(uint32_t));
     if (!page)
@@ -142,6 +147,9 @@ Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, 
     *out++ = t.target;
     share.errors += t.target == ErrorState;
   }
+  if (keepsActions)
+    for (const Transition &t : share.found)
+      *out++ = t.action;
   share.transitions += share.found.size();
   return Room::Enough;
 }

@@ -25,11 +25,12 @@ public:
   TemporalFormulaRef formula;
 
 private:
-  TemporalFormulaRef expand(const TemporalFormula *source) const;
-
   const Lowering &lowering;
   llvm::ArrayRef<SystemGraph::Change> changes;
 };
+
+/// A copy of a formula, which may be null, with each set of labels changed.
+TemporalFormulaRef withLabels(const TemporalFormula *formula, llvm::function_ref<void(std::vector<LabelId> &)> change);
 
 } // namespace tenon
 

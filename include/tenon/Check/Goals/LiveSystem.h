@@ -18,6 +18,7 @@ struct LiveSystem {
   /// Gives a network of processes its threads.
   void separate(const Model &model);
   bool isReduced() const { return graph && graph->isReduced; }
+  bool isPart() const { return graph && graph->isPart; }
   /// The run along a lasso of `network`, in the terms of the source. It has as many steps, until tidy() is called.
   /// If `stuck` has threads, it says where these are.
   Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
@@ -27,6 +28,10 @@ struct LiveSystem {
   Network network;
   ThreadRoles threads;
   std::shared_ptr<const SystemGraph> graph;
+  std::optional<SearchStatistics> searched; ///< The counts of a search on the fly.
+  /// If that search has found no violation, this is the limit that it has reached, or None for a proof.
+  std::optional<Budget::Limit> endOfSearch;
+  bool isErrorFree = false; ///< That search has seen all states, and no step to ERROR.
 
 private:
   std::optional<Network> written; ///< This is the network before separate().
@@ -42,10 +47,14 @@ Lowered<LiveSystem> liveSystemOf(Lowered<Network> network);
 /// processes, for a method that needs them, and where they are small.
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
+/// The graph of the system of a question, just as the view says.
+Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering);
+
 /// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
 /// or whose question names a method without the passes. Otherwise the passes are used, unless the graph then has
-/// ERROR or is not `enough`. Under weak fairness, a certificate keeps all states only up to about a million.
+/// ERROR or is not `enough`. For the default method, a large graph ends early with a part that `isViolated`.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
+                             llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
 
 /// The engine that is to search this system. It is null for the schedule.

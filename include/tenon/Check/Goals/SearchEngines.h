@@ -49,6 +49,9 @@ std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 
+/// Formulas that all hold if and only if this one does. Each names fewer labels, so that more can be hidden.
+std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula);
+
 } // namespace tenon
 
 #endif // TENON_CHECK_GOALS_SEARCHENGINES_H

@@ -14,6 +14,7 @@ struct StateGraph {
   std::vector<size_t> rowStart{0};     ///< The transitions of state s begin here, and end where those of s + 1 begin.
   std::vector<Transition> transitions; ///< They have the actions that the source has given them.
   Budget::Limit limit = Budget::Limit::None; ///< After a limit, the rest must not be used.
+  bool isPart = false; ///< It has only some states, with all their transitions. ERROR stands for the others.
 
   StateId size() const { return static_cast<StateId>(rowStart.size() - 1); }
   const uint64_t *vector(StateId s) const { return vectors.data() + s * words; }
@@ -22,7 +23,10 @@ struct StateGraph {
 /// Explores the whole source in O(transitions) time, and gives up with Budget::Limit::States beyond `maxStates`. The
 /// numbers of the states do not depend on the jobs, and the actions of a state may come in any fixed order. It keeps 8
 /// bytes for each transition, and the vector and 8 bytes for each state.
-StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget);
+///
+/// `isEnough` gets parts of growing sizes, the first with about `firstPart` states. If it is true, the search gives up.
+StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget,
+                      uint64_t firstPart = UINT64_MAX, llvm::function_ref<bool(StateGraph)> isEnough = {});
 
 } // namespace tenon
 

@@ -33,7 +33,7 @@ TEST(LimitsOfGoals, AreNotMisnamedByEarlierOnes) {
   options.review = false;
   Checker checker(*text.lowering, options);
 
-  Answer first = refinesTick(checker, options, "Counter");
+  Answer first = checker.ask({options, "Counter", Goal::Kind::Refines, "Counter"}).at(0);
   EXPECT_EQ(first.verdict, Verdict::Unknown);
   EXPECT_NE(first.reason.find("more than 10 states"), std::string::npos) << first.reason;
   EXPECT_EQ(refinesTick(checker, options, "Tick").verdict, Verdict::Holds);
@@ -47,7 +47,7 @@ TEST(LimitsOfGoals, AreNotMisnamedByEarlierOnes) {
 TEST(LimitsOfGoals, DoNotSilenceTheReviewOfLaterOnes) {
   std::string source = LimitedModel;
   source.erase(source.find("Broken"));
-  LoweredText text(source + "check Counter refines Tick; check deadlockfree Risky;");
+  LoweredText text(source + "check Counter refines Counter; check deadlockfree Risky;");
   ASSERT_TRUE(text.ok()) << text.diagnostics();
   text.lowering->setMaxStates(10);
   std::vector<Answer> results = Checker(*text.lowering, optionsFor()).run();

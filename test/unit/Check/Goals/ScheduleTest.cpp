@@ -21,7 +21,7 @@ Schedule eagerSchedule(uint64_t seed = 2) {
   return {.openingStates = 1,
           .openingWork = 0,
           .firstRound = Work(2000) << (seed % 3 * 4),
-          .evenWork = Work(1) << 50,
+          .evenWork = Work(1) << (seed % 5 == 4 ? 62 : 50),
           .greatestLead = 1U << (seed % 5 * 4),
           .modestShare = 1 << 16};
 }
@@ -74,6 +74,9 @@ CheckOptions eagerTurns(uint64_t seed) {
   std::vector<Turn> turns = standard->schedule().turns;
   // The solver stays last.
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % (turns.size() - 1)), turns.end() - 1);
+  // An engine that takes long to start can win only without rivals.
+  if (seed % 5 == 4)
+    turns.resize(1);
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));

@@ -192,6 +192,66 @@ TEST(Threads, EagerStepsAtQueuesPreserveWeakFairness) {
   EXPECT_GT(tally["with passes"], wanted);
 }
 
+/// Questions about actions, values of channels, fluents and conditions.
+std::string randomQuestions(uint64_t seed) {
+  static const TextGrammar Formulas = {
+      {'a', {"ask", "served", "work", "q", "q[1]", "Inside", "Inside", "Set", "Waiting", "(q && !q[0])"}},
+      {'p', {"$a", "$a", "!$a", "($a || $a)", "($a && !$a)"}},
+      {'f', {"[]<>$p", "<>[]$p", "<>$p", "[]($p -> <>$p)", "[]($p -> ($p U $p))", "[]($p -> X $p)", "[]$p", "$p"}},
+      {'F', {"$f", "$f", "($f) || ($f)", "($f) -> ($f)", "($f) && ($f)"}}};
+  RandomSystems random(~seed);
+  return derived(Formulas, R"(fluent Set = [Other.x == 1]
+fluent Waiting = <ask, served>
+assert Any = ($F)
+progress Serving = {served}
+)",
+                 random);
+}
+
+/// With so small an opening, the default searches on the fly or looks at parts of the graph.
+CheckOptions optionsWithOpening(uint64_t states) {
+  auto table = std::make_shared<EngineTable>(Schedule{.openingStates = states});
+  table->add(directEngine({}));
+  CheckOptions options{table};
+  options.review = false;
+  return options;
+}
+
+TEST(Threads, SearchesThatEndEarlyAgreeWithTheReference) {
+  std::map<std::string, unsigned> tally;
+  uint64_t wanted = systemsToTry(300);
+  for (uint64_t seed = GTEST_FLAG_GET(random_seed); tally["models"] < wanted && !HasFailure(); ++seed) {
+    std::string source = (seed % 3 == 0 ? randomQueues(seed) : randomThreads(seed)) + randomQuestions(seed);
+    SCOPED_TRACE("// model " + std::to_string(seed) + "\n" + source);
+    LoweredText text(source);
+    ASSERT_TRUE(text.ok()) << text.diagnostics();
+    if (!text.lowering->graph(*text.model().findSystem("S"), {.maxStates = 300}))
+      continue;
+    ++tally["models"];
+    auto compare = [&](llvm::StringRef property, Choice choice) {
+      SCOPED_TRACE(property.str() + " under fairness " + std::to_string(static_cast<int>(choice)));
+      auto ask = [&](CheckOptions options, bool certifies) {
+        options.meaning.fair = choice;
+        options.certify = certifies;
+        Goal::Kind aim = property.empty() ? Goal::Kind::StuckFree : Goal::Kind::Satisfies;
+        return Checker(*text.lowering, options).ask({options, "S", aim, property}).at(0);
+      };
+      // The reference interpreter has its say in the certificate.
+      Answer found = ask(optionsWithOpening(2 + seed % 9), /*certifies=*/false);
+      Answer certified = ask(optionsWithOpening(2 + seed % 9), /*certifies=*/true);
+      EXPECT_EQ(verdictName(found.verdict).str(), verdictName(certified.verdict).str()) << certified.reason;
+      EXPECT_EQ(certified.certified, true);
+      tally[verdictName(found.verdict).str()] += !certified.isAfterTranslation;
+    };
+    for (Choice choice : {Choice::Weak, Choice::Arbitrary, Choice::Fair})
+      compare("Any", choice);
+    compare("ByState", Choice::Weak);
+    compare("Serving", Choice::Fair);
+    compare("", Choice::Fair);
+  }
+  EXPECT_GT(std::min(tally["holds"], tally["violated"]), wanted / 2);
+}
+
 /// Whether progress of each plain action fails, a thread gets stuck, and the formula fails under each kind of choice.
 /// It is empty if the system can reach ERROR, because the passes are not used then.
 std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const TemporalFormula &formula, unsigned &reduced) {

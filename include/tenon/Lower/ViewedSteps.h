@@ -1,0 +1,51 @@
+//===- tenon/Lower/ViewedSteps.h - Compiled steps as liveness sees them ---===//
+
+#ifndef TENON_LOWER_VIEWEDSTEPS_H
+#define TENON_LOWER_VIEWEDSTEPS_H
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Lower/SystemGraph.h"
+
+namespace tenon {
+
+/// The rule of a step, with the values of its message.
+LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named);
+
+/// What the world sees of a step. The two are the same unless it has a message.
+struct SeenStep {
+  LabelId label, channel;
+};
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
+
+/// The compiled steps of a system after the passes that a view allows, with what they mean for its threads and
+/// conditions. Both the graph and the search on the fly read them. Only the compiled steps may be shared by threads.
+class ViewedSteps {
+public:
+  /// lowerSystem() has made the programs of the source. Both must outlive this.
+  ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view);
+
+  ThreadRoles::Role roleOf(const NamedStep &named) const;
+  /// The position in `valuations` of the conditions that hold in a state. None hold at position 0.
+  uint32_t valuationOf(const uint64_t *state);
+
+  const ProgramSystem &system;
+  std::shared_ptr<const CompiledSteps> compiled; ///< They are named.
+  llvm::BitVector passive; ///< These are buffers, properties and the providers of shared variables.
+  std::vector<llvm::BitVector> valuations;
+
+private:
+  bool isCrash(uint32_t component, const ProgramTransition &transition) const;
+  bool isAwaited(uint32_t component) const;
+  StepPlan plan(const GraphView &view) const;
+
+  llvm::ArrayRef<SystemLeaf> leaves;
+  std::vector<Term> conditions;
+  std::vector<std::function<bool(const uint64_t *)>> tests;
+  /// A tree with a level for each condition, and two entries for each node. An entry of the last level is a position in
+  /// `valuations`, and any other is that of a node.
+  std::vector<std::optional<uint32_t>> tree;
+};
+
+} // namespace tenon
+
+#endif // TENON_LOWER_VIEWEDSTEPS_H

@@ -1,0 +1,151 @@
+//===- FormulaGraph.cpp - How much of a graph a formula needs -------------===//
+
+#include "FormulaGraph.h"
+
+#include "FormulaJudge.h"
+
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class FormulaExplorer {
+public:
+  FormulaExplorer(const Question &question, const TemporalFormula &formula, GraphView view, Lowering &lowering,
+                  const CheckOptions &options)
+      : question(question), formula(formula), view(std::move(view)), lowering(lowering), options(options) {}
+
+  Lowered<LiveSystem> run();
+
+private:
+  Lowered<LiveSystem> wholeGraph(uint64_t maxStates) const;
+  Lowered<LiveSystem> growingGraph();
+  bool hasViolation(const LiveSystem &part);
+  bool allowsPasses();
+  Lowered<LiveSystem> searchOnTheFly(const FormulaOverSteps &asked, RunSearch &search);
+  bool mayBeVacuous(const LiveSystem &part);
+
+  const Question &question;
+  const TemporalFormula &formula;
+  GraphView view;
+  Lowering &lowering;
+  const CheckOptions &options;
+  const Budget &budget = lowering.theBudget();
+  FormulaOverSteps over{lowering.theModel(), formula};
+  std::optional<bool> ignoresOthers;
+};
+
+} // namespace
+
+Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates) const {
+  GraphView limited = view;
+  limited.maxStates = maxStates;
+  return graphWithView(question, limited, lowering);
+}
+
+bool FormulaExplorer::allowsPasses() {
+  if (!ignoresOthers)
+    ignoresOthers = ignoresOtherSteps(lowering.theModel(), formula, budget);
+  return *ignoresOthers;
+}
+
+/// A formula that notices other steps may find a prefix bad only because the part lacks the steps that could follow.
+bool FormulaExplorer::hasViolation(const LiveSystem &part) {
+  if (!allowsPasses())
+    return false;
+  FormulaOverValues known(formula, part.network, part.graph.get(), lowering);
+  bool byPrefix = over.isSafety() && isSafety(known.model, *known.formula, &known.occurring);
+  FormulaQuestion asked{known.model, *known.formula, question.meaning.fair, byPrefix, &part.threads};
+  Finding finding = decideFormula(part.network, asked, budget, [&](FormulaAim aim) {
+    return decide({.aim = std::move(aim), .network = &part.network, .jobs = options.jobs}, *options.engines, budget,
+                  &options.engines->direct());
+  });
+  return finding.verdict() == Verdict::Violated;
+}
+
+Lowered<LiveSystem> FormulaExplorer::growingGraph() {
+  auto isViolated = [this](const LiveSystem &part) { return hasViolation(part); };
+  return graphFor(question, view, lowering, options, isViolated, [&](const LiveSystem &reduced) {
+    FormulaOverValues known(formula, reduced.network, reduced.graph.get(), lowering);
+    return noticesOthers({known.model, *known.formula}, reduced.network, budget) == false;
+  });
+}
+
+/// Without a violation, the part has only the zero vector. Its alphabet still tells which actions the system has.
+Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const FormulaOverSteps &asked, RunSearch &search) {
+  GraphView own = view;
+  if (allowsPasses())
+    own.passes = StepPasses::all();
+  own.choosePart = [&](ViewedSteps &steps) {
+    bool isWeak = question.meaning.fair == Choice::Weak;
+    FormulaJudge judge(asked, steps, isWeak, budget);
+    search = searchRun(*steps.compiled, judge, {isWeak, view.conditions.empty(), options.jobs}, budget);
+    if (search.isFound)
+      return std::move(search.part);
+    size_t words = steps.compiled->endsOfFields().size();
+    return StateGraph{words, std::vector<uint64_t>(words), {0, 0}, {}, Budget::Limit::None, /*isPart=*/true};
+  };
+  return graphWithView(question, own, lowering);
+}
+
+/// The review needs the graph if the formula names an action that the system lacks, or if no run counts.
+bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
+  Alphabet occurring = part.network.visibleAlphabet();
+  if (any_of(lowering.overValues(view.labels, occurring), [&](LabelId label) { return !occurring.contains(label); }))
+    return true;
+  if (question.meaning.fair == Choice::Weak)
+    return false;
+  TemporalFormula never;
+  never.op = TemporalFormula::Op::False;
+  RunSearch anyRun;
+  searchOnTheFly(FormulaOverSteps(lowering.theModel(), never), anyRun);
+  return !anyRun.isFound;
+}
+
+Lowered<LiveSystem> FormulaExplorer::run() {
+  // So many states cost about as much as the passes, and so many take the independent check some seconds.
+  constexpr uint64_t FewStates = uint64_t(1) << 11, CertifiedStates = uint64_t(1) << 22;
+  if (question.meaning.fair == Choice::Fair || question.method.engine || over.isSafety())
+    return growingGraph();
+  uint64_t opening = options.engines->schedule().openingStates;
+  if (Lowered<LiveSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())
+    return small;
+  RunSearch search;
+  Lowered<LiveSystem> part = searchOnTheFly(over, search);
+  if (!part)
+    return part;
+  if (search.isFound) {
+    // The whole graph has shorter runs, and lets a diagnosis follow them.
+    Lowered<LiveSystem> whole = wholeGraph(opening);
+    part->searched = search.statistics;
+    return whole ? whole : part;
+  }
+  bool holds = search.limit == Budget::Limit::None;
+  if (search.limit == Budget::Limit::States ||
+      (holds && (search.reachesError || (options.review && mayBeVacuous(*part)))))
+    return growingGraph();
+  if (holds && options.certify)
+    if (Lowered<LiveSystem> whole = wholeGraph(CertifiedStates))
+      part = std::move(whole);
+  part->searched = search.statistics;
+  part->endOfSearch = search.limit;
+  part->isErrorFree = holds && search.hasSeenAll;
+  return part;
+}
+
+Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
+                                    std::vector<DataExprRef> conditions, Lowering &lowering,
+                                    const CheckOptions &options) {
+  GraphView view{.conditions = std::move(conditions), .jobs = options.jobs};
+  if (question.meaning.fair == Choice::Weak)
+    view.threads = GraphView::Threads::Fair;
+  collectLabels(lowering.theModel(), formula, view.labels);
+  return FormulaExplorer(question, formula, std::move(view), lowering, options).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,45 @@
+//===- FormulaJudge.h - Which runs of compiled steps violate a formula ----===//
+
+#ifndef TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H
+#define TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H
+
+#include "FormulaOverSteps.h"
+
+#include "tenon/Core/Ltl/Tableau.h"
+#include "tenon/Core/Search/RunSearch.h"
+
+namespace tenon {
+
+/// Accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. It has no answer once threads
+/// and untils together are more than there are duties. The arguments must outlive it.
+class FormulaJudge final : public RunJudge {
+public:
+  FormulaJudge(const FormulaOverSteps &over, ViewedSteps &steps, bool isWeak, const Budget &budget);
+
+  std::optional<StepKind> kindOf(Action action) override;
+  uint32_t valuationOf(const uint64_t *state) override { return steps.valuationOf(state); }
+  std::optional<std::vector<Move>> movesOf(uint32_t from, uint32_t letter, uint32_t valuation) override;
+
+private:
+  static constexpr unsigned DutyCount = 64;
+
+  llvm::BitVector trackedConditions(const llvm::BitVector &conditions) const;
+  bool hasTooManyDuties() const { return threads.size() + untils.size() > DutyCount; }
+  Duties dutiesOf(const llvm::BitVector &movers);
+  void addUntils(LtlId formula, llvm::DenseSet<LtlId> &seen);
+
+  const FormulaOverSteps &over;
+  ViewedSteps &steps;
+  bool isWeak;
+  StepAlphabet alphabet;
+  LtlPool pool;
+  LtlId negation;
+  Tableau tableau;
+  llvm::DenseMap<unsigned, unsigned> threads; ///< They get the lowest bits, as they turn up.
+  llvm::DenseMap<LtlId, Duties> untils;
+  Duties dutiesOfUntils = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H

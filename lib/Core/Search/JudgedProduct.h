@@ -1,0 +1,82 @@
+//===- JudgedProduct.h - A source of states with an automaton -------------===//
+
+#ifndef TENON_LIB_CORE_SEARCH_JUDGEDPRODUCT_H
+#define TENON_LIB_CORE_SEARCH_JUDGEDPRODUCT_H
+
+#include "ComponentSearch.h"
+
+#include "tenon/Core/Search/RunSearch.h"
+
+namespace tenon::detail {
+
+/// The pairs of a state of a source and one of an automaton. Each state is stored once, and each pair has a mark.
+class JudgedProduct {
+public:
+  struct Pair {
+    StateId state;
+    uint32_t automaton;
+    uint64_t key() const { return uint64_t(automaton) << 32 | state; }
+  };
+  struct Edge {
+    Pair target;
+    Duties open;
+  };
+
+  JudgedProduct(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget)
+      : product(source), judge(judge), options(options), budget(budget),
+        numbered(product, budget, {.jobs = options.jobs}) {
+    numbered.storeActions();
+  }
+
+  /// These set `limit` if they fail. The edges are good until the next call.
+  std::optional<Pair> initial();
+  std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
+  /// It is 0 at first. The reference is good until the next call of any function.
+  uint32_t &markOf(Pair pair) {
+    return pair.automaton + 1 < width ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
+  }
+  /// The graph of the zero vector and these states, which may repeat.
+  StateGraph graphAmong(llvm::ArrayRef<StateId> members);
+
+  NumberedProduct<0> &states() { return numbered; }
+  size_t bytes() const { return numbered.bytes() + records.bytes() + otherMarks.getMemorySize(); }
+  bool hasExpandedAll() const { return expanded == numbered.size(); }
+
+  Budget::Limit limit = Budget::Limit::None;
+  bool reachesError = false;
+
+private:
+  /// A record is no longer than a line of the cache.
+  static constexpr size_t MaxWidth = 16;
+  static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
+  using Moves = std::vector<RunJudge::Move>;
+
+  uint32_t *recordOf(StateId state) { return records.as<uint32_t>() + state * width; }
+  bool fail(Budget::Limit reached) {
+    limit = reached;
+    return false;
+  }
+  bool fitRecords();
+  bool expand(StateId state);
+  bool learnKind(Action action);
+  const Moves *learnMoves(uint32_t from, uint32_t letter, uint32_t valuation);
+  bool addEdges(uint32_t from, uint32_t letter, StateId target, Duties open);
+
+  Product product;
+  RunJudge &judge;
+  RunSearchOptions options;
+  const Budget &budget;
+  NumberedProduct<0> numbered;
+  /// For each state there is a word with IsExpanded and its valuation plus 1, and then the marks of its first pairs.
+  PageBuffer records;
+  size_t width = 1, capacity = 0;
+  llvm::DenseMap<uint64_t, uint32_t> otherMarks;
+  uint64_t expanded = 0;
+  std::vector<std::optional<RunJudge::StepKind>> kinds;  ///< By action.
+  std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1}; ///< By state of the automaton, and by letter and valuation.
+  std::vector<Edge> edges;
+};
+
+} // namespace tenon::detail
+
+#endif // TENON_LIB_CORE_SEARCH_JUDGEDPRODUCT_H

@@ -1,0 +1,220 @@
+//===- RunSearch.cpp - Accepted runs, on the fly --------------------------===//
+
+#include "tenon/Core/Search/RunSearch.h"
+
+#include "JudgedProduct.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class DutySearch {
+public:
+  DutySearch(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget)
+      : product(source, judge, options, budget), budget(budget) {}
+
+  RunSearch run();
+
+private:
+  using Pair = detail::JudgedProduct::Pair;
+  using Edge = detail::JudgedProduct::Edge;
+  static constexpr Duties AllDuties = UINT64_MAX;
+  /// Any other mark of a visited pair is the size that `active` had once it was put there.
+  static constexpr uint32_t Finished = UINT32_MAX;
+
+  struct Frame {
+    uint32_t mark, pendingCount;
+  };
+  /// A strongly connected set on the path.
+  struct Root {
+    uint32_t mark;
+    Duties entering; ///< What the step into it leaves open.
+    Duties open;     ///< What all its steps leave open.
+  };
+
+  bool mayGoOn();
+  void merge(uint32_t mark, Duties open);
+  bool visit(Edge edge);
+  void finish();
+  void search(Pair start);
+  bool isInFoundSet(Pair pair) { return product.markOf(pair) != Finished && product.markOf(pair) >= roots.back().mark; }
+  bool extend(std::vector<Edge> &path, function_ref<bool(const Edge &)> isGoal);
+  std::vector<StateId> statesOfRun(Pair start);
+
+  detail::JudgedProduct product;
+  const Budget &budget;
+  std::vector<Pair> active;
+  std::vector<Edge> pending;
+  std::vector<Frame> frames;
+  std::vector<Root> roots;
+  Duties neglected = AllDuties; ///< What the latest steps of the search have all left open.
+  SearchStatistics counts;
+  bool isFound = false;
+};
+
+} // namespace
+
+/// Asks the budget now and then, and has transitions computed ahead in proportion to the pairs so far.
+bool DutySearch::mayGoOn() {
+  constexpr uint64_t CheckInterval = 4096, RowsForVisit = 16;
+  if (!budget.allowsStates(counts.states) || active.size() + 1 == Finished)
+    product.limit = Budget::Limit::Memory;
+  if (counts.states % CheckInterval != 0 || product.limit != Budget::Limit::None)
+    return product.limit == Budget::Limit::None;
+  detail::NumberedProduct<0> &states = product.states();
+  product.limit = states.payUpTo(counts.states, {counts.states, counts.transitions, counts.depth});
+  if (product.limit == Budget::Limit::None && has_single_bit(counts.states))
+    product.limit = states.storeRows(counts.states * RowsForVisit, budget.stateLimit());
+  size_t stacks = active.size() * sizeof(Pair) + pending.size() * sizeof(Edge) + frames.size() * sizeof(Frame) +
+                  roots.size() * sizeof(Root);
+  if (states.rows().size() != 0 && !budget.allows(stacks + product.bytes()))
+    states.dropRows();
+  return product.limit == Budget::Limit::None;
+}
+
+/// A step has closed a cycle.
+void DutySearch::merge(uint32_t mark, Duties open) {
+  for (; roots.back().mark > mark; roots.pop_back())
+    open &= roots.back().entering & roots.back().open;
+  roots.back().open &= open;
+  isFound |= roots.back().open == 0;
+}
+
+/// The step that does most for the neglected duties goes first. So the threads move in turn, where a fixed order would
+/// go through all states of the others before the last one moves.
+bool DutySearch::visit(Edge edge) {
+  ++counts.states;
+  std::optional<ArrayRef<Edge>> edges = mayGoOn() ? product.edgesOf(edge.target) : std::nullopt;
+  if (!edges)
+    return false;
+  active.push_back(edge.target);
+  auto mark = static_cast<uint32_t>(active.size());
+  product.markOf(edge.target) = mark;
+  roots.emplace_back() = {mark, edge.open, AllDuties};
+  Duties still = neglected & edge.open;
+  neglected = still == 0 || still == neglected ? AllDuties : still;
+  counts.transitions += edges->size();
+  size_t before = pending.size(), best = before;
+  for (const Edge &next : reverse(*edges)) {
+    if (uint32_t known = product.markOf(next.target); known == 0) {
+      pending.push_back(next);
+      product.states().prefetchRow(next.target.state);
+      if ((next.open & neglected) <= (pending[best].open & neglected))
+        best = pending.size() - 1;
+    } else if (known != Finished) {
+      merge(known, next.open);
+    }
+  }
+  if (best + 1 < pending.size())
+    std::swap(pending[best], pending.back());
+  frames.push_back({mark, static_cast<uint32_t>(pending.size() - before)});
+  counts.depth = std::max<uint64_t>(counts.depth, frames.size());
+  return true;
+}
+
+void DutySearch::finish() {
+  uint32_t mark = frames.back().mark;
+  frames.pop_back();
+  if (roots.back().mark != mark)
+    return;
+  roots.pop_back();
+  for (; active.size() >= mark; active.pop_back())
+    product.markOf(active.back()) = Finished;
+}
+
+void DutySearch::search(Pair start) {
+  pending.push_back({start, AllDuties});
+  frames.push_back({0, 1});
+  while (!isFound && (frames.size() > 1 || !pending.empty())) {
+    if (frames.back().pendingCount == 0) {
+      finish();
+      continue;
+    }
+    --frames.back().pendingCount;
+    Edge edge = pending.back();
+    pending.pop_back();
+    uint32_t mark = product.markOf(edge.target);
+    if (mark == 0 && !visit(edge))
+      return;
+    if (mark != 0 && mark != Finished)
+      merge(mark, edge.open);
+  }
+}
+
+/// Appends a short way that ends with a goal, which the active pairs must lead to. Some pairs that the search has not
+/// visited are tried as shortcuts. It is false after a limit.
+bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)> isGoal) {
+  constexpr size_t MaxShortcuts = 20'000, CheckInterval = 4096;
+  std::vector<Edge> queue{path.back()};
+  DenseMap<uint64_t, uint32_t> parents{{path.back().target.key(), 0}};
+  for (size_t next = 0, shortcuts = 0; product.limit == Budget::Limit::None; ++next) {
+    assert(next < queue.size() && "the active pairs lead to a goal");
+    Pair from = queue[next].target;
+    if (next % CheckInterval == 0)
+      product.limit = budget.exceeded();
+    for (const Edge &edge : product.edgesOf(from).value_or(ArrayRef<Edge>())) {
+      if (isGoal(edge)) {
+        auto known = std::ssize(path);
+        path.push_back(edge);
+        for (size_t at = next; at != 0; at = parents[queue[at].target.key()])
+          path.push_back(queue[at]);
+        std::reverse(path.begin() + known, path.end());
+        return true;
+      }
+      uint32_t mark = product.markOf(edge.target);
+      if (mark == Finished || (mark == 0 && shortcuts == MaxShortcuts) ||
+          !parents.try_emplace(edge.target.key(), next).second)
+        continue;
+      shortcuts += mark == 0;
+      queue.push_back(edge);
+    }
+  }
+  return false;
+}
+
+/// The run goes to the set that was found, then again and again to the nearest step that serves a duty, and back.
+std::vector<StateId> DutySearch::statesOfRun(Pair start) {
+  std::vector<Edge> path{{start, AllDuties}};
+  if (!isInFoundSet(start) && !extend(path, [&](const Edge &edge) { return isInFoundSet(edge.target); }))
+    return {};
+  size_t entry = path.size() - 1;
+  for (Duties open = AllDuties; open != 0;) {
+    if (!extend(path, [&](const Edge &edge) { return (open & ~edge.open) != 0 && isInFoundSet(edge.target); }))
+      return {};
+    for (const Edge &edge : drop_begin(path, entry + 1))
+      open &= edge.open;
+  }
+  uint64_t first = path[entry].target.key();
+  if (path.back().target.key() != first && !extend(path, [&](const Edge &edge) { return edge.target.key() == first; }))
+    return {};
+  std::vector<StateId> states;
+  states.reserve(path.size());
+  for (const Edge &edge : path)
+    states.push_back(edge.target.state);
+  return states;
+}
+
+RunSearch DutySearch::run() {
+  std::optional<Pair> start = product.initial();
+  if (start)
+    search(*start);
+  RunSearch result;
+  result.reachesError = product.reachesError;
+  result.hasSeenAll = product.hasExpandedAll();
+  result.statistics = counts;
+  result.statistics.storageBytes = product.bytes();
+  std::vector<StateId> states = start && isFound ? statesOfRun(*start) : std::vector<StateId>();
+  result.limit = product.limit;
+  result.isFound = isFound && result.limit == Budget::Limit::None;
+  if (result.isFound)
+    result.part = product.graphAmong(states);
+  return result;
+}
+
+RunSearch searchRun(const NextState &source, RunJudge &judge, const RunSearchOptions &options, const Budget &budget) {
+  return DutySearch(source, judge, options, budget).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,146 @@
+//===- ViewedSteps.cpp - Compiled steps as liveness sees them -------------===//
+
+#include "tenon/Lower/ViewedSteps.h"
+
+#include "DataTerms.h"
+#include "FairQueues.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/Lower.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
+  if (named.step->movers.empty())
+    return LabelTable::Tau;
+  const ProgramAction &action = transitionAt(system, named.step->movers.front()).action;
+  return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
+}
+
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
+  LabelId rule = ruleWithValues(system, named);
+  LabelId name = named.step->movers.empty() ? rule : transitionAt(system, named.step->movers.front()).action.label;
+  LabelId seen = system.visible(name);
+  if (seen == LabelTable::Tau || rule == name)
+    return {seen, seen};
+  return {seen == name ? rule : system.labels->intern(nameOfRule(system.labels->text(rule))), seen};
+}
+
+ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
+                         const GraphView &view)
+    : system(programs), valuations{BitVector(view.conditions.size())}, leaves(source.leaves) {
+  DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
+  for (const DataExprRef &condition : view.conditions) {
+    DefinedTerm term = expressions.lower(*condition);
+    conditions.push_back(system.terms->andOf({term.defined, term.value}));
+  }
+  for (auto [leaf, program] : zip(leaves, system.components))
+    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
+  compiled = std::make_shared<const CompiledSteps>(system, plan(view), /*stopsAtViolation=*/true);
+  for (Term condition : conditions) {
+    tests.push_back(compiled->testOf(condition));
+    tree.emplace_back(tests.size() == conditions.size() ? 0 : tree.size() + 2);
+    tree.emplace_back();
+  }
+}
+
+uint32_t ViewedSteps::valuationOf(const uint64_t *state) {
+  uint32_t position = 0;
+  for (const auto &test : tests) {
+    size_t entry = position + test(state);
+    if (!tree[entry] && &test != &tests.back()) {
+      tree[entry] = tree.size();
+      tree.resize(tree.size() + 2);
+    } else if (!tree[entry]) {
+      tree[entry] = valuations.size();
+      BitVector &holding = valuations.emplace_back();
+      for (const auto &each : tests)
+        holding.push_back(each(state));
+    }
+    position = *tree[entry];
+  }
+  return position;
+}
+
+bool ViewedSteps::isCrash(uint32_t component, const ProgramTransition &transition) const {
+  const ComponentModel *source = leaves[component].component;
+  return source && source->crash && transition.range.Start == source->crash->range.Start;
+}
+
+/// Whether it can depend on the location or the variables of this component that another thread is able to move.
+bool ViewedSteps::isAwaited(uint32_t component) const {
+  return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
+    const ProgramAction &action = transition.action;
+    return any_of(system.components, [&](const Program &other) {
+      bool isServed =
+          system.buffered.contains(action.label) || (action.isOperation() && action.kind == ActionKind::Write);
+      return &other != &system.components[component] &&
+             (binary_search(other.events, action.label) || (binary_search(other.channels, action.label) && !isServed));
+    });
+  });
+}
+
+/// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
+StepPlan ViewedSteps::plan(const GraphView &view) const {
+  ProgramSystem watched = system;
+  if (!conditions.empty() || !view.labels.empty()) {
+    Program &monitor = watched.monitor.emplace().program;
+    monitor.locations.emplace_back();
+    for (Term condition : conditions)
+      monitor.transitions.push_back({0, ProgramAction::constraint(condition), 0, {}, {}});
+    for (const Program &component : system.components)
+      for (LabelId rule : concat<const LabelId>(component.events, component.channels))
+        if (StringRef name = system.labels->text(system.visible(rule));
+            any_of(view.labels, [&](LabelId label) { return isLabelPrefix(name, system.labels->text(label)); }))
+          monitor.events.push_back(system.visible(rule));
+    llvm::sort(monitor.events);
+  }
+  bool isFair = view.threads == GraphView::Threads::Fair;
+  // Whether a call has changed its provider shows only in the variables that are kept.
+  StepPlan steps =
+      planSteps(watched, {.resetDead = view.passes.resetDead,
+                          .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
+                          .mergeLocal = view.passes.mergeLocal,
+                          .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
+                          .mergePrivate = view.passes.mergePrivate});
+  if (isFair)
+    keepOrderAtContestedQueues(system, steps);
+  // An eager component has to move, but it never has to crash.
+  for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
+    if (const ComponentModel *source = leaves[component].component;
+        (source && source->crash) || (isFair && isAwaited(component)))
+      for (StepPlan::AtLocation &at : steps.components[component])
+        at.safe.clear();
+  steps.namesSteps = true;
+  return steps;
+}
+
+ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
+  BitVector nobody(leaves.size());
+  ThreadRoles::Role role{nobody, nobody, nobody};
+  ArrayRef<std::pair<uint32_t, uint32_t>> movers = named.step->movers;
+  role.isCrash = any_of(movers, [&](auto mover) { return isCrash(mover.first, transitionAt(system, mover)); });
+  if (movers.empty() || role.isCrash)
+    return role;
+  bool acts = transitionAt(system, movers.front()).action.label != LabelTable::Tau, onlyReads = false;
+  for (auto mover : movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    const ProgramAction &action = transition.action;
+    if (action.kind == ActionKind::Read && action.isOperation())
+      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
+    else if (!transition.isBystander && !passive[mover.first])
+      role.moves.set(mover.first);
+  }
+  // The environment is as fair as a thread.
+  if (role.moves.none())
+    role.moves.set(movers.front().first);
+  role.due = named.isEager ? BitVector(leaves.size(), true) : role.moves;
+  role.acts = acts ? role.moves : nobody;
+  if (onlyReads)
+    role.acts.reset(movers.front().first);
+  return role;
+}
+
+} // namespace tenon
