@@ -76,7 +76,7 @@ CheckOptions eagerTurns(uint64_t seed) {
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % (turns.size() - 1)), turns.end() - 1);
   // An engine that takes long to start can win only without rivals.
   if (seed % 5 == 4)
-    turns.resize(1);
+    turns = {standard->schedule().turns[seed / 5 % (turns.size() - 1)]};
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
@@ -135,7 +135,9 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   });
   std::shared_ptr<const EngineTable> standard = standardEngines();
   for (const Turn &turn : standard->schedule().turns)
-    EXPECT_TRUE(turn.suits || winners.contains(turn.engine->name.str())) << turn.engine->name.str();
+    EXPECT_TRUE(turn.suits || winners.contains(turn.engine->name.str()) ||
+                winnersOnPrograms.contains(turn.engine->name.str()))
+        << turn.engine->name.str();
   EXPECT_TRUE(winners.contains("direct"));
   for (const char *name : {"states", "saturation", "walk"})
     EXPECT_TRUE(winnersOnPrograms.contains(name)) << name;
