@@ -42,6 +42,8 @@ public:
 
 /// Changes operators, numbers and names.
 void addExpressionEdits(const DefinitionEditor &editor);
+/// Changes the bounds of ranges, and the initial values of shared variables.
+void addDeclarationEdits(DefinitionEditor editor);
 /// Adds, extends and removes the conditions under which steps happen.
 void addGuardEdits(const DefinitionEditor &editor);
 /// Puts in, replaces, moves and removes steps.

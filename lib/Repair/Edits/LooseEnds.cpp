@@ -25,9 +25,31 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
   return names;
 }
 
-LooseEnds::LooseEnds(const SystemCode &system, const Outline &own) : unchanged(initializedVariablesOf(system, own)) {
+/// The variables that only ever get one truth value, each with the other.
+static std::map<StringRef, StringRef> oneWayFlagsOf(const SystemCode &system) {
+  std::map<StringRef, std::set<StringRef>> stored;
+  for (const Outline &outline : system.outlines)
+    for (const Outline::Step *step : outline.simpleSteps()) {
+      const WrittenStep &form = system[*step];
+      if (form.receives())
+        stored[form.target].insert("");
+      if (form.kind != StepForm::Kind::Store)
+        continue;
+      const ast::Expr *value = form.simple->op ? nullptr : form.simple->value;
+      stored[form.simple->target->parts.front().name].insert(value && isTruthLiteral(*value) ? spellingOf(value->range)
+                                                                                             : "");
+    }
+  std::map<StringRef, StringRef> flags;
+  for (const auto &[name, values] : stored)
+    if (values.size() == 1 && !values.contains(""))
+      flags[name] = values.contains("true") ? "false" : "true";
+  return flags;
+}
+
+LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
+    : initialized(initializedVariablesOf(system, own)), unchanged(initialized), oneWayFlags(oneWayFlagsOf(system)) {
   using Kind = ast::SimpleStatement::Kind;
-  std::set<StringRef> sent, received;
+  std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
     for (const Outline::Row &row : outline.rows)
       for (const Outline::Step &step : row.steps) {
@@ -36,6 +58,12 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own) : unchanged(i
           set_subtract(unchanged, form.effects.writes);
         if (!form.simple)
           continue;
+        (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);
+        if (&outline == &own)
+          for (StringRef variable : form.effects.writes) {
+            const char *&first = firstStores.try_emplace(variable, step.text.begin()).first->second;
+            first = std::min(first, step.text.begin());
+          }
         // A process that names a channel can stand at either end, and no definition talks to itself.
         if (form.simple->kind != Kind::Read || &outline == &own)
           sent.insert(form.word);
@@ -43,6 +71,7 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own) : unchanged(i
           received.insert(form.word);
       }
   unreceived = set_difference(sent, received);
+  unreceived.merge(set_difference(named, used));
   unsent = set_difference(received, sent);
 }
 
@@ -53,7 +82,15 @@ bool LooseEnds::isTiedBy(const StepForm &step) const {
 }
 
 bool LooseEnds::isSuppliedBy(const StepForm &step) const {
-  return step.kind == StepForm::Kind::Message && !step.receives() && unsent.contains(step.word);
+  if (step.kind == StepForm::Kind::Message)
+    return !step.receives() && unsent.contains(step.word);
+  auto flag = oneWayFlags.find(step.target);
+  return flag != oneWayFlags.end() && flag->second == step.value;
+}
+
+bool LooseEnds::lacksValueAt(StringRef variable, const char *place) const {
+  auto first = firstStores.find(variable);
+  return !initialized.contains(variable) && first != firstStores.end() && place <= first->second;
 }
 
 } // namespace tenon

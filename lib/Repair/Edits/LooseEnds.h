@@ -15,11 +15,18 @@ public:
 
   /// Whether a new step receives what nobody receives, or stores to a variable that nothing changes.
   bool isTiedBy(const StepForm &step) const;
-  /// Whether a new step sends what nobody sends. That is a weaker sign, because inputs come from outside in this way.
+  /// Whether a new step sends what nobody sends, or turns back a flag that goes only one way. These are weaker signs,
+  /// because inputs come from outside in this way, and many flags are set for good.
   bool isSuppliedBy(const StepForm &step) const;
+  /// Whether a variable is declared without a value.
+  bool awaitsValue(llvm::StringRef variable) const { return !initialized.contains(variable); }
+  /// Whether it is, and gets one only from this place in the text on.
+  bool lacksValueAt(llvm::StringRef variable, const char *place) const;
 
 private:
-  std::set<llvm::StringRef> unreceived, unsent, unchanged;
+  std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged;
+  std::map<llvm::StringRef, llvm::StringRef> oneWayFlags;
+  std::map<llvm::StringRef, const char *> firstStores;
 };
 
 } // namespace tenon

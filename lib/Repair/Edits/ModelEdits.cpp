@@ -10,6 +10,8 @@ using namespace llvm;
 namespace tenon {
 
 StringRef nameOf(const ast::Definition &definition) {
+  if (const auto *shared = dyn_cast<ast::SharedDefinition>(&definition))
+    return shared->declaration.items.front().name.name;
   const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition);
   return channel ? spellingOf(channel->names.front()->range) : definition.name.name;
 }
@@ -20,10 +22,12 @@ static void addAllFamilies(const SystemCode &system, const Outline &own, std::ve
   bool mayBeCopied =
       isa<ast::ProcessDefinition>(own.definition) && any_of(words.editable, IsaPred<ast::CompositeDefinition>);
   if (words.fixed.contains(nameOf(own.definition)) || !system.isUsers(own) ||
-      !(mayBeCopied || is_contained(words.editable, &own.definition)))
+      !(mayBeCopied || is_contained(words.editableData, &own.definition) ||
+        is_contained(words.editable, &own.definition)))
     return;
   Vocabulary vocabulary(system, own);
   DefinitionEditor editor(system, own, vocabulary, edits);
+  addDeclarationEdits(editor);
   addExpressionEdits(editor);
   addGuardEdits(editor);
   addEnclosingEdits(editor);
@@ -90,7 +94,8 @@ std::vector<ModelEdit> editsOf(const EditWords &words) {
     if (edit.isAbduced && edit.kind == EditKind::Widen)
       --edit.familiarity;
   erase_if(edits, [&](const ModelEdit &edit) {
-    return none_of(words.editable, [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
+    return none_of(concat<const ast::Definition *const>(words.editable, words.editableData),
+                   [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
            hasNestedChanges(edit) || changesNoCode(edit, system);
   });
   spareAssertions(edits, system);

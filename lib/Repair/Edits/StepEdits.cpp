@@ -106,6 +106,9 @@ private:
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       made.kind = isTied ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
+      if (other.communicates && step.scope.find(other.value) && !looseEnds.lacksValueAt(other.value, step.text.begin()))
+        made.ownWeight = weightOf(EditKind::Partner);
+      made.familiarity += int(other.receives() && looseEnds.awaitsValue(other.target));
       ++made.familiarity;
     }
   }

@@ -26,6 +26,7 @@ struct StepForm {
   bool stores = false, communicates = false;
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
+  std::string value = {};      ///< A new store or a new send has this value.
 
   std::string text() const { return prefix + rest; }
   bool receives() const { return kind == Kind::Message && !target.empty(); }

@@ -141,7 +141,8 @@ StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scop
   return {.kind = StepForm::Kind::Store,
           .rest = oneLineOf(cat(place, sign, value)),
           .stores = true,
-          .target = codeTokensOf(place).front().text};
+          .target = codeTokensOf(place).front().text,
+          .value = value.str()};
 }
 
 static void collectElementsAndFields(const ast::Expr &expression, std::vector<StringRef> &places) {
@@ -187,6 +188,10 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
   append_range(values, operandsOf({}, scope));
   for (const Outline::Expression &expression : own.expressions)
     collectElementsAndFields(*expression.root, places);
+  for (const Outline::Step *step : own.simpleSteps())
+    if (const WrittenStep &form = system[*step];
+        form.kind == StepForm::Kind::Store && form.simple->target->parts.size() > 1)
+      places.push_back(spellingOf(form.simple->target->range));
   for (StringRef place : places)
     for (StringRef value : values)
       add(all, storeOf(place, value, scope));
@@ -217,7 +222,8 @@ void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &
                 .rest = oneLineOf(cat(spellingOf({last.range.Start, label->range.End}), direction, value)),
                 .word = last.name,
                 .communicates = true,
-                .target = direction == "?" ? value : ""});
+                .target = direction == "?" ? value : "",
+                .value = direction == "!" ? value.str() : ""});
     };
     for (StringRef value : operandsOf(ResolvedType::of(channel.type, system.words.system), scope)) {
       addMessage("!", value);

@@ -38,7 +38,8 @@ std::map<StringRef, Neighborhood> neighborhoodsOf(ArrayRef<Participant> particip
 
 } // namespace
 
-void weighByNeighbors(std::vector<ModelEdit> &edits, ArrayRef<Participant> participants, const LabelTable &labels) {
+void weighByNeighbors(std::vector<ModelEdit> &edits, ArrayRef<Participant> participants, const ActionFacts &facts,
+                      const LabelTable &labels) {
   const std::map<StringRef, Neighborhood> all = neighborhoodsOf(participants, labels);
   for (ModelEdit &edit : edits) {
     auto own = all.find(edit.definition);
@@ -48,6 +49,13 @@ void weighByNeighbors(std::vector<ModelEdit> &edits, ArrayRef<Participant> parti
     StringRef word = edit.actions.front();
     auto hasIt = [&](StringRef other) { return all.at(other).words.contains(word); };
     auto doesOnlyItAlone = [&](StringRef other) { return all.at(other).alone == std::set{word}; };
+    auto lacksPartner = [&](StringRef other) {
+      const std::set<StringRef> &alone = all.at(other).alone;
+      auto isExplained = [&](StringRef action) { return action == word || facts.watched.contains(action); };
+      return alone.contains(word) && !facts.watched.contains(word) && all_of(alone, isExplained);
+    };
+    if (!facts.areValuesWatched && facts.failing.contains(word) && any_of(own->second.neighbors, lacksPartner))
+      edit.ownWeight = weightOf(EditKind::Partner);
     if (any_of(own->second.neighbors, doesOnlyItAlone))
       ++edit.familiarity;
     else if (any_of(make_first_range(all), hasIt) && none_of(own->second.neighbors, hasIt))

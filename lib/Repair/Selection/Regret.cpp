@@ -183,6 +183,8 @@ ActionFacts Regret::factsAbout(const std::string &system) {
   const Baseline &baseline = baselineOf(system);
   ActionFacts facts;
   facts.isRace = isRace;
+  for (LabelId action : baseline.allowed.watched)
+    facts.watched.insert(wordOf(action));
   for (auto [action, partners] : baseline.space->partners) {
     if (partners > 1)
       facts.joint.insert(wordOf(action));
@@ -246,11 +248,19 @@ static size_t countJoint(const Behavior &behavior) {
 }
 
 BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
-                                       bool renames) {
+                                       bool renames) const {
   BehaviorChange change = compare(from, after);
   auto isRenamed = [&](LabelId action) {
     return renames && after.partners.lookup(action) < from.partners.lookup(action);
   };
+  // The values that a process names are one action once a component uses their channel.
+  auto isMessageNow = [&](LabelId action) {
+    LabelId channel = 0;
+    return !after.partners.contains(action) && settings.sema.labels->lookup(nameOf(action), channel) &&
+           !from.partners.contains(channel) &&
+           (from.recurring.contains(action) ? after.recurring : after.possible).contains(channel);
+  };
+  erase_if(change.impossible, isMessageNow);
   for (std::vector<LabelId> *actions : {&change.impossible, &change.ceasing, &change.endangered})
     erase_if(*actions, [&](LabelId action) { return isRenamed(action) || isMeans(action, *before.space); });
   // Whoever leaves a hidden action lets the others do it as they please.
@@ -300,9 +310,12 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     lost = {};
     told.impossible = told.ceasing = told.abandoned = told.endangered = {};
   }
+  // ERROR may have hidden a deadlock there, and is no better than one.
+  std::optional<BadRun> newDeadlock =
+      !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
   BeforeAndAfter change{revision, *before.space, *space,         all,       after,  owed,
-                        lost,     told.deadlock, before.allowed, lockWords, isRace, isWhole};
+                        lost,     newDeadlock,   before.allowed, lockWords, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();

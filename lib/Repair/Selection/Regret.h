@@ -59,8 +59,8 @@ private:
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
   /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
-  static BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
-                                        bool renames);
+  BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
+                                 bool renames) const;
   /// Returns the sentences about the actions that the fault has kept from happening, and that still do not.
   std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,

@@ -328,8 +328,10 @@ private:
     addSynchronizations(edits, *words);
     ActionFacts facts = regret.factsAbout(question.system);
     facts.areValuesWatched = looksAtValues();
+    for (LabelId step : failure ? ArrayRef(failure->steps) : ArrayRef<LabelId>())
+      facts.failing.insert(wordOfLabel(settings.sema.labels->text(step)));
     assignClaims(edits, *words, facts, question.system, loaded.lowering());
-    weighByNeighbors(edits, participantsOf(question.system, loaded.lowering()), *settings.sema.labels);
+    weighByNeighbors(edits, participantsOf(question.system, loaded.lowering()), facts, *settings.sema.labels);
     filterEdits(edits, words->text, "it would switch a test off",
                 [&] { spareTests(edits, *words, regret.forbiddenWords()); });
     if (isOnlyVacuous() && failsByStep(question) &&

@@ -217,10 +217,9 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (parts.contains(name) || specification.contains(name) ||
         isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
       words.system.push_back(definition);
-    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
-        channel && !channel->given && named.empty() && model.findSystem(question.system) &&
-        is_contained(loaded.frontend().files().back().definitions, definition))
-      words.editable.push_back(definition);
+    if (isa<ast::ChannelDefinition, ast::SharedDefinition>(definition) && !definition->given && named.empty() &&
+        model.findSystem(question.system) && is_contained(loaded.frontend().files().back().definitions, definition))
+      (isa<ast::ChannelDefinition>(definition) ? words.editable : words.editableData).push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
         !is_contained(loaded.frontend().files().back().definitions, definition) ||
         !isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition, ast::FunctionDefinition>(

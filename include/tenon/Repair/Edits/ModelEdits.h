@@ -122,8 +122,9 @@ struct EditWords {
       labels; ///< Actions of the system, dotted, as each definition would name them.
   /// The conditions that abduction has found, for each definition.
   llvm::StringMap<std::vector<std::string>> conditions;
-  std::vector<ModelEdit> computed = {}; ///< These edits have conditions that a game has found.
-  bool guessesConditions = true;        ///< Simple comparisons are tried as conditions, too.
+  std::vector<ModelEdit> computed = {};                   ///< These edits have conditions that a game has found.
+  bool guessesConditions = true;                          ///< Simple comparisons are tried as conditions, too.
+  std::vector<const ast::Definition *> editableData = {}; ///< These declarations of shared variables may change.
 };
 
 /// All edits, by weight, by kind, by the number of tokens and then in the order of the text. Layout and comments have
@@ -136,7 +137,7 @@ std::vector<ModelEdit> editsOf(const EditWords &words);
 /// So does `inside = true;`, if only the goals read the variable.
 void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
 
-/// The name of a definition, or of the first channel that it declares.
+/// The name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);
 
 /// The text of a node.
