@@ -59,7 +59,7 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
         if (!form.simple)
           continue;
         (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);
-        if (&outline == &own)
+        if (&outline == &own && form.handlesValues())
           for (StringRef variable : form.effects.writes) {
             const char *&first = firstStores.try_emplace(variable, step.text.begin()).first->second;
             first = std::min(first, step.text.begin());
@@ -88,9 +88,9 @@ bool LooseEnds::isSuppliedBy(const StepForm &step) const {
   return flag != oneWayFlags.end() && flag->second == step.value;
 }
 
-bool LooseEnds::lacksValueAt(StringRef variable, const char *place) const {
+bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {
   auto first = firstStores.find(variable);
-  return !initialized.contains(variable) && first != firstStores.end() && place <= first->second;
+  return first != firstStores.end() && (initialized.contains(variable) || first->second < place);
 }
 
 } // namespace tenon

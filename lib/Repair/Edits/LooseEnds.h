@@ -20,8 +20,8 @@ public:
   bool isSuppliedBy(const StepForm &step) const;
   /// Whether a variable is declared without a value.
   bool awaitsValue(llvm::StringRef variable) const { return !initialized.contains(variable); }
-  /// Whether it is, and gets one only from this place in the text on.
-  bool lacksValueAt(llvm::StringRef variable, const char *place) const;
+  /// Whether the definition stores to a variable, and that has some value by this place in the text.
+  bool hasResultAt(llvm::StringRef variable, const char *place) const;
 
 private:
   std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged;

@@ -106,7 +106,7 @@ private:
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       made.kind = isTied ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
-      if (other.communicates && step.scope.find(other.value) && !looseEnds.lacksValueAt(other.value, step.text.begin()))
+      if (other.communicates && looseEnds.hasResultAt(other.value, step.text.begin()))
         made.ownWeight = weightOf(EditKind::Partner);
       made.familiarity += int(other.receives() && looseEnds.awaitsValue(other.target));
       ++made.familiarity;

@@ -162,6 +162,7 @@ private:
 
   /// Either side of a simulation may be the specification, so the side with the better repair is edited.
   Expected<RepairSearchResult> searchBothSides(RepairSearchOptions options) {
+    options.asWritten = &asWritten;
     Expected<RepairSearchResult> first = searchRepairs(text, file, question, settings, options, budget);
     if (!first || question.kind != Goal::Kind::Simulates || !question.component.empty())
       return first;

@@ -53,7 +53,7 @@ public:
   }
 
   /// Answers the questions of the file as it is.
-  Error prepare() {
+  Error prepare(const Answer *known = nullptr) {
     if (!original.isGood())
       return original.failure();
     settings.sema.labels = original.theModel().labels;
@@ -64,7 +64,7 @@ public:
     for (const RepairQuestion &one : all) {
       if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
         continue;
-      std::optional<Answer> answer = answerOf(one, original.lowering(), settings);
+      std::optional<Answer> answer = known && aims.empty() ? *known : answerOf(one, original.lowering(), settings);
       if (!answer)
         return original.failure();
       if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
@@ -92,7 +92,7 @@ public:
   }
 
   Expected<RepairSearchResult> run() {
-    if (Error error = prepare())
+    if (Error error = prepare(options.asWritten))
       return error;
     Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
     if (!words)

@@ -18,8 +18,9 @@ namespace tenon {
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
 struct RepairSearchOptions {
-  bool editsOtherSide = false; ///< In `A simulates B`, it is B that is edited.
-  unsigned alternatives = 1;   ///< How many repairs are wanted. One that behaves like a better one is left out.
+  bool editsOtherSide = false;       ///< In `A simulates B`, it is B that is edited.
+  const Answer *asWritten = nullptr; ///< The answer to the question, if the caller has it already.
+  unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
   unsigned maxEdits = 3;
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
 };
