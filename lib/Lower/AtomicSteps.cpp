@@ -61,7 +61,7 @@ private:
     sharedUses.try_emplace(ownVariables + number - FirstShared, running);
     return ownVariables + number - FirstShared;
   }
-  Term simplified(Term term) const { return simplifiedByRanges(term, variables, terms); }
+  Term simplified(Term term) const { return ranges.simplified(term); }
   Diagnostic &refuse(SMRange where, const Twine &message) {
     return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
   }
@@ -542,6 +542,7 @@ private:
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
   TermContext &terms;
+  mutable RangeSimplifier ranges{variables, terms};
   Term never = terms.boolean(false);
   std::optional<Diagnostic> &problem;
   DataTerms expressions;

@@ -261,6 +261,7 @@ void GraphBuilder::numberRules() {
 SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   result.isReduced = viewed.compiled->reduces();
   result.isPart = found.isPart;
+  result.expanded = found.size();
   explored = std::make_shared<ExploredSystem>(system, viewed.compiled, std::move(found));
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);

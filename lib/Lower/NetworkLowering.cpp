@@ -280,12 +280,14 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
       std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, channelValues, budget));
   if (result->limit == Budget::Limit::None)
     return result;
+  std::string progress = std::to_string(result->expanded) + " states of the graph";
   if (result->limit != Budget::Limit::States)
-    return LoweringFailure::at(result->limit, budget);
+    return LoweringFailure{result->limit, budget.describe(result->limit), progress};
   return LoweringFailure{
       Budget::Limit::States,
       "'" + system.name +
-          "' has too many states for a graph, or too many steps in one state; --max-states raises the limit"};
+          "' has too many states for a graph, or too many steps in one state; --max-states raises the limit",
+      progress};
 }
 
 Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {

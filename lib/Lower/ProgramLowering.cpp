@@ -206,7 +206,7 @@ std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
       return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.element()) +
-             "); it takes a range or a few bits";
+             "); it takes a range or a few bits, with up to 65,536 values";
   return {};
 }
 

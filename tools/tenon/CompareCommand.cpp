@@ -221,7 +221,10 @@ ExitCode runCompare(Session &session) {
                                             : conclude(session, {join(paths, " "), {std::move(*refuted)}});
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
-    LoweredLts lts = side->file->workspace->lowering().ltsNamed(side->name);
+    Lowering &lowering = side->file->workspace->lowering();
+    // Refusals depend on the alphabet.
+    bool needsParts = options.failures;
+    LoweredLts lts = needsParts ? lowering.ltsNamed(side->name) : behaviorOfSide({lowering, side->name});
     if (!lts)
       return printDiagnostics(session, files) ? ExitCode::BadInput
                                               : session.undecided(lts.failure().reason, side->title);

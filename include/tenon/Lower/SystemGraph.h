@@ -57,7 +57,8 @@ struct SystemGraph {
   };
   std::vector<Change> changes;
   std::optional<LabelId> rest; ///< This is the rule of the silent loops, which are no steps of the system.
-  Budget::Limit limit = Budget::Limit::None; ///< After a limit, there is nothing else.
+  Budget::Limit limit = Budget::Limit::None; ///< After a limit, there is nothing but `expanded`.
+  uint64_t expanded = 0;                     ///< The number of states whose steps were found.
 };
 
 /// Explores the compiled steps of `programs`, which lowerSystem() has made of `system`. It takes about twice the time

@@ -309,8 +309,8 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
     return;
   addUnknown(question, kind, property, failure.reason);
   results.back().isUnlowered = true;
-  if (failure.limit == Budget::Limit::Time)
-    results.back().attempts = {{"translation", "not finished"}};
+  if (failure.limit == Budget::Limit::Time || !failure.progress.empty())
+    results.back().attempts = {{"translation", failure.progress.empty() ? "not finished" : failure.progress}};
 }
 
 //===----------------------------------------------------------------------===//

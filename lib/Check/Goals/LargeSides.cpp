@@ -3,8 +3,11 @@
 #include "tenon/Check/Goals/LargeSides.h"
 
 #include "tenon/Check/Goals/Engine.h"
+#include "tenon/Check/Runs/StateSpace.h"
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -53,11 +56,11 @@ namespace {
 /// A breadth-first search of the pairs of a state of the guide and one of the network.
 class GuidedSearch {
 public:
-  GuidedSearch(const Network &network, const Lts &leader, const Budget &budget)
-      : guide(leader), product(network, budget), alphabet(network.visibleAlphabet()), part(alphabet), meter(budget) {
-    visibleActions.push_back(TauAction);
-    for (Action rule = 1; rule <= product.alphabet().size(); ++rule)
-      visibleActions.push_back(alphabet.find(network.visible(product.alphabet().label(rule))).value_or(TauAction));
+  /// Sets the row of a state, with the actions of the alphabet. It is false if it cannot.
+  using Expander = function_ref<bool(StateId, std::vector<Transition> &)>;
+
+  GuidedSearch(const Alphabet &alphabet, Expander expander, const Lts &leader, const Budget &budget)
+      : guide(leader), rowOf(expander), part(alphabet), meter(budget) {
     for (Action action = 0; action <= guide.alphabet().size(); ++action)
       sharedActions.push_back(alphabet.find(guide.alphabet().label(action)).value_or(TauAction));
   }
@@ -91,10 +94,9 @@ private:
     if (!isNew)
       return true;
     std::vector<Transition> &row = entry->second;
-    if (!product.expand(state, row))
+    if (!rowOf(state, row))
       return false;
     for (Transition &step : row) {
-      step.action = visibleActions[step.action];
       if (step.target != ErrorState)
         part.reserveStates(step.target + 1);
       part.addAction(state, step.action, step.target);
@@ -122,12 +124,11 @@ private:
   }
 
   const Lts &guide;
-  LazyProduct product;
-  Alphabet alphabet;
+  Expander rowOf;
   LtsBuilder part;
   WorkMeter meter;
-  /// What each action of the product and of the guide is in `alphabet`, or else tau.
-  std::vector<Action> visibleActions, sharedActions;
+  /// What each action of the guide is in the part, or else tau.
+  std::vector<Action> sharedActions;
   DenseMap<StateId, std::vector<Transition>> rows;
   SetVector<std::pair<StateId, StateId>> pairs;
 };
@@ -135,7 +136,68 @@ private:
 } // namespace
 
 std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget) {
-  return GuidedSearch(network, guide, budget).run(network.name);
+  LazyProduct product(network, budget);
+  Alphabet alphabet = network.visibleAlphabet();
+  std::vector<Action> visible{TauAction};
+  for (LabelId rule : product.alphabet().labels())
+    visible.push_back(alphabet.find(network.visible(rule)).value_or(TauAction));
+  auto expand = [&](StateId state, std::vector<Transition> &row) {
+    if (!product.expand(state, row))
+      return false;
+    for (Transition &step : row)
+      step.action = visible[step.action];
+    return true;
+  };
+  return GuidedSearch(alphabet, expand, guide, budget).run(network.name);
+}
+
+std::optional<ComparisonResult> refinesPrograms(const Lts &system, const SimulationSide &specification) {
+  Lowering &lowering = specification.lowering;
+  std::unique_ptr<StateSpace> space = spaceOf(specification.name, lowering, {});
+  if (!space)
+    return std::nullopt;
+  const LabelTable &table = *space->labels;
+  std::vector<LabelId> labels;
+  copy_if(system.alphabet().labels(), std::back_inserter(labels), [&](LabelId label) {
+    return any_of(make_first_range(space->partners),
+                  [&](LabelId action) { return isLabelPrefix(table.text(action), table.text(label)); });
+  });
+  Alphabet alphabet(space->labels, labels);
+  StringSet<> seen;
+  auto expand = [&](StateId state, std::vector<Transition> &row) {
+    for (const StateSpace::Edge &edge : space->edges(state))
+      if (std::optional<Action> action = alphabet.find(edge.label)) {
+        row.push_back({*action, edge.target});
+        if (*action != TauAction)
+          seen.insert(table.text(edge.label));
+      }
+    return space->isExact();
+  };
+  std::optional<Lts> part = GuidedSearch(alphabet, expand, system, lowering.theBudget()).run(specification.name.str());
+  if (!part || seen.empty())
+    return std::nullopt;
+  std::optional<ComparisonResult> result = expectedToStdOptional(refinesTraces(system, *part, lowering.theBudget()));
+  // A value that the specification never sends or takes is not in its alphabet, so it does not refuse that.
+  bool isCertain = result && (result->equivalent || (!result->trace.empty() && seen.contains(result->trace.back())));
+  return isCertain ? result : std::nullopt;
+}
+
+LoweredLts behaviorOfSide(const SimulationSide &side) {
+  Lowering &lowering = side.lowering;
+  const SystemModel *data = lowering.theModel().findSystem(side.name);
+  uint64_t few = Schedule().openingStates;
+  if (data && isPlainProduct(side) && whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few))
+    if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering)) {
+      // Components choose their initial values one after the other, which a bisimulation would notice.
+      if (CompiledSteps(*programs, planSteps(*programs, {}), /*stopsAtViolation=*/true).initialCount() != 1)
+        return lowering.ltsNamed(side.name);
+      Budget limited;
+      limited.inherit(lowering.theBudget());
+      limited.setMaxStates(std::min(DefaultMaxStates, lowering.theBudget().stateLimit()));
+      if (std::optional<Lts> whole = expectedToStdOptional(lowerToLts(*programs, limited)))
+        return std::make_shared<const Lts>(whole->renamed(side.name.str()));
+    }
+  return lowering.ltsNamed(side.name);
 }
 
 std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right) {

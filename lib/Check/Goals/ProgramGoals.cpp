@@ -22,11 +22,11 @@ struct OutgrownParts {
 };
 } // namespace
 
-/// By itself a buffer or provider takes every value. So the parts are lowered and the whole is searched in turns that
+/// By itself a component takes every value. So the parts are lowered and the whole is searched in turns that
 /// grow, until one of the two is done.
 static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
-  if (!data.isFlat || lowering.hasSmallParts(data, FirstTransitions))
+  if (data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions))
     return false;
   std::optional<ProgramSystem> system = lowerSystem(data, lowering);
   if (!system)
@@ -46,7 +46,8 @@ bool hasOutgrownParts(StringRef system, Lowering &lowering) {
 static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
   if (engine.input != Engine::Input::Network || !whyNotExplicit(data).empty())
     return false;
-  if (!engine.needsParts())
+  // For buffers and providers, the lowering itself takes the whole system if that is smaller.
+  if (!engine.needsParts() && data.isFlat)
     return true;
   auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
   if (isNew)

@@ -72,14 +72,16 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
 
 static Answer refinementAnswer(const Finding &finding, const Question &question, const Lowering &lowering) {
   ComparisonResult comparison;
+  comparison.equivalent = finding.verdict() != Verdict::Violated;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found); search && search->error) {
-    comparison.equivalent = false;
     for (const Step &step : search->error->trace.steps)
       if (step.label != LabelTable::Tau)
         comparison.trace.push_back(lowering.theModel().labels->text(step.label).str());
   }
   Answer result = refinementAnswer(comparison, question);
   result.verdict = finding.verdict();
+  if (const Claim *claim = finding.claim())
+    result.counterexample = claim->counterexample;
   result.engine = finding.engine->title();
   result.work = finding.work;
   if (result.verdict == Verdict::Unknown) {
@@ -92,10 +94,12 @@ static Answer refinementAnswer(const Finding &finding, const Question &question,
 std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   Work most = options.engines->schedule().openingWork;
   if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
-    Finding finding =
-        decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = true}, nullptr);
-    // The trace of a violation consists of labels, so it comes from the network.
-    if (finding.verdict() == Verdict::Holds ||
+    // The trace of a violation consists of labels, so it comes from the network if that is at hand.
+    bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
+                                             options.engines->schedule().openingStates);
+    Finding finding = decide(
+        {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
+    if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
         (finding.verdict() == Verdict::Unknown && lowering.theBudget().exceeded() != Budget::Limit::None))
       return refinementAnswer(finding, question, lowering);
   }
@@ -121,6 +125,10 @@ std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
   if (isSystemLarge)
     return refinesAsSafety(question);
   LtsRef system = lowering.ltsNamed(question.system);
+  if (const SystemModel *data = lowering.theModel().findSystem(question.property);
+      system && data && !lowering.hasSmallParts(*data, few))
+    if (std::optional<ComparisonResult> comparison = refinesPrograms(*system, {lowering, question.property}))
+      return refinementAnswer(*comparison, question);
   std::optional<Network> network = lowering.networkNamed(question.property);
   if (!system || !network)
     return std::nullopt;

@@ -255,7 +255,9 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
     aim.violations = std::make_shared<const BuchiAutomaton>(std::move(*violations));
   }
   if (!aim.monitor && !aim.violations)
-    return {AcceptanceSearch{{}, false, budget.causeOfFailure(), {}}, budget.causeOfFailure()};
+    return {.found = AcceptanceSearch{{}, false, budget.causeOfFailure(), {}},
+            .limit = budget.causeOfFailure(),
+            .attempts = {{"translation of the formula", "not finished"}}};
   if (aim.monitor ? !aim.monitor->hasError() : aim.violations->isEmpty())
     return {AcceptanceSearch()};
   Finding finding = search(aim);

@@ -102,6 +102,7 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
     if (!specification.failure().isLimit())
       return std::nullopt;
     result.reason = specification.failure().reason;
+    result.attempts = {{"translation of " + (network ? right.title : left.title), "not finished"}};
     return result;
   }
   auto compare = [&, result](const Network &system, const Lts &follower, function_ref<LtsRef()> composed) {

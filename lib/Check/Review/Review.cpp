@@ -98,6 +98,13 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
 // Properties that look at nothing
 //===----------------------------------------------------------------------===//
 
+/// Whether it would take more than a moment to make transition systems of components that the check has done without.
+static bool hasLargeParts(StringRef system, Lowering &lowering) {
+  constexpr uint64_t FewTransitions = 10'000;
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
+}
+
 /// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.
 std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   const Model &model = lowering.theModel();
@@ -121,6 +128,8 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
       }
   } else if (question.aim == Goal::Kind::Refines &&
              isLargeSide({lowering, watcher.name}, options.engines->schedule().openingStates)) {
+    if (hasLargeParts(watcher.name, lowering))
+      return std::nullopt;
     // The check has not composed it, so all its actions count as allowed.
     if (std::optional<Network> network = lowering.networkNamed(watcher.name))
       alphabet = network->visibleAlphabet().labels();
@@ -167,13 +176,6 @@ static LtsRef withoutErrors(const Lts &lts) {
       if (transition.target != ErrorState)
         builder.addAction(state, transition.action, transition.target);
   return std::make_shared<const Lts>(builder.build(lts.name()));
-}
-
-/// Whether it would take more than a moment to make transition systems of components that the check has done without.
-static bool hasLargeParts(StringRef system, Lowering &lowering) {
-  constexpr uint64_t FewTransitions = 10'000;
-  const SystemModel *data = lowering.theModel().findSystem(system);
-  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
 }
 
 bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {

@@ -353,7 +353,14 @@ static std::optional<uint32_t> userOfFailedProvider(const ProgramSystem &system,
   return std::nullopt;
 }
 
-Run Recorder::endedBy(Run::Ending ending) const {
+Run Recorder::endedBy(Run::Ending ending) && {
+  std::vector<Run::Step> steps = std::exchange(recorded.trace, {});
+  Run run = endedBy(ending);
+  run.trace = std::move(steps);
+  return run;
+}
+
+Run Recorder::endedBy(Run::Ending ending) const & {
   Run run = recorded;
   run.ending = ending;
   if (ending == Run::Ending::Deadlock)
@@ -414,11 +421,12 @@ Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
 
 Run runOf(const ProgramSystem &system, const ProgramRun &run) {
   Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values);
+  recorder.reserve(run.steps.size());
   for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))
     recorder.add(step, move.inputs, replayed.after);
-  return recorder.endedBy(run.replay.problem       ? Run::Ending::Open
-                          : run.replay.isViolation ? Run::Ending::Error
-                                                   : Run::Ending::Deadlock);
+  return std::move(recorder).endedBy(run.replay.problem       ? Run::Ending::Open
+                                     : run.replay.isViolation ? Run::Ending::Error
+                                                              : Run::Ending::Deadlock);
 }
 
 Run::Ending endingOf(ReplayOutcome outcome) {

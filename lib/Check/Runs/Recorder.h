@@ -42,7 +42,10 @@ public:
   const ConcreteState &state() const { return now; }
   std::vector<Valuation> values() const;
   /// The run so far, with what there is to say if it ends in this way.
-  Run endedBy(Run::Ending ending) const;
+  Run endedBy(Run::Ending ending) const &;
+  Run endedBy(Run::Ending ending) &&;
+  /// Makes room for so many steps, which would otherwise be copied as the run grows.
+  void reserve(size_t steps) { recorded.trace.reserve(steps); }
 
 private:
   /// A step of the programs with its values.

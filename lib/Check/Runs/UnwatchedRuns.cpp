@@ -30,6 +30,7 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
     initial.push_back(valuation.value);
   const ProgramSystem &own = *system;
   Recorder recorder(std::move(system), std::move(initial));
+  recorder.reserve(run.trace.size());
   std::optional<Run::Condition> condition;
   const Monitor *monitor = run.programs->monitor ? &*run.programs->monitor : nullptr;
   for (const Run::Step &step : run.trace) {
@@ -59,7 +60,7 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
     assert(std::ssize(recorder.run().trace) == &step - run.trace.data() + 1 && "a monitor adds no step");
   }
   bool fails = is_contained(recorder.state().place, ErrorLocation);
-  Run result = recorder.endedBy(fails ? Run::Ending::Error : Run::Ending::Open);
+  Run result = std::move(recorder).endedBy(fails ? Run::Ending::Error : Run::Ending::Open);
   result.condition = std::move(condition);
   return result;
 }

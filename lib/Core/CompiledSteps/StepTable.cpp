@@ -55,10 +55,13 @@ void StepTable::findPartners() {
     for (LabelId label : program.events)
       partnerIn(users[label].followers);
     for (const ProgramTransition &transition : program.transitions)
-      if (LabelId label = transition.action.label; transition.action.kind == ActionKind::Read)
-        partnerIn(users[label].readers).isReady.set(transition.from);
-      else if (transition.action.kind == ActionKind::Event && binary_search(program.events, label))
+      if (LabelId label = transition.action.label; transition.action.kind == ActionKind::Read) {
+        Partner &reader = partnerIn(users[label].readers);
+        reader.isReady.set(transition.from);
+        reader.reads.push_back(&transition);
+      } else if (transition.action.kind == ActionKind::Event && binary_search(program.events, label)) {
         partnerIn(users[label].followers).isReady.set(transition.from);
+      }
   }
 }
 
@@ -70,8 +73,10 @@ void StepTable::addRules(uint32_t component, const ProgramTransition &transition
   const Users &ofLabel = users[action.label];
   auto add = [&](const Partner *reader) {
     Rule rule{component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, isWatched};
-    if (reader)
+    if (reader) {
       rule.partners.push_back(reader);
+      rule.reads = reader->reads;
+    }
     for (const Partner &follower : ofLabel.followers)
       if (action.label != LabelTable::Tau && follower.component != component && follower.component != rule.reader)
         rule.partners.push_back(&follower);
@@ -199,7 +204,7 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_
   std::lock_guard guard(lock);
   auto [entry, isNew] = compiled.try_emplace(key);
   if (isNew)
-    for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader))
+    for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader, rule.reads))
       entry->second.push_back(compile(std::move(step), &place));
   return entry->second;
 }

@@ -44,13 +44,15 @@ public:
   struct Partner {
     uint32_t component;
     llvm::BitVector isReady; ///< By location.
+    std::vector<const ProgramTransition *> reads = {};
   };
   struct Rule {
     uint32_t component;
     const ProgramTransition *transition;
     std::optional<uint32_t> reader;
-    llvm::SmallVector<const Partner *, 1> partners; ///< All must be ready. Those that always are are left out.
-    bool isWatched;                                 ///< The location of the monitor matters.
+    llvm::SmallVector<const Partner *, 1> partners;       ///< All must be ready. Those that always are are left out.
+    bool isWatched;                                       ///< The location of the monitor matters.
+    llvm::ArrayRef<const ProgramTransition *> reads = {}; ///< Those of the reader.
   };
   /// What one component can do at one location.
   struct Station {

@@ -63,9 +63,11 @@ TermBounds division(TermOp op, const TermBounds &a, const Rational &divisor) {
   return result;
 }
 
-class IntervalAnalysis {
+} // namespace
+
+class tenon::TermIntervals {
 public:
-  explicit IntervalAnalysis(llvm::ArrayRef<ProgramVariable> table) : variables(table) {}
+  explicit TermIntervals(llvm::ArrayRef<ProgramVariable> table) : variables(table) {}
 
   TermBounds of(Term term) {
     auto known = intervals.find(term);
@@ -134,6 +136,8 @@ private:
   llvm::DenseMap<Term, TermBounds> intervals;
 };
 
+namespace {
+
 bool hasInterval(Term term) {
   return term->sort().kind == SortKind::Int || term->sort().kind == SortKind::Bits;
 }
@@ -146,7 +150,7 @@ bool isAtMost(const Bound &high, const Bound &low) {
 }
 
 /// Whether a comparison is the same for all values, and which.
-std::optional<bool> decide(Term term, IntervalAnalysis &analysis) {
+std::optional<bool> decide(Term term, TermIntervals &analysis) {
   bool isComparison = term->op() == TermOp::Less || term->op() == TermOp::LessEqual || term->op() == TermOp::Equal;
   if (!isComparison || !hasInterval(term->operand(0)))
     return std::nullopt;
@@ -164,14 +168,28 @@ std::optional<bool> decide(Term term, IntervalAnalysis &analysis) {
 } // namespace
 
 TermBounds tenon::boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables) {
-  return isConstant(term) ? TermBounds{term->constant(), term->constant()} : IntervalAnalysis(variables).of(term);
+  return isConstant(term) ? TermBounds{term->constant(), term->constant()} : TermIntervals(variables).of(term);
 }
 
+RangeSimplifier::RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms)
+    : terms(terms), analysis(std::make_unique<TermIntervals>(variables)) {}
+RangeSimplifier::~RangeSimplifier() = default;
+
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
-  IntervalAnalysis analysis(variables);
-  llvm::DenseMap<Term, Term> results;
+  return RangeSimplifier(variables, terms).simplified(term);
+}
+
+Term RangeSimplifier::simplified(Term term) {
   llvm::SmallVector<Term, 8> operands;
-  for (Term node : subtermsOf(term)) {
+  // Each entry has a term, and the number of its operands that have been looked at.
+  for (llvm::SmallVector<std::pair<Term, size_t>, 16> path{{term, 0}}; !path.empty();) {
+    Term node = path.back().first;
+    if (size_t next = path.back().second++; next < node->operands().size()) {
+      if (!results.contains(node->operand(next)))
+        path.emplace_back(node->operand(next), 0);
+      continue;
+    }
+    path.pop_back();
     Term result = node;
     if (!node->operands().empty()) {
       operands.clear();
@@ -180,7 +198,7 @@ Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variab
       if (node->operands() != llvm::ArrayRef<Term>(operands))
         result = terms.make(node->op(), operands, node->sort());
     }
-    if (std::optional<bool> decided = decide(result, analysis))
+    if (std::optional<bool> decided = decide(result, *analysis))
       result = terms.boolean(*decided);
     results[node] = result;
   }

@@ -156,8 +156,10 @@ public:
     return std::move(steps);
   }
 
-  std::vector<SystemStep> run(const Part &part, std::optional<uint32_t> reader) {
+  std::vector<SystemStep> run(const Part &part, std::optional<uint32_t> reader,
+                              llvm::ArrayRef<const ProgramTransition *> reads) {
     onlyReader = reader;
+    knownReads = reads;
     addSteps(part);
     return std::move(steps);
   }
@@ -337,7 +339,10 @@ private:
     LabelId label = writer.transition->action.label;
     if (!isSharedChannel(system, label))
       return communicate(&writer, nullptr);
-    for (uint32_t i = 0; i < system.components.size(); ++i)
+    for (const ProgramTransition *transition : knownReads)
+      if (Part reader{*onlyReader, transition}; transition->from == place[reader.component])
+        communicate(&writer, &reader);
+    for (uint32_t i = 0; knownReads.empty() && i < system.components.size(); ++i)
       for (const ProgramTransition &transition : system.components[i].from(place[i]))
         if (Part reader{i, &transition}; i != writer.component && onlyReader.value_or(i) == i &&
                                          transition.action.kind == ActionKind::Read && transition.action.label == label)
@@ -434,6 +439,7 @@ private:
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
   std::optional<uint32_t> onlyReader;
+  llvm::ArrayRef<const ProgramTransition *> knownReads;
   std::vector<SystemStep> steps;
   std::vector<SystemStep> failures; ///< Of the step that is being made.
 };
@@ -445,8 +451,9 @@ std::vector<SystemStep> tenon::stepsFrom(const ProgramSystem &system, const Plac
 }
 
 std::vector<SystemStep> tenon::stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
-                                          const ProgramTransition &transition, std::optional<uint32_t> reader) {
-  return StepCollector(system, place).run({component, &transition}, reader);
+                                          const ProgramTransition &transition, std::optional<uint32_t> reader,
+                                          llvm::ArrayRef<const ProgramTransition *> reads) {
+  return StepCollector(system, place).run({component, &transition}, reader, reads);
 }
 
 //===----------------------------------------------------------------------===//

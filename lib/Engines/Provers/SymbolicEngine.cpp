@@ -76,7 +76,9 @@ static std::string whyNotFinite(const Task &task) {
 
 bool suitsSolver(const Task &task) {
   constexpr uint64_t FewValues = 256;
-  return task.programs && hasSolver() && !hasCompoundSteps(*task.programs) &&
+  auto isArray = [](const ProgramVariable &variable) { return variable.sort.kind == SortKind::Array; };
+  return task.programs && hasSolver() &&
+         !(hasCompoundSteps(*task.programs) && any_of(task.programs->variables, isArray)) &&
          (!hasFewInputs(*task.programs, FewValues) || any_of(task.programs->variables, [](const ProgramVariable &v) {
            return smallDomainOf(v).value_or(SmallDomain()).size() > FewValues;
          }));

@@ -25,6 +25,14 @@ bool isLargeSide(const SimulationSide &side, uint64_t few);
 /// if there are so many pairs for each state that it is cheaper to compose the network.
 std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget);
 
+/// Decides refinesTraces() in the same way for a specification with finite data, on the steps of its programs. There is
+/// no result if that would depend on states that the system does not lead to, or if a step has too many values.
+std::optional<ComparisonResult> refinesPrograms(const Lts &system, const SimulationSide &specification);
+
+/// Lowering::ltsNamed(), unless a component is large by itself. The compiled steps of the whole are then tried first,
+/// and the alphabet lacks the values that never occur.
+LoweredLts behaviorOfSide(const SimulationSide &side);
+
 /// A shortest trace that only one side has, if just one of them is large and partAlong() shows such a trace. It refutes
 /// every equivalence. Without a result, nothing is known.
 std::optional<ComparisonResult> differenceOnDemand(const SimulationSide &left, const SimulationSide &right);

@@ -5,6 +5,8 @@
 
 #include "tenon/Core/Program/Program.h"
 
+#include "llvm/ADT/DenseMap.h"
+
 namespace tenon {
 
 /// Shrinks a program without changing its executions. It removes false constraints, unreachable locations and repeated
@@ -23,6 +25,21 @@ TermBounds boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables);
 
 /// Folds the comparisons in `term` that interval arithmetic decides. The result equals `term` within the ranges.
 Term simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
+
+class TermIntervals;
+
+/// This is simplifiedByRanges() for terms that build on each other. It looks at each subterm once in all.
+class RangeSimplifier {
+public:
+  RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
+  ~RangeSimplifier();
+  Term simplified(Term term);
+
+private:
+  TermContext &terms;
+  std::unique_ptr<TermIntervals> analysis;
+  llvm::DenseMap<Term, Term> results;
+};
 
 } // namespace tenon
 

@@ -20,8 +20,10 @@ bool leadsSteps(const ProgramSystem &system, uint32_t component, const ProgramAc
 /// The steps of stepsFrom() that count as those of this transition. Of the other components, only those matter whose
 /// location has a read or an event with its label, and the monitor if it has constraints or the label. With a
 /// `reader`, a write goes to that component only.
+/// `reads` may list the transitions of the reader with that label, which saves a pass over all of them.
 std::vector<SystemStep> stepsLedBy(const ProgramSystem &system, const Place &place, uint32_t component,
-                                   const ProgramTransition &transition, std::optional<uint32_t> reader = {});
+                                   const ProgramTransition &transition, std::optional<uint32_t> reader = {},
+                                   llvm::ArrayRef<const ProgramTransition *> reads = {});
 
 } // namespace tenon
 

@@ -16,13 +16,18 @@ using namespace tenon::test;
 
 namespace {
 
+/// An engine that takes long to start can win only without rivals.
+bool isAlone(uint64_t seed) {
+  return seed % 7 > 3;
+}
+
 /// A schedule for which little systems are large. The seed decides how much the other engines get.
 Schedule eagerSchedule(uint64_t seed = 2) {
   return {.openingStates = 1,
           .openingWork = 0,
           .firstRound = Work(2000) << (seed % 3 * 4),
-          .evenWork = Work(1) << (seed % 5 == 4 ? 62 : 50),
-          .greatestLead = 1U << (seed % 5 * 4),
+          .evenWork = Work(1) << (isAlone(seed) ? 62 : 50),
+          .greatestLead = 1U << (isAlone(seed) ? 16 : seed % 5 * 4),
           .modestShare = 1 << 16};
 }
 
@@ -74,9 +79,8 @@ CheckOptions eagerTurns(uint64_t seed) {
   std::vector<Turn> turns = standard->schedule().turns;
   // The solver stays last.
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % (turns.size() - 1)), turns.end() - 1);
-  // An engine that takes long to start can win only without rivals.
-  if (seed % 5 == 4)
-    turns = {standard->schedule().turns[seed / 5 % (turns.size() - 1)]};
+  if (isAlone(seed))
+    turns = {standard->schedule().turns[seed / 7 % (turns.size() - 1)]};
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
