@@ -14,7 +14,7 @@ tokens {
   IntType, RealType, BoolType, BitsType, Void, While, Do, Select, Or, Break, Continue, Return, Assume,
   Atomic, Idle, Operation, Struct, Buffer, Lossy, Duplicating, Reordering, Crash, Given,
   ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,
-  Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair,
+  Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair, Contract, Assumes, Guarantees,
   FunctionMark, ListMark, CallMark
 }
 

@@ -308,9 +308,14 @@ goalDefinition
     | Interface subject=(Upper | Next | Until | WeakUntil) For property=(Upper | Next | Until | WeakUntil)
     | Repair subject=(Upper | Next | Until | WeakUntil) In system=(Upper | Next | Until | WeakUntil)
       For property=(Upper | Next | Until | WeakUntil) (Using how=method)?
+    | Contract subject=(Upper | Next | Until | WeakUntil) params=parameters?
+      (Assumes assumptions+=clause (Comma assumptions+=clause)*)?
+      Guarantees guarantees+=clause (Comma guarantees+=clause)*
     )
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;
+
+clause : name=(Upper | Next | Until | WeakUntil) args=arguments? ;
 
 reachTarget
   : LeftBracket condition=dataExpr RightBracket

@@ -32,7 +32,7 @@ void Answer::setVacuous(const std::string &why) {
 StringRef checkKindName(CheckKind kind) {
   static constexpr const char *Names[] = {"deadlock",      "safety",       "progress", "ltl",         "refinement",
                                           "simulation",    "interface",    "repair",   "equivalence", "controller",
-                                          "compatibility", "reachability", "stuck",    "invariant"};
+                                          "compatibility", "reachability", "stuck",    "invariant",   "contract"};
   return Names[static_cast<size_t>(kind)];
 }
 
@@ -43,6 +43,8 @@ std::vector<Run *> Answer::runs() {
   if (auto *sets = std::get_if<TerminalSets>(&evidence))
     for (TerminalSetReport &set : sets->listed)
       all.push_back(&set.run);
+  if (auto *proof = std::get_if<ContractReport>(&evidence); proof && proof->run)
+    all.push_back(&*proof->run);
   return all;
 }
 

@@ -407,6 +407,8 @@ CheckKind Checker::kindOf(const Question &question) const {
     return CheckKind::Simulation;
   case Goal::Kind::Interface:
     return CheckKind::Interface;
+  case Goal::Kind::Contract:
+    return CheckKind::Contract;
   case Goal::Kind::Reaches:
     return CheckKind::Reachability;
   case Goal::Kind::ErrorFree:
@@ -432,6 +434,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     results.back().method = name;
     return;
   }
+  if (kind == CheckKind::Contract)
+    return checkContract(question, definition);
   if (kind == CheckKind::Stuck)
     return checkStuck(question, definition);
   if (kind == CheckKind::Refinement)
@@ -459,6 +463,7 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
   CheckKind kind = kindOf(question);
   const Engine *engine = kind == CheckKind::Interface ? nullptr : question.method.engine;
   Task task = taskFor(question, SafetyAim());
+  task.engines = options.engines.get();
   Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
   if (finding.errorIsA<InternalError>())
     return addUnknown(question, kind, "", toString(finding.takeError()));
@@ -476,8 +481,28 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
   Answer result =
       proof ? answerFrom(std::move(*proof), question.system, question.property)
             : answerFrom(std::get<InterfaceEvidence>(std::move(finding->found)), question.system, question.property);
+  if (result.contracts())
+    result.kind = kind;
   result.answeredBy = finding->engine;
   add(question, std::move(result));
+}
+
+void Checker::checkContract(Question question, std::optional<DefinitionRef> definition) {
+  question.method = options.engines->findMethod(ContractsMethod).value_or(Method());
+  if (question.method.engine)
+    checkFromSource(question, definition);
+  else
+    addUnknown(question, CheckKind::Contract, "", "there is no engine for contracts");
+  for (Answer &result : results) {
+    result.kind = CheckKind::Contract;
+    result.property = question.property.substr(ContractPrefix.size());
+    if (const ContractReport *report = result.contracts()) {
+      result.statistics = report->premises.front().statistics;
+      result.searched = true;
+      result.method = report->premises.front().engine;
+      result.evidence = {};
+    }
+  }
 }
 
 void Checker::fallBack(Question question, std::optional<DefinitionRef> definition, std::string why) {

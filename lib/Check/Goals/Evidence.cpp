@@ -41,6 +41,8 @@ Answer answerFrom(RuleEvidence evidence, StringRef system, StringRef property) {
   answer.equivalenceQueries = evidence.equivalenceQueries;
   answer.satVariables = evidence.satVariables;
   answer.satClauses = evidence.satClauses;
+  if (evidence.contracts)
+    answer.evidence = std::move(*evidence.contracts);
   return answer;
 }
 

@@ -25,7 +25,7 @@ Question::Question(const CheckOptions &options, const Goal &source)
 }
 
 StringRef systemOf(const Goal &goal) {
-  if (goal.kind == Goal::Kind::Interface || goal.kind == Goal::Kind::Simulates)
+  if (goal.kind == Goal::Kind::Interface || goal.kind == Goal::Kind::Simulates || goal.kind == Goal::Kind::Contract)
     return {};
   return goal.kind == Goal::Kind::Repair ? goal.system.text : goal.subject.text;
 }

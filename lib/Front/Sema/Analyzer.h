@@ -202,6 +202,17 @@ private:
   void checkConditionsOf(const Goal &goal);
   void refuseConditionsIn(const Name &name, llvm::StringRef what);
 
+  // ResolveContracts.cpp
+  /// Gives the goal its contract and its name. Returns false after an error.
+  bool defineContract(const ast::GoalDefinition &definition, Goal &goal);
+  std::vector<ContractModel::Clause> resolveClauses(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses);
+  /// How many parameters a process, component, composite or formula has, and where it is named.
+  std::pair<size_t, llvm::SMRange> parametersOf(llvm::StringRef name) const;
+  /// Elaborates the components that the definition has with the contract's own arguments.
+  void instantiate(const ContractModel &contract);
+  /// Drops what SemaOptions::isolated says to ignore.
+  void isolate(std::vector<const ast::Definition *> &definitions);
+
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
   void reportUndefinedProcess(const ast::Identifier &name);

@@ -286,6 +286,9 @@ void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
 }
 
 void Analyzer::checkConditionsOf(const Goal &goal) {
+  if (const ContractModel *contract = goal.contract.get())
+    for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
+      refuseConditionsIn(clause.name, "a contract");
   const AssertionModel *formula = model->findAssertion(goal.property.text);
   const Name &name = goal.kind == Goal::Kind::Repair ? goal.system : goal.subject;
   if (!formula || formula->constraint || goal.kind == Goal::Kind::Interface)

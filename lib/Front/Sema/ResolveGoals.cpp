@@ -114,6 +114,9 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   case ast::GoalDefinition::GoalKind::ErrorFree:
   case ast::GoalDefinition::GoalKind::StuckFree:
     break;
+  case ast::GoalDefinition::GoalKind::Contract:
+    good = good && defineContract(definition, goal);
+    break;
   case ast::GoalDefinition::GoalKind::Reaches:
     good &= defineTarget(definition, goal);
     break;
@@ -130,7 +133,7 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
     good &= checkPropertyName(definition.property);
     break;
   }
-  if (good && bindGoal(definition, goal))
+  if (good && (goal.contract || bindGoal(definition, goal)))
     model->goals.push_back(std::move(goal));
 }
 

@@ -34,6 +34,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
         model->library.insert(definition->name.name);
     }
   }
+  isolate(definitions);
   // MTSA evaluates a process when it has read the whole file.
   if (any_of(definitions, IsaPred<ast::SpecDefinition>))
     std::stable_partition(definitions.begin(), definitions.end(), isValue);
@@ -290,7 +291,7 @@ std::optional<Value> Analyzer::overrideValue(StringRef name, SMRange where) {
 
 void Analyzer::checkOverrides() {
   for (const auto &[name, value] : options.overrides) {
-    if (usedOverrides.contains(name))
+    if (usedOverrides.contains(name) || !options.isolated.empty())
       continue;
     SmallVector<StringRef, 16> candidates;
     for (const auto &entry : constants)

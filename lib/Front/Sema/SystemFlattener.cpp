@@ -33,6 +33,7 @@ std::string sourceName(StringRef label) {
 bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> arguments) {
   system.name = instanceName(definition.name.text, arguments, *model.labels);
   system.range = definition.name.range;
+  system.isAlone |= model.isolated.contains(definition.name.text);
   if (!composite(definition, arguments))
     return false;
   system.ownScope = definition.hiding ? system.scopes : 0;
@@ -108,6 +109,38 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
   return system;
 }
 
+std::optional<SystemModel> flattenAlone(StringRef name, ArrayRef<Value> arguments, const Model &model,
+                                        Evaluator &evaluator, const FlatteningOptions &options) {
+  SystemModel system;
+  system.isAlone = true;
+  SystemFlattener flattener(model, evaluator, system, options);
+  DefinitionRef definition = *model.findDefinition(name);
+  if (definition.kind == DefinitionKind::Composite && !options.staysWhole(model.composites[definition.index]))
+    return flattener.run(model.composites[definition.index], arguments) ? std::optional(system) : std::nullopt;
+  if (definition.kind == DefinitionKind::Component)
+    flattener.run(*model.findComponent(name, arguments));
+  else
+    system.leaves.emplace_back().kind = definition.kind;
+  system.leaves.front().name = system.leaves.front().definition = name;
+  system.leaves.front().arguments = arguments;
+  system.name = instanceName(name, arguments, *model.labels);
+  return system;
+}
+
+bool haveBothEnds(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model) {
+  auto isUsed = [&](uint32_t end, std::vector<uint32_t> ComponentModel::*used) {
+    std::vector<LabelId> names = labelsInSystem(model.channels[end].label, buffer, *model.labels);
+    for (const SystemLeaf &leaf : leaves)
+      for (uint32_t number : leaf.component ? ArrayRef(leaf.component->*used) : ArrayRef<uint32_t>())
+        for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
+          if (is_contained(names, name))
+            return true;
+    return false;
+  };
+  return isUsed(buffer.component->reads.front(), &ComponentModel::writes) &&
+         isUsed(buffer.component->writes.front(), &ComponentModel::reads);
+}
+
 SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
   SystemLeaf &leaf = system.leaves.emplace_back();
   leaf.range = range;
@@ -178,8 +211,7 @@ void SystemFlattener::addBuffers() {
       for (uint32_t number : user.component ? ArrayRef(user.component->*used) : ArrayRef<uint32_t>()) {
         const ComponentModel *buffer = model.channels[number].buffer.get();
         system.isFlat |= buffer || model.channels[number].isOperation();
-        if (!buffer || (system.isAlone && !(binary_search(user.component->reads, buffer->writes.front()) &&
-                                            binary_search(user.component->writes, buffer->reads.front()))))
+        if (!buffer)
           continue;
         LabelId input = model.channels[buffer->reads.front()].label;
         for (SystemLeaf &leaf : unshared(user, input)) {
@@ -198,7 +230,8 @@ void SystemFlattener::addBuffers() {
           leaf.component = buffer;
           leaf.definition = buffer->declaredName;
           leaf.arguments.clear();
-          buffers.push_back(std::move(leaf));
+          if (!system.isAlone || haveBothEnds(system.leaves, leaf, model))
+            buffers.push_back(std::move(leaf));
         }
       }
   append_range(system.leaves, buffers);
@@ -261,7 +294,9 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   if (good && analyzer && arguments.empty() && !around.empty())
     analyzer->seenInside.insert(&definition);
   if (good && !around.empty())
-    apply(first, {.kind = LabelOperation::Kind::Enclose, .instance = instance});
+    apply(first, {.kind = LabelOperation::Kind::Enclose,
+                  .instance = instance,
+                  .environment = {env.begin(), env.begin() + definition.parameters.size()}});
   return good;
 }
 

@@ -156,6 +156,8 @@ static GoalDefinition::GoalKind goalKindOf(size_t word) {
   switch (word) {
   case TokenType::Interface:
     return GoalKind::Interface;
+  case TokenType::Contract:
+    return GoalKind::Contract;
   case TokenType::Repair:
     return GoalKind::Repair;
   case TokenType::Satisfies:
@@ -187,6 +189,14 @@ void AstBuilder::reachTarget(P::ReachTargetContext *rule, GoalDefinition &goal) 
   }
 }
 
+llvm::ArrayRef<GoalDefinition::Clause> AstBuilder::contractClauses(const std::vector<P::ClauseContext *> &rules) {
+  std::vector<GoalDefinition::Clause> clauses;
+  clauses.reserve(rules.size());
+  for (P::ClauseContext *rule : rules)
+    clauses.push_back({identifier(rule->name), arguments(rule->args)});
+  return context.copy(clauses);
+}
+
 Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   auto *definition = context.create<GoalDefinition>(
       range(rule), goalKindOf(token(rule->relation ? rule->relation : rule->start).type));
@@ -199,6 +209,9 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
           .note("write `fair weak` for fairness to threads, `fair on` for fair choice, or `fair off` for none");
   }
   definition->subject = identifier(rule->subject);
+  definition->parameters = parameters(rule->params);
+  definition->assumptions = contractClauses(rule->assumptions);
+  definition->guarantees = contractClauses(rule->guarantees);
   if (rule->system)
     definition->system = identifier(rule->system);
   if (rule->property)

@@ -369,6 +369,22 @@ bool SyntaxErrorReporter::missingEquals() {
   return true;
 }
 
+bool SyntaxErrorReporter::contractSlips() {
+  if (type(first) != T::Contract || !within({P::RuleGoalDefinition, P::RuleClause}) || wants(T::Holds))
+    return false;
+  bool hasGuarantees = false;
+  for (size_t i = first; i < at; ++i)
+    hasGuarantees |= type(i) == T::Guarantees;
+  bool wantsName = is(at - 1, {T::Assumes, T::Guarantees, T::Comma});
+  std::string missing = at == first + 1 ? "the name of a definition"
+                        : wantsName     ? "the name of a property or formula"
+                        : hasGuarantees ? "`,` or `;`"
+                                        : "`guarantees`";
+  error(at, "expected " + missing + " after " + quoted(at - 1) + ", found " + quoted(at))
+      .note("a contract is written `contract M assumes A, B guarantees G, H;`, and `assumes` is optional");
+  return true;
+}
+
 bool SyntaxErrorReporter::goal() {
   if (!within({P::RuleGoalDefinition, P::RuleMethod}))
     return false;

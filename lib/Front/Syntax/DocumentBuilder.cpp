@@ -294,8 +294,35 @@ void DocumentBuilder::method(StringRef spelling) {
   }
 }
 
+void DocumentBuilder::contract(const GoalDefinition &contract) {
+  auto group = out.group();
+  header("contract", contract.subject);
+  parameters(contract.parameters);
+  auto indent = out.indent(2);
+  auto clauses = [&](StringRef keyword, ArrayRef<GoalDefinition::Clause> items) {
+    out.line({.flatSpace = true, .sticky = true});
+    word(keyword);
+    auto align = out.align();
+    auto own = out.group();
+    for (const GoalDefinition::Clause &clause : items) {
+      if (&clause != items.begin()) {
+        out.terminator(",");
+        out.fill();
+      }
+      out.text(clause.name.name);
+      arguments(clause.arguments, !clause.arguments.empty());
+    }
+  };
+  if (!contract.assumptions.empty())
+    clauses("assumes", contract.assumptions);
+  clauses("guarantees", contract.guarantees);
+}
+
 void DocumentBuilder::goal(const GoalDefinition &goal) {
   switch (goal.goal) {
+  case GoalDefinition::GoalKind::Contract:
+    contract(goal);
+    break;
   case GoalDefinition::GoalKind::DeadlockFree:
   case GoalDefinition::GoalKind::ErrorFree:
   case GoalDefinition::GoalKind::StuckFree:

@@ -95,6 +95,7 @@ private:
   void spec(const ast::SpecDefinition &spec);
   void specUse(const ast::SpecUse &use);
   void goal(const ast::GoalDefinition &goal);
+  void contract(const ast::GoalDefinition &contract);
   void method(llvm::StringRef spelling);
 
   void word(llvm::StringRef keyword);

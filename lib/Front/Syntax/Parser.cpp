@@ -59,7 +59,8 @@ private:
       size_t end = i + 1;
       while (isWord(tokens.at(end).type))
         ++end;
-      if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.spelling(tokens.at(i + 2)) != "reaches")
+      if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.spelling(tokens.at(i + 2)) != "reaches" &&
+          tokens.spelling(tokens.at(i)) != "contract")
         continue;
       tokens.seek(i);
       tokens.markGoalWords();

@@ -29,12 +29,29 @@ static bool isUpperType(size_t type) {
          type == TokenType::WeakUntil;
 }
 
+/// `contract` may also be the action with which a menu or a formula ends, or the left side of an until.
+static bool isContractStart(const TokenBuffer &tokens, size_t i) {
+  if (tokens.spelling(tokens.at(i)) != "contract")
+    return false;
+  size_t name = tokens.at(i + 1).type;
+  if (name != TokenType::Lower && !isUpperType(name))
+    return false;
+  size_t next = tokens.behindParentheses(i + 2), type = tokens.at(next).type;
+  if (llvm::is_contained({"assumes", "guarantees"}, tokens.spelling(tokens.at(next))))
+    return name == TokenType::Upper || (isUpperType(tokens.at(next + 1).type) && !isHeader(tokens, next + 1));
+  return name == TokenType::Upper &&
+         (type == TokenType::Semicolon || (type == TokenType::Lower && isUpperType(tokens.at(next + 1).type)));
+}
+
 bool isGoalStart(const TokenBuffer &tokens, size_t i) {
   size_t type = tokens.at(i).type;
-  if (type == TokenType::Check || type == TokenType::Repair || type == TokenType::Interface)
+  if (type == TokenType::Check || type == TokenType::Repair || type == TokenType::Interface ||
+      type == TokenType::Contract)
     return true;
   if (type != TokenType::Lower)
     return false;
+  if (isContractStart(tokens, i))
+    return true;
   llvm::StringRef word = tokens.spelling(tokens.at(i));
   const SourceToken &next = tokens.at(i + 1);
   if ((word != "check" && word != "repair" && word != "interface") ||
@@ -102,9 +119,11 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Check:
   case TokenType::Repair:
   case TokenType::Interface:
+  case TokenType::Contract:
     return isGoalStart(tokens, i);
   default:
-    return !isInHeader && before != TokenType::LeftParen && before != TokenType::BarBar && isHeader(tokens, i);
+    return !isInHeader && before != TokenType::LeftParen && before != TokenType::BarBar && isHeader(tokens, i) &&
+           (i == 0 || !isContractStart(tokens, i - 1));
   }
 }
 
@@ -142,7 +161,7 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   mended = false;
 
   // The order matters: what is certain comes first.
-  bool known = specSlips() || conditionSlips() || misspeltComparison() || component();
+  bool known = contractSlips() || specSlips() || conditionSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||

@@ -80,6 +80,7 @@ private:
   bool missingEquals();
   bool header();
   bool goal();
+  bool contractSlips();
   // ProcessSlips.cpp
   bool prefixWithoutParentheses();
   bool choice();

@@ -176,8 +176,19 @@ size_t TokenBuffer::behindTarget(size_t i) const {
   return i;
 }
 
+size_t TokenBuffer::behindParentheses(size_t i) const {
+  for (int depth = 0; i < last() && at(i).type != TokenType::Semicolon; ++i) {
+    if (depth == 0 && at(i).type != TokenType::LeftParen)
+      break;
+    depth += (at(i).type == TokenType::LeftParen) - (at(i).type == TokenType::RightParen);
+  }
+  return i;
+}
+
 void TokenBuffer::markGoalWords() {
   for (size_t i = position; i < tokens.size(); ++i) {
+    if (tokens[position]->type == TokenType::Contract)
+      i = behindParentheses(i);
     if (i > position && tokens[i - 1]->type == TokenType::Reaches)
       i = behindTarget(i);
     size_t type = tokens[i]->type, before = i > position ? tokens[i - 1]->type : 0;
@@ -197,6 +208,9 @@ void TokenBuffer::markGoalWords() {
                           .Case("refines", TokenType::Refines)
                           .Case("simulates", TokenType::Simulates)
                           .Case("interface", TokenType::Interface)
+                          .Case("contract", TokenType::Contract)
+                          .Case("assumes", TokenType::Assumes)
+                          .Case("guarantees", TokenType::Guarantees)
                           .Case("for", TokenType::For)
                           .Case("repair", TokenType::Repair)
                           .Case("in", TokenType::In)

@@ -76,6 +76,8 @@ public:
 
   /// Gives the words of a goal that starts at the current token their types, up to its semicolon.
   void markGoalWords();
+  /// The token behind the parentheses that open at token `i`, or `i` if none do. They end at a semicolon at the latest.
+  size_t behindParentheses(size_t i) const;
 
   /// Puts a mark of the grammar before token `i`. It has the place of that token, so that messages can name it.
   void insertMark(size_t i, size_t type);

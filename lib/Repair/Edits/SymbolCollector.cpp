@@ -412,6 +412,11 @@ void SymbolCollector::visitSpec(const ast::SpecDefinition &definition) {
 void SymbolCollector::visitGoal(const ast::GoalDefinition &definition) {
   useFirst(definition.subject, {&processes, &composites});
   useFirst(definition.system, {&processes, &composites});
+  parameters(definition.parameters);
+  for (const auto &clause : concat<const ast::GoalDefinition::Clause>(definition.assumptions, definition.guarantees)) {
+    useFirst(clause.name, {&processes, &composites, &formulas});
+    expressions(clause.arguments);
+  }
   useFirst(definition.property, {&processes, &composites, &formulas, &progress});
   visit(definition.condition);
   const auto *name = dyn_cast_or_null<ast::NameFormula>(definition.target);

@@ -136,7 +136,8 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
                                          "operation", "given",    "shared",  "invariant"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
-  bool isGoalWord = token.text == "check" || token.text == "repair" || token.text == "interface";
+  bool isGoalWord =
+      token.text == "check" || token.text == "repair" || token.text == "interface" || token.text == "contract";
   return (isGoalWord || token.text == "shared" || token.text == "invariant") &&
          (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
 }
@@ -267,8 +268,8 @@ bool Completer::locate() {
     // These definitions do not end with a full stop, so there it is the dot of a name.
     bool isInName = last == "." && is_contained({"invariant", "fluent", "check"}, first);
     // A goal goes on until its semicolon, even if the next definition stands ready behind the cursor.
-    bool isInGoal = last != ";" && is_contained({"check", "repair", "interface"}, first) && *behind < tokens.size() &&
-                    tokens[*behind].text.begin() > document.text().data() + cursor;
+    bool isInGoal = last != ";" && is_contained({"check", "repair", "interface", "contract"}, first) &&
+                    *behind < tokens.size() && tokens[*behind].text.begin() > document.text().data() + cursor;
     if (isInName || isInGoal)
       next = own;
   }
@@ -337,7 +338,7 @@ Place Completer::placeFromTokens() const {
   auto count = [&](StringRef text) { return std::ranges::count(value, text, &TextToken::text); };
   if ((first == "fluent" || first == "check") && count("[") > count("]"))
     return value[1].text == "[" ? Place::Condition : Place::Values;
-  if (first == "check" || first == "repair" || first == "interface")
+  if (first == "check" || first == "repair" || first == "interface" || first == "contract")
     return Place::Goal;
   std::vector<StringRef> open = bracketsOpenAfter(before);
   bool isComposite =
@@ -377,9 +378,10 @@ bool Completer::mustNameFollow(Place place) const {
   // In a target, the words of goals are actions like any other.
   if (place != Place::Goal || (previous && is_contained({"reaches", ".", "{", ","}, previous->text)))
     return false;
-  return goalKindNamed(word(0)) || is_contained({"check", "repair", "interface", "satisfies", "refines", "simulates",
-                                                 "in", "for", "using", "expect", "fair"},
-                                                word(0));
+  return goalKindNamed(word(0)) ||
+         is_contained({"check", "repair", "interface", "satisfies", "refines", "simulates", "in", "for", "using",
+                       "expect", "fair", "contract", "assumes", "guarantees"},
+                      word(0));
 }
 
 //===----------------------------------------------------------------------===//
@@ -414,7 +416,8 @@ void Completer::offerDefinitions() {
                             "observer P = …",
                             "check S satisfies P;",
                             "repair M in S for P;",
-                            "interface M for P;"})
+                            "interface M for P;",
+                            "contract M assumes A guarantees G;"})
     add(example.split(' ').first, 14, example, '1');
 }
 
@@ -435,8 +438,8 @@ void Completer::offerGoal() {
   }
   if (last == "fair")
     return addWords({"weak", "on", "off"});
-  if (last == "check" || last == "repair" || last == "interface" || goalKindNamed(last) || last == "in" ||
-      last == "refines" || last == "simulates") {
+  if (last == "check" || last == "repair" || last == "interface" || last == "contract" || goalKindNamed(last) ||
+      last == "in" || last == "refines" || last == "simulates") {
     if (last == "check")
       addWords({"deadlockfree", "errorfree", "stuckfree"});
     return systems();
@@ -453,6 +456,10 @@ void Completer::offerGoal() {
   }
   if (last == "expect")
     return addWords({"holds", "violated", "vacuous"});
+  if (first == "contract" && is_contained({"assumes", "guarantees", ","}, last))
+    return addKinds({SymbolKind::Property, SymbolKind::Assertion});
+  if (first == "contract")
+    return addWords({"assumes", "guarantees", "expect"});
   if (first == "check" && before.size() == 2)
     return addWords({"satisfies", "reaches", "refines", "simulates"});
   if (first == "repair" && before.size() == 2)

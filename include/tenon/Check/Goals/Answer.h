@@ -8,6 +8,7 @@
 #define TENON_CHECK_GOALS_ANSWER_H
 
 #include "tenon/Check/Runs/Run.h"
+#include "tenon/Front/Sema/Value.h"
 
 #include <optional>
 #include <string>
@@ -35,7 +36,8 @@ enum class CheckKind {
   Compatibility,
   Reachability,
   Stuck,
-  Invariant
+  Invariant,
+  Contract
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.
@@ -158,6 +160,29 @@ struct InvariantReport {
   std::vector<std::string> lines;
 };
 
+/// A proof by contracts, or how far it has got (Contracts/ContractEngine.h).
+struct ContractReport {
+  /// Some equal copies keep a contract. The last premise has no copies, and says that the guarantees are enough.
+  struct Premise {
+    std::string subject; ///< The definition with its arguments, or else the system.
+    std::vector<std::string> copies, assumptions, guarantees;
+    Verdict verdict = Verdict::Unknown;
+    SearchStatistics statistics;
+    std::string engine;
+    uint32_t goal = 0; ///< The place of the contract among the goals of the model.
+    std::vector<Value> arguments;
+  };
+  /// A copy assumes something about actions in which another part takes part.
+  struct Reliance {
+    std::string part, assumption, on;
+  };
+  std::vector<Premise> premises;
+  std::vector<Reliance> reliances;
+  std::optional<Run> run;            ///< It breaks the last of the premises.
+  std::optional<bool> isReal;        ///< Whether the whole system can do that run, if this has been decided.
+  std::vector<std::string> refusing; ///< The copies that cannot do their part in it.
+};
+
 /// How far an engine got that did not decide.
 struct Attempt {
   std::string engine;
@@ -181,7 +206,9 @@ struct Answer {
   std::optional<Run> counterexample;           ///< Where Reachability holds, this is the run that gets there.
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
-  std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport> evidence;
+  std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
+               ContractReport>
+      evidence;
   std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
   std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
   std::vector<Attempt> attempts;              ///< For Unknown.
@@ -209,6 +236,7 @@ struct Answer {
   const InterfaceReport *interface() const { return std::get_if<InterfaceReport>(&evidence); }
   const RepairReport *repair() const { return std::get_if<RepairReport>(&evidence); }
   const ControlReport *control() const { return std::get_if<ControlReport>(&evidence); }
+  const ContractReport *contracts() const { return std::get_if<ContractReport>(&evidence); }
   llvm::ArrayRef<TerminalSetReport> terminalSets() const {
     const auto *sets = std::get_if<TerminalSets>(&evidence);
     return sets ? llvm::ArrayRef(sets->listed) : llvm::ArrayRef<TerminalSetReport>();

@@ -46,6 +46,7 @@ private:
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers by an engine that lowers what it needs by itself.
   void checkFromSource(const Question &question, std::optional<DefinitionRef> definition);
+  void checkContract(Question question, std::optional<DefinitionRef> definition);
   /// Leaves a question to `auto`, and tells why.
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);

@@ -37,6 +37,7 @@ struct RuleEvidence : Claim {
   std::optional<std::vector<ActionTree>> tree;
   std::vector<AssumptionReport> assumptions;
   std::optional<uint64_t> iterations, membershipQueries, equivalenceQueries, satVariables, satClauses;
+  std::optional<ContractReport> contracts;
 };
 
 /// The interface of a component, or the judgment on one that was given.

@@ -22,6 +22,9 @@ struct Meaning {
   ConstraintReading reading = ConstraintReading::Urgent;
 };
 
+/// The name of the engine that proves goals by contracts, and that also checks each contract by itself.
+constexpr llvm::StringLiteral ContractsMethod = "contracts";
+
 /// Who is to answer. The default is `auto`, which follows the schedule of the table.
 struct Method {
   const Engine *engine = nullptr;
@@ -56,8 +59,10 @@ struct Question {
   /// What a goal asks, by the method that it names if the table has it. The goal has to outlive the question.
   Question(const CheckOptions &options, const Goal &source);
 
-  /// Interfaces and simulations are about open components.
-  bool isAboutClosedSystem() const { return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates; }
+  /// Interfaces, simulations and contracts are about open components.
+  bool isAboutClosedSystem() const {
+    return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates && aim != Goal::Kind::Contract;
+  }
   llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
   /// The observer that the property names, bound to the system, if Sema has done that already.
   std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }
@@ -74,7 +79,7 @@ struct Question {
   std::vector<std::vector<std::string>> sides;
 };
 
-/// The closed system that a goal is about; empty for interfaces and simulations, which are about open components.
+/// The closed system that a goal is about; empty for interfaces, simulations and contracts.
 llvm::StringRef systemOf(const Goal &goal);
 
 /// The kind of goal that `deadlockfree`, `errorfree` or `stuckfree` stands for, where a property could be named.

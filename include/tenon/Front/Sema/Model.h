@@ -389,8 +389,36 @@ struct Menu {
 // Goals
 //===----------------------------------------------------------------------===//
 
+/// `contract M(I=1) assumes A(I) guarantees G(I+1);`
+struct ContractModel {
+  /// A property or safety formula.
+  struct Clause {
+    Name name;
+    llvm::ArrayRef<const Expression *> arguments; ///< Empty: the defaults.
+  };
+  Name definition;
+  std::vector<ParameterModel> parameters; ///< Slots 0, 1, …. There are none, or as many as the definition has.
+  Slot slotCount = 0;
+  std::vector<Clause> assumptions, guarantees;
+};
+
+/// The `property` of the goal that a contract is has this in front of its guarantees, so that no definition has its
+/// name.
+constexpr llvm::StringLiteral ContractPrefix = "contract ";
+
 struct Goal {
-  enum class Kind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair, Reaches, ErrorFree, StuckFree };
+  enum class Kind {
+    Satisfies,
+    DeadlockFree,
+    Refines,
+    Simulates,
+    Interface,
+    Repair,
+    Reaches,
+    ErrorFree,
+    StuckFree,
+    Contract
+  };
   enum class Fairness { Default, On, Off, Weak };
   enum class Expectation { None, Holds, Violated, Vacuous };
   Kind kind = Kind::DeadlockFree;
@@ -403,6 +431,7 @@ struct Goal {
   Fairness fairness = Fairness::Default;
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;
+  std::shared_ptr<const ContractModel> contract; ///< It is null for the other kinds.
 };
 
 /// A definition that denotes an LTS, in textual order.
@@ -439,8 +468,9 @@ public:
   std::vector<SpecModel> specs;
   std::vector<Goal> goals;
   std::vector<DefinitionRef> definitions;
-  llvm::StringSet<> given;   ///< The names of definitions that repairs leave alone.
-  llvm::StringSet<> library; ///< Those of them that come from the library.
+  llvm::StringSet<> given;    ///< The names of definitions that repairs leave alone.
+  llvm::StringSet<> library;  ///< Those of them that come from the library.
+  llvm::StringSet<> isolated; ///< See SemaOptions::isolated.
   // Components with data (ComponentModel.h, SystemModel.h).
   std::vector<ChannelModel> channels;
   /// The instances that the file uses; the first of a name has the default parameters. (DefinitionKind::Component)

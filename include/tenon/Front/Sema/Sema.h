@@ -37,6 +37,9 @@ struct SemaOptions {
   NamedValues *values = nullptr;
   /// If set, this is the label table of another version of the model, so that both number their labels alike.
   std::shared_ptr<LabelTable> labels;
+  /// If there are any, the model is read only for these composites, so that a part can be looked at without its system.
+  /// They are open, as a component by itself is. Other goals, invariants and the composites in `leftOut` are ignored.
+  llvm::StringSet<> isolated = {}, leftOut = {};
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

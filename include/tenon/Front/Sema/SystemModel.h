@@ -46,8 +46,8 @@ struct LabelOperation {
   const CompositeModel *composite = nullptr;
   std::string instance = {};                ///< For Enclose: the composite with its arguments, `P(1)`.
   const CompositeBodyModel *body = nullptr; ///< For Relabel.
-  std::vector<Value> environment = {};
-  bool isRepeated = false; ///< It stands in a `forall`.
+  std::vector<Value> environment = {};      ///< For Enclose, it has the values of the parameters.
+  bool isRepeated = false;                  ///< It stands in a `forall`.
 };
 
 struct SystemLeaf {
@@ -78,7 +78,7 @@ struct SystemModel {
   llvm::SMRange range = {};            ///< Of its name in the definition.
   std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
 
-  bool isAlone = false;   ///< It is a component by itself, whose operations the environment calls.
+  bool isAlone = false;   ///< It is a definition by itself, whose operations the environment calls.
   bool isPending = false; ///< It has not been taken apart yet; see Model::systems.
   bool isFlat = false;    ///< It has operations or buffers.
   uint32_t scopes = 0;    ///< How many uses of composites hide something.
@@ -118,6 +118,14 @@ std::optional<SystemModel> flatten(const CompositeModel *composite, llvm::ArrayR
 /// part in which action, and not how the system behaves. Nothing after an error, which goes to the evaluator's
 /// diagnostics.
 std::optional<SystemModel> flattenToProcesses(llvm::StringRef name, const Model &model, Evaluator &evaluator);
+
+/// A definition by itself, as its contract sees it. It has only the buffers that it both writes and reads. A composite
+/// that `staysWhole` is one leaf. Its components must have been elaborated with these arguments. Errors are as above.
+std::optional<SystemModel> flattenAlone(llvm::StringRef name, llvm::ArrayRef<Value> arguments, const Model &model,
+                                        Evaluator &evaluator, const FlatteningOptions &options);
+
+/// Whether the leaves write to and read from the buffer, under one of the names that it has in their system.
+bool haveBothEnds(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);
 
 /// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
 /// and LabelOperation::scope.

@@ -280,10 +280,22 @@ public:
 ///   check deadlockfree S;   check errorfree S [using METHOD];   check stuckfree S [using METHOD];
 ///   check P refines Q;      check Q simulates P;
 ///   interface M for P;      repair M in S for P [using METHOD];
+///   contract M[(I=1)] [assumes A, B(I)] guarantees G, H(I+1);
 /// each with an optional `expect holds`, `expect violated` or `expect vacuous` before the semicolon.
 class GoalDefinition : public Definition {
 public:
-  enum class GoalKind { Satisfies, DeadlockFree, Refines, Simulates, Interface, Repair, Reaches, ErrorFree, StuckFree };
+  enum class GoalKind {
+    Satisfies,
+    DeadlockFree,
+    Refines,
+    Simulates,
+    Interface,
+    Repair,
+    Reaches,
+    ErrorFree,
+    StuckFree,
+    Contract
+  };
   enum class Expectation { None, Holds, Violated, Vacuous };
   GoalDefinition(llvm::SMRange range, GoalKind goal) : Definition(Kind::Goal, range, Identifier()), goal(goal) {}
   GoalKind goal;
@@ -296,6 +308,13 @@ public:
   const FormulaNode *target = nullptr;
   const Expr *condition = nullptr;
   Expectation expectation = Expectation::None;
+  /// A property or formula that a contract lists.
+  struct Clause {
+    Identifier name;
+    llvm::ArrayRef<const Expr *> arguments;
+  };
+  llvm::ArrayRef<Parameter> parameters; ///< Only a contract has these three.
+  llvm::ArrayRef<Clause> assumptions, guarantees;
   static bool classof(const Definition *d) { return d->kind() == Kind::Goal; }
 };
 
