@@ -572,7 +572,9 @@ static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRe
   std::string why;
   for (StringRef target : {StringRef(), system}) {
     std::vector<Answer> results = workspace.check(target);
-    erase_if(results, [&](const Answer &result) { return result.system != system; });
+    // The run of a contract also has steps of the environment.
+    erase_if(results,
+             [&](const Answer &result) { return result.system != system || result.kind == CheckKind::Contract; });
     for (const Answer &result : results)
       if (why.empty() && result.verdict == Verdict::Unknown)
         why = "no violation of " + system.str() + " was found, but a check is undecided: " + result.reason;

@@ -122,7 +122,10 @@ Error checkOutputFiles(const Options &options) {
     return error;
   if (Error error = checkReplaceable(options.emitAssumption))
     return error;
-  for (StringRef emitted : {StringRef(options.emitSource), StringRef(options.emitAssumption)})
+  if (Error error = checkReplaceable(options.emitContracts))
+    return error;
+  for (StringRef emitted :
+       {StringRef(options.emitContracts), StringRef(options.emitSource), StringRef(options.emitAssumption)})
     if (Error error = emitted.empty() ? Error::success() : checkWritable(emitted))
       return error;
   return Error::success();
@@ -136,6 +139,9 @@ static bool checkOutput(const Options &options) {
     return usageError("--emit-source names the file that the report goes to; -o gives the report another one");
   if (!options.emitSource.empty() && isSameFile(options.emitSource, options.emitAssumption))
     return usageError("--emit-source and --emit-assumption name the same file");
+  if (!options.emitContracts.empty() && options.emitContracts != "-" &&
+      (isSameFile(options.emitContracts, options.output) || isSameFile(options.emitContracts, options.emitAssumption)))
+    return usageError("--emit-contracts names the same file as -o or --emit-assumption");
   if (!options.junit.empty() && isSameFile(options.junit, options.output))
     return usageError("--junit names the file that the report goes to; -o gives the report another one");
   if (options.command == Command::Test) // It finds its files first.

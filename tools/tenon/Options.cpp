@@ -354,6 +354,8 @@ cl::opt<std::string> assumptionFile(
 cl::opt<std::string> emitSource("emit-source",
                                 cl::desc("Also write the repaired source to this file, which may be the input itself"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string> emitContracts("emit-contracts", cl::desc("Write contracts that prove the property to this file"),
+                                   cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions of the proof to this file"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
                                     cl::cat(category));
@@ -631,6 +633,7 @@ static void readProofOptions(Options &options) {
       options.arguments[i] = canonicalName(options.arguments[i]);
   options.assumptionFile = assumptionFile;
   options.emitAssumption = emitAssumption;
+  options.emitContracts = emitContracts;
   options.given = given;
   rules.learning = {learner, alphabetRefinement == OnOff::On};
   rules.encoding = encoding;

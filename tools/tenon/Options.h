@@ -85,7 +85,7 @@ struct Options {
   bool hasNoNames = false; ///< Repair: a name was given that is empty.
 
   std::string property;
-  std::string assumptionFile, emitAssumption;
+  std::string assumptionFile, emitAssumption, emitContracts;
 
   std::optional<EmitFormat> emit;
   LabelStyle labelStyle = LabelStyle::Plain;

@@ -295,7 +295,8 @@ ExitCode conclude(const Session &session, const FileReport &report, bool asSourc
 ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Error()> report,
                         function_ref<Error()> files) {
   // JSON tells of a file that could not be written, so it comes last, unless something follows it on standard output.
-  bool isReportLast = session.options().json && session.options().emitAssumption != "-";
+  bool isReportLast =
+      session.options().json && session.options().emitAssumption != "-" && session.options().emitContracts != "-";
   if (Error error = isReportLast ? files() : Error::success())
     code = session.fail(std::move(error));
   if (Error error = report())

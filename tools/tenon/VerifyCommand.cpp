@@ -5,6 +5,7 @@
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Services/Workspace/ContractDrafts.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
@@ -62,6 +63,8 @@ static bool isComponent(StringRef file) {
 /// An assumption about a component with data, read beside the model.
 static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const Question &question) {
   const Options &options = session.options();
+  if (!options.emitContracts.empty())
+    return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
   ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
@@ -87,6 +90,34 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
   workspace.review(Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
   session.printDiagnostics(workspace);
   return conclude(session, {options.arguments[0], {std::move(*result)}});
+}
+
+/// Returns the source of contracts, which is empty if there are none. A result that was unknown becomes their proof.
+static Expected<std::string> contractsFor(Workspace &workspace, const Question &question, Answer &result) {
+  if (result.verdict == Verdict::Violated)
+    return "";
+  Expected<ContractDraft> draft = provedDraft(workspace, question, result);
+  if (!draft) {
+    std::string why = "no contracts were written: " + toString(draft.takeError());
+    if (result.verdict == Verdict::Holds)
+      return problem(why);
+    result.notes.push_back(why);
+    return "";
+  }
+  if (result.verdict == Verdict::Unknown) {
+    result = std::move(draft->proof);
+    result.notes.emplace_back("the proof needs the contracts that were drafted");
+  }
+  return std::move(draft->source);
+}
+
+static Error writeContracts(StringRef source, StringRef file) {
+  if (source.empty())
+    return Error::success();
+  return writeOutput(file, [&](raw_ostream &os) {
+    os << source;
+    return Error::success();
+  });
 }
 
 ExitCode runVerify(Session &session) {
@@ -121,7 +152,14 @@ ExitCode runVerify(Session &session) {
   FileReport report{options.arguments[0], workspace->ask(question)};
   if (session.printDiagnostics(*workspace) || report.results.empty())
     return ExitCode::BadInput;
+  Expected<std::string> contracts =
+      options.emitContracts.empty() ? std::string() : contractsFor(*workspace, question, report.results.front());
+  std::string failure = toString(contracts.takeError());
   auto writeFiles = [&]() -> Error {
+    if (!failure.empty())
+      return problem(failure);
+    if (Error error = writeContracts(*contracts, options.emitContracts))
+      return error;
     if (options.emitAssumption.empty() || report.results.front().assumptions.empty())
       return Error::success();
     return writeAssumptions(report.results.front(), options.emitAssumption);

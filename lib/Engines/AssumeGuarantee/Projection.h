@@ -6,6 +6,7 @@
 #include "AssumptionEncoding.h"
 
 #include "tenon/Engines/AssumeGuarantee/CircularAssumptions.h"
+#include "tenon/Engines/AssumeGuarantee/ProjectedLts.h"
 
 namespace tenon {
 
@@ -14,10 +15,6 @@ namespace tenon {
 /// of the budget.
 std::optional<Conjecture> projectedAutomaton(const Lts &side, const Alphabet &letters, uint64_t maxWork,
                                              const Budget &budget);
-
-/// The same as an LTS, for a side that may have ERROR. A word leads there if it can in the side. If the empty word can,
-/// the result is nullopt, too.
-std::optional<Lts> projectedLts(const Lts &side, const Alphabet &letters, uint64_t maxWork, const Budget &budget);
 
 /// The conjecture as an LTS over its letters.
 Lts conjectureLts(const Conjecture &conjecture, const Alphabet &own);

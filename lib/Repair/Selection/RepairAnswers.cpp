@@ -98,4 +98,13 @@ std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &low
   return verdicts;
 }
 
+void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
+  for (const Goal &written : loaded.theModel().goals)
+    if (StringRef text = spellingOf(written.range), word = "violated";
+        held.asksTheSame(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&
+        text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
+      edits.push_back(
+          {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
+}
+
 } // namespace tenon

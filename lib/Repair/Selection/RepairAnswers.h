@@ -18,6 +18,9 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
 std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowering &lowering,
                                                  const RepairSettings &settings);
 
+/// Adds the edits that turn `expect violated` into `expect holds` in the goals that ask a question.
+void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
+
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_REPAIRANSWERS_H

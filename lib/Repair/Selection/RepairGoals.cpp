@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Selection/RepairGoals.h"
 
+#include "ContractRepair.h"
 #include "Diagnosis.h"
 #include "QuestionNames.h"
 #include "RepairLog.h"
@@ -56,6 +57,8 @@ public:
     if (!answer)
       return original.failure();
     asWritten = std::move(*answer);
+    if (blamesContract(question, asWritten, original))
+      return repairByContract(original, file, question, asWritten, settings, budget);
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
     isLoopNamed =
         hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
@@ -72,7 +75,10 @@ public:
     if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
       briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
-    if (hasLoop && attempt.result.assumptions.empty() && holds(attempt) && endedBy == Budget::Limit::None) {
+    // Where there are contracts, they are the proof.
+    bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !asWritten.contracts());
+    if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && holds(attempt) &&
+        endedBy == Budget::Limit::None) {
       if (isLoopNamed || settings.needsAssumption)
         learnAssumption(attempt, budget);
       else

@@ -37,6 +37,8 @@ std::string RepairQuestion::aim() const {
 std::string RepairQuestion::statement() const {
   if (kind == Goal::Kind::DeadlockFree)
     return system + " has no deadlock";
+  if (kind == Goal::Kind::Contract)
+    return system + " keeps its " + property;
   if (kind == Goal::Kind::StuckFree)
     return system + " has no stuck thread";
   if (kind == Goal::Kind::ErrorFree ||

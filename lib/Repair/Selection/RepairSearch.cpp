@@ -202,8 +202,9 @@ private:
 
   /// Returns the repairs of a small instance that are proved at the real size, too.
   EditSearchResult searchAtSmallSize() {
-    std::optional<SmallInstance> small =
-        options.editsOtherSide ? std::nullopt : findSmallInstance(original, file, goal, settings, budget);
+    std::optional<SmallInstance> small = options.editsOtherSide || !settings.sema.isolated.empty()
+                                             ? std::nullopt
+                                             : findSmallInstance(original, file, goal, settings, budget);
     if (!small)
       return {};
     logRepair([&] { return "searching with " + small->values; });
@@ -602,15 +603,6 @@ private:
     if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
         !is_contained(revision.repair.costs, cost))
       revision.repair.costs.push_back(cost);
-  }
-
-  static void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
-    for (const Goal &written : loaded.theModel().goals)
-      if (StringRef text = spellingOf(written.range), word = "violated";
-          held.asksTheSame(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&
-          text.begin() >= loaded.text().begin() && text.end() <= loaded.text().end())
-        edits.push_back(
-            {static_cast<size_t>(text.begin() - loaded.text().begin()) + text.rfind(word), word.size(), "holds"});
   }
 
   /// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.

@@ -194,6 +194,10 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (who.isProperty)
       fixed.insert(who.leaf.definition);
   }
+  for (const Goal &goal : model.goals)
+    if (const ContractModel *contract = goal.contract.get())
+      for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
+        fixed.insert(clause.name.text);
   for (StringRef name : to_vector(fixed.keys()))
     for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
       fixed.insert(part);
@@ -218,10 +222,11 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
         isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
       words.system.push_back(definition);
     if (isa<ast::ChannelDefinition, ast::SharedDefinition>(definition) && !definition->given && named.empty() &&
-        model.findSystem(question.system) && is_contained(loaded.frontend().files().back().definitions, definition))
+        model.isolated.empty() && model.findSystem(question.system) &&
+        is_contained(loaded.frontend().files().back().definitions, definition))
       (isa<ast::ChannelDefinition>(definition) ? words.editable : words.editableData).push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
-        !is_contained(loaded.frontend().files().back().definitions, definition) ||
+        model.isolated.contains(name) || !is_contained(loaded.frontend().files().back().definitions, definition) ||
         !isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition, ast::FunctionDefinition>(
             definition))
       continue;

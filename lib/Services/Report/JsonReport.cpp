@@ -299,6 +299,34 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
   });
 }
 
+static void writeContracts(json::OStream &json, const ContractReport &report) {
+  json.attributeObject("contracts", [&] {
+    writeObjects(json, "premises", report.premises, [&](const ContractReport::Premise &premise) {
+      json.attribute("subject", utf8(premise.subject));
+      writeTexts(json, "copies", premise.copies);
+      writeTexts(json, "assumes", premise.assumptions);
+      writeTexts(json, "guarantees", premise.guarantees);
+      json.attribute("verdict", verdictName(premise.verdict));
+      json.attribute("method", premise.engine.empty() ? "direct" : premise.engine);
+      if (premise.verdict != Verdict::Unknown)
+        writeCount(json, "states", premise.statistics.manyStates, premise.statistics.states);
+    });
+    writeObjects(json, "reliances", report.reliances, [&](const ContractReport::Reliance &reliance) {
+      json.attribute("part", utf8(reliance.part));
+      json.attribute("assumes", utf8(reliance.assumption));
+      json.attribute("on", utf8(reliance.on));
+    });
+    if (!report.run)
+      return;
+    json.attributeArray("run", [&] {
+      for (const Run::Step &step : report.run->trace)
+        json.value(utf8(step.hiddenAction.empty() ? step.action : step.hiddenAction));
+    });
+    json.attribute("real", report.isReal);
+    writeTexts(json, "refused_by", report.refusing);
+  });
+}
+
 static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTree> branches) {
   writeObjects(json, key, branches, [&](const ActionTree &branch) {
     json.attribute("action", utf8(branch.action));
@@ -339,6 +367,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeBranches(json, "tree", *result.tree);
     if (!result.terminalSets().empty())
       writeTerminalSets(json, result);
+    if (result.contracts())
+      writeContracts(json, *result.contracts());
     if (result.control())
       writeControl(json, *result.control());
     if (result.interface())

@@ -82,6 +82,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   else
     for (const AssumptionReport &assumption : result.assumptions)
       parts.push_back(countOf(assumption.automaton.states, "state") + " of assumption about " + assumption.about);
+  if (result.contracts() && result.verdict == Verdict::Holds)
+    parts.push_back("by contracts, in " + countOf(result.contracts()->premises.size(), "premise"));
   if (!result.reason.empty())
     parts.push_back(result.reason);
   for (const Attempt &attempt : result.attempts)
@@ -289,6 +291,38 @@ static void writeTerminalSets(const Answer &result, PrintedRuns &printed, const 
   }
 }
 
+static std::string statementOf(const ContractReport::Premise &premise) {
+  if (premise.copies.empty())
+    return "the guarantees imply the assumptions and the goal";
+  return premise.subject + (premise.assumptions.empty() ? "" : " assumes " + join(premise.assumptions, ", ")) +
+         " guarantees " + join(premise.guarantees, ", ");
+}
+
+/// The premises of a proof, or else the run that breaks one.
+static void writeContracts(const Answer &result, const ReportOptions &options, raw_ostream &os) {
+  constexpr size_t ListedPremises = 3; // Of each contract.
+  const ContractReport &report = *result.contracts();
+  if (report.run && (!result.counterexample || options.verbose))
+    writeRun(*report.run, "the run that breaks the premise", nullptr, /*isAboutEnd=*/false, options, os);
+  if (result.verdict != Verdict::Holds || result.vacuous)
+    return;
+  std::map<uint32_t, size_t> listed;
+  size_t leftOut = 0;
+  for (const ContractReport::Premise &premise : report.premises) {
+    if (!premise.copies.empty() && ++listed[premise.goal] > ListedPremises && !options.verbose) {
+      ++leftOut;
+      continue;
+    }
+    if (premise.copies.empty() && leftOut != 0)
+      os << "  " << countOf(leftOut, "premise") << " with other arguments (--verbose shows all)\n";
+    os << "  " << statementOf(premise) << ": "
+       << exactCountOf(premise.statistics.states, premise.statistics.manyStates, "state");
+    if (premise.copies.size() > 1)
+      os << ", for " << premise.copies.size() << " copies";
+    os << (premise.engine.empty() ? "" : ", by the " + premise.engine + " method") << '\n';
+  }
+}
+
 static void writeInterface(const InterfaceReport &report, raw_ostream &os) {
   os << "  environments see " << compactSet(report.alphabet);
   if (!report.internal.empty())
@@ -325,6 +359,7 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
                       : result.kind == CheckKind::Reachability ? "a run that gets there"
                       : result.kind == CheckKind::Safety || result.kind == CheckKind::Invariant ||
                               result.kind == CheckKind::Repair || result.kind == CheckKind::Interface ||
+                              result.kind == CheckKind::Contract ||
                               (result.kind == CheckKind::Ltl && counterexample.cycle.empty())
                           ? "trace to violation"
                           : "trace";
@@ -405,6 +440,8 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       for (const std::string &detail : result.repair()->details)
         os << "  " << detail << '\n';
     writeNeeded(result, options, os);
+    if (result.contracts())
+      writeContracts(result, options, os);
     if (options.verbose) {
       writeSearch(result, os);
       writeEffort(result, os);

@@ -212,8 +212,14 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   json.attribute("system", utf8(result.system));
   writeSteps(run, json);
   writeNames(json, "missing", missing);
-  if (run.programs && systems.model().findSystem(result.system))
+  // A contract may see its definition with other arguments and fewer buffers than the system of that name has.
+  const SystemModel *data = systems.model().findSystem(result.system);
+  bool isContract = result.kind == CheckKind::Contract;
+  if (run.programs && data &&
+      (!isContract || (data->isAlone && data->leaves.size() == run.programs->components.size())))
     writeOnPrograms(result, run, json);
+  else if (isContract)
+    writeOnNetwork(run, *run.network, json);
   else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
     writeOnNetwork(run, *system, json);
   else

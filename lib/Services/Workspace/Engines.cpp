@@ -6,6 +6,7 @@
 #include "tenon/Check/Review/Review.h"
 #include "tenon/Engines/AssumeGuarantee/PartsEngine.h"
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
+#include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Engines/Counting/CountingEngine.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/SymbolicEngine.h"
@@ -26,6 +27,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(compositionalEngine(options.search), Turn());
   table->add(partsEngine(), Turn());
   table->add(countingEngine(), Turn());
+  table->add(contractEngine());
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
   table->add(ruleEngine(Rule::Symmetric, options.rules));

@@ -205,6 +205,8 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
 }
 
 void Workspace::review(Goal::Kind aim, Answer &result, bool isAsWritten) {
+  if (aim == Goal::Kind::Contract) // Its definition is no closed system.
+    return;
   StringRef property = result.property;
   property.consume_front("refines "); // A repair names its aim.
   bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);

@@ -2,7 +2,7 @@
 
 const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progress", ltl: "temporal", refinement: "refinement",
   simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility",
-  reachability: "reaches", stuck: "no stuck thread", invariant: "invariant" };
+  reachability: "reaches", stuck: "no stuck thread", invariant: "invariant", contract: "contract" };
 
 /** A question to which `holds` is the good answer. */
 function questionOf(result) {
@@ -14,6 +14,7 @@ function questionOf(result) {
     ltl: `Is ${property} true of ${system}?`,
     invariant: `Does ${property} hold in every state of ${system}?`,
     reachability: `Can ${system} reach ${property}?`,
+    contract: `Does ${system} guarantee ${property}, as its contract says?`,
     stuck: `Is ${system} free of stuck threads?`,
     refinement: `Does ${system} do only what ${property} does?`,
     simulation: `Does ${property} simulate ${system}?`,
@@ -194,6 +195,7 @@ class Page {
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
         `Step through the ${this.isWitness(run) ? "run" : "counterexample"}${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
       (result.terminal_sets || []).map((set) => !set.states ? make("p", {}, "In the end this is missing: ", nameList(set.missing), ".") : make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
+      result.contracts ? contractsBlock(result.contracts) : null,
       result.controller?.source ? make("pre", {}, result.controller.source) : null,
       result.play ? playBlock(result) : result.tree ? [make("h3", {}, "What can be done and not followed"), treeList(result.tree)] : null,
       (result.assumptions || []).map((assumption, i) => assumptionBlock(assumption, this.assumptionAutomaton(number, i), this)),

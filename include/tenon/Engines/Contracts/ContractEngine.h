@@ -1,0 +1,30 @@
+//===- tenon/Engines/Contracts/ContractEngine.h - Proofs by contracts -----===//
+
+#ifndef TENON_ENGINES_CONTRACTS_CONTRACTENGINE_H
+#define TENON_ENGINES_CONTRACTS_CONTRACTENGINE_H
+
+#include "tenon/Check/Goals/Engine.h"
+
+namespace tenon {
+
+/// The engine `contracts`. It checks a contract by itself, and proves a safety goal from the contracts of the parts, by
+/// the rule CIRC-AG (Abd Elkader, Grumberg, Pasareanu and Shoham, "Automated Circular Assume-Guarantee Reasoning",
+/// Definition 3.1). Its evidence has a ContractReport.
+///
+/// There is a premise for each contract of each copy, and one for the goal. Each is decided by the schedule, and equal
+/// ones only once. Every leaf becomes a transition system, but no two copies are composed. If a premise fails, a
+/// bounded search tries its run in the whole system. The goal is violated if that leads to a violation, and else
+/// unknown.
+///
+/// A mistake in a clause goes to the diagnostics. A copy that shares variables with other parts is an UnfitSystem.
+std::unique_ptr<Engine> contractEngine();
+
+/// The contract that a question of the kind Goal::Kind::Contract names by its system and property, or null.
+const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::StringRef title);
+
+/// The arguments with which a contract is checked by itself. Without any, the definition has its defaults.
+std::vector<Value> ownArgumentsOf(const ContractModel &contract);
+
+} // namespace tenon
+
+#endif // TENON_ENGINES_CONTRACTS_CONTRACTENGINE_H

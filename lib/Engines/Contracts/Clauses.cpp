@@ -1,0 +1,301 @@
+//===- Clauses.cpp - Assumptions and guarantees as monitors ---------------===//
+
+#include "Clauses.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Lts/LabelSpelling.h"
+#include "tenon/Front/Sema/FormulaExpander.h"
+#include "tenon/Support/LabelSets.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels) {
+  LtsBuilder builder(labels);
+  builder.addState();
+  return std::make_shared<const Lts>(builder.build("Anything"));
+}
+
+ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy) {
+  ChannelValues values;
+  for (LabelId channel : labels.labels())
+    for (LabelId label : copy.actions.lookup(channel) ? labels.labels() : std::vector<LabelId>())
+      if (label == channel ||
+          (!copy.actions.contains(label) && isLabelPrefix(labels.table()->text(channel), labels.table()->text(label))))
+        values[channel].push_back(label);
+  return values;
+}
+
+//===----------------------------------------------------------------------===//
+// Properties and formulas
+//===----------------------------------------------------------------------===//
+
+/// The error says why the formula is no property.
+static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalFormula &formula, const Model &model,
+                                              const Alphabet *occurring, const Budget &budget) {
+  if (any_of(model.fluents, [](const Fluent &fluent) { return fluent.condition != nullptr; }))
+    return createStringError("'" + name + "' looks at variables");
+  if (!isSafety(model, formula, occurring))
+    return createStringError("'" + name + "' demands that something eventually happens");
+  std::optional<Lts> monitor = safetyMonitor(model, formula, budget, occurring);
+  if (!monitor)
+    return LoweringFailure::outOf(budget);
+  if (LtsRef property = asProperty(*monitor))
+    return property;
+  return createStringError("'" + name + "' depends on steps that it does not name");
+}
+
+Expected<LoweredLts> watcherOfGoal(StringRef name, const Network &network, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (name.empty())
+    return allowingAnything(model.labels);
+  LoweredLts property;
+  if (std::optional<DefinitionRef> definition = model.findDefinition(name)) {
+    property = lowering.property(*definition, network.alphabet());
+  } else if (!lowering.reportDeferred(model.findAssertion(name)->deferredErrors)) {
+    FormulaOverValues own(*model.findAssertion(name)->formula, network, nullptr, lowering);
+    if (Error obstacle =
+            formulaAsProperty(name, *own.formula, own.model, &own.occurring, lowering.theBudget()).moveInto(property))
+      return obstacle;
+  }
+  if (!property)
+    return property;
+  if (network.priority && !property->isDeterministic())
+    return createStringError("the system has priority, and the property is not deterministic");
+  return network.seenPartOf(*network.overRules(property));
+}
+
+/// In a formula, the name of a channel is also true of the values that the formula names.
+static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, const Copy &copy, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const AssertionModel &assertion = *model.findAssertion(name.text);
+  if (lowering.reportDeferred(assertion.deferredErrors))
+    return nullptr;
+  TemporalFormulaRef formula =
+      arguments.empty() ? assertion.formula
+                        : FormulaExpander(model, lowering.theEvaluator()).expand(*assertion.declaration, arguments);
+  if (!formula)
+    return nullptr;
+  std::vector<LabelId> named;
+  collectLabels(model, *formula, named);
+  ChannelValues values = valuesAmong({model.labels, named}, copy);
+  auto widen = [&](std::vector<LabelId> &labels) {
+    for (LabelId label : std::vector(labels))
+      copy_if(values.lookup(label), std::back_inserter(labels),
+              [&](LabelId value) { return !is_contained(labels, value); });
+  };
+  Model own(model.labels);
+  own.fluents.resize(model.fluents.size());
+  for (uint32_t number : fluentsOf(*formula)) {
+    Fluent &fluent = own.fluents[number] = model.fluents[number];
+    widen(fluent.starting);
+    widen(fluent.ending);
+  }
+  Expected<LoweredLts> property =
+      formulaAsProperty(name.text, *withLabels(formula.get(), widen), own, nullptr, lowering.theBudget());
+  if (!property) {
+    lowering.theDiagnostics()
+        .error(name.range,
+               "a contract lists properties and safety formulas over actions, but " + toString(property.takeError()))
+        .note(assertion.name.range, "it is defined here");
+    return nullptr;
+  }
+  if (!*property)
+    return *property;
+  // A monitor lacks the labels that change nothing. Such a value would be taken for its channel.
+  LtsBuilder builder(model.labels);
+  builder.copy(**property);
+  for (LabelId label : named)
+    for (StateId s = 0; s < builder.stateCount() && !(*property)->alphabet().contains(label); ++s)
+      builder.add(s, label, s);
+  return std::make_shared<const Lts>(builder.build(name.text.str()));
+}
+
+static Lowered<Component> monitorOfClause(const ContractModel::Clause &clause, const Environment &env, const Copy &copy,
+                                          Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  SystemLeaf leaf;
+  leaf.definition = clause.name.text;
+  for (const Expression *argument : clause.arguments) {
+    std::optional<Value> value = lowering.theEvaluator().evaluate(*argument, env);
+    if (!value)
+      return std::nullopt;
+    leaf.arguments.push_back(*value);
+  }
+  std::optional<DefinitionRef> definition = model.findDefinition(leaf.definition);
+  leaf.kind = definition.value_or(DefinitionRef()).kind;
+  LoweredLts lts = definition ? lowering.process(leaf) : formulaOfClause(clause.name, leaf.arguments, copy, lowering);
+  if (!lts)
+    return lts.failure();
+  std::string name = leaf.machineName(*model.labels);
+  if (lts->isDeterministic())
+    return Component{name, lts};
+  lowering.theDiagnostics()
+      .error(clause.name.range, "a contract needs deterministic properties, but '" + name +
+                                    "' has a silent step or a choice between equal actions")
+      .note("a property gets these if it begins in ERROR, hides actions or gives two of them one name");
+  return std::nullopt;
+}
+
+static bool checkOwnActions(const Component &guarantee, SMRange place, const Copy &copy, Lowering &lowering) {
+  const std::shared_ptr<LabelTable> &labels = lowering.theModel().labels;
+  std::vector<LabelId> foreign = guarantee.lts->alphabet().labels(), own;
+  erase_if(foreign, [&](LabelId label) { return copy.has(label, *labels); });
+  if (foreign.empty())
+    return true;
+  append_range(own, make_first_range(copy.actions));
+  std::string owner = instanceName(copy.border.definition, copy.border.arguments, *labels);
+  if (lowering.isFirstWarningAt(place))
+    lowering.theDiagnostics()
+        .error(place, "the guarantee '" + guarantee.name + "' names " + describeActions(foreign, *labels) +
+                          ", which '" + owner + "' does not have" +
+                          LabelSpelling(Alphabet(labels, own)).suggestion(labels->text(foreign.front())))
+        .note("a definition can only guarantee what it takes part in; `+ {…}` gives it an action that it never does");
+  return false;
+}
+
+Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering) {
+  Environment env = Lowering::environmentFor(contract.parameters, copy.border.arguments, contract.slotCount);
+  Clauses clauses;
+  for (bool isGuarantee : {false, true})
+    for (const ContractModel::Clause &clause : isGuarantee ? contract.guarantees : contract.assumptions) {
+      Lowered<Component> monitor = monitorOfClause(clause, env, copy, lowering);
+      if (!monitor || (isGuarantee && !checkOwnActions(*monitor, clause.name.range, copy, lowering)))
+        return monitor.failure();
+      (isGuarantee ? clauses.guarantees : clauses.assumptions).push_back(std::move(*monitor));
+    }
+  return clauses;
+}
+
+//===----------------------------------------------------------------------===//
+// From labels to rules
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// Makes one clause of one copy watch the rules of the system.
+class ClausePlacer {
+public:
+  ClausePlacer(const Lts &clause, bool isGuarantee, const Copy &copy, const LeafNetwork &whole)
+      : clause(clause), isGuarantee(isGuarantee), copy(copy), whole(whole), labels(*whole.network.table) {
+    watchOwnRules();
+    watchOtherRules();
+  }
+
+  /// The states of the clause keep their numbers, so that equal copies get equal monitors. Null at a limit.
+  LtsRef build(const Budget &budget) {
+    LtsBuilder builder(whole.network.table);
+    for (StateId s = 0; s < clause.stateCount(); ++s)
+      sets.push_back({s});
+    for (StateId s = 0; s < sets.size(); ++s) {
+      if (s % 256 == 255 && budget.exceededWith(sets.size()) != Budget::Limit::None)
+        return nullptr;
+      builder.addState();
+      for (const auto &[rule, actions] : view)
+        builder.add(s, rule, after(s, rule, actions));
+    }
+    return std::make_shared<const Lts>(builder.build(clause.name(), LtsBuilder::Keep::All));
+  }
+
+private:
+  using StateSet = SmallVector<StateId, 2>;
+
+  /// A call that fails has no result, so it stands for the calls with the same arguments.
+  void addCompletions(const RuleName &name, SmallVectorImpl<Action> &actions) const {
+    StringRef call = labels.text(name.label).rsplit('.').first;
+    for (Action action : clause.alphabet().actions())
+      if (clause.alphabet().label(action) == name.channel || isLabelPrefix(call, clause.alphabet().text(action)))
+        actions.push_back(action);
+  }
+
+  void watchOwnRules() {
+    const Alphabet &alphabet = clause.alphabet();
+    for (const auto &[rule, names] : copy.names) {
+      bool isFailure = whole.failures.contains(rule);
+      auto fails = [&, rule = rule](uint32_t leaf) { return onlyFailsWith(*whole.network.components[leaf].lts, rule); };
+      // Whoever fails may have assumed that this is not asked of it. Its partner may guarantee not to ask.
+      if (isFailure && isGuarantee == any_of(copy.leaves, fails))
+        continue;
+      SmallVector<Action, 1> actions;
+      for (const RuleName &name : names)
+        if (!isFailure)
+          actions.push_back(alphabet.find(name.label).value_or(alphabet.find(name.channel).value_or(TauAction)));
+        else if (labels.text(name.label).ends_with(".failed"))
+          addCompletions(name, actions);
+      if (any_of(actions, [](Action action) { return action != TauAction; }))
+        view[rule] = actions;
+    }
+  }
+
+  /// An assumption may name actions that the definition does not have.
+  void watchOtherRules() {
+    DenseMap<LabelId, SmallVector<Action, 1>> byImage;
+    for (Action action : clause.alphabet().actions()) {
+      LabelId label = clause.alphabet().label(action);
+      if (isGuarantee || copy.has(label, labels))
+        continue;
+      if (whole.isAlone)
+        view[whole.names.contains(label) ? labels.intern((labels.text(label) + ".#0").str()) : label] = {action};
+      else
+        for (LabelId image : labelsInSystem(label, copy.border, labels))
+          byImage[image].push_back(action);
+    }
+    if (byImage.empty())
+      return;
+    for (const auto &[rule, names] : whole.names)
+      for (const RuleName &name : names)
+        if (auto found = byImage.find(byImage.contains(name.label) ? name.label : name.channel);
+            found != byImage.end() && !copy.names.contains(rule) && !whole.failures.contains(rule))
+          append_range(view[rule], found->second);
+  }
+
+  StateId after(StateId set, LabelId rule, ArrayRef<Action> actions) {
+    StateSet targets;
+    for (StateId s : sets[set])
+      for (Action action : actions) {
+        ArrayRef<Transition> next = clause.successors(s, action);
+        targets.push_back(action == TauAction ? s : next.empty() ? ErrorState : next.front().target);
+      }
+    llvm::sort(targets);
+    targets.erase(llvm::unique(targets), targets.end());
+    if (whole.failures.contains(rule))
+      return targets.front() == ErrorState ? ErrorState : set;
+    if (targets.size() > 1 && targets.back() == ErrorState && isGuarantee)
+      targets.pop_back();
+    if (targets.size() == 1 || targets.back() == ErrorState)
+      return targets.back();
+    auto [known, isNew] = numbers.try_emplace(targets, sets.size());
+    if (isNew)
+      sets.push_back(targets);
+    return known->second;
+  }
+
+  const Lts &clause;
+  bool isGuarantee;
+  const Copy &copy;
+  const LeafNetwork &whole;
+  LabelTable &labels;
+  MapVector<LabelId, SmallVector<Action, 1>>
+      view; ///< What each rule may be to the clause; tau is a name that it lacks.
+  std::vector<StateSet> sets;
+  std::map<StateSet, StateId> numbers;
+};
+
+} // namespace
+
+Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const LeafNetwork &whole,
+                                 const Budget &budget) {
+  Clauses placed = clauses;
+  for (bool isGuarantee : {false, true})
+    for (Component &clause : isGuarantee ? placed.guarantees : placed.assumptions) {
+      clause.lts = ClausePlacer(*clause.lts, isGuarantee, copy, whole).build(budget);
+      if (!clause.lts)
+        return LoweringFailure::outOf(budget);
+    }
+  return placed;
+}
+
+} // namespace tenon

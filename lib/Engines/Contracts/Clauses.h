@@ -1,0 +1,37 @@
+//===- Clauses.h - Assumptions and guarantees as monitors -----------------===//
+
+#ifndef TENON_LIB_ENGINES_CONTRACTS_CLAUSES_H
+#define TENON_LIB_ENGINES_CONTRACTS_CLAUSES_H
+
+#include "Copies.h"
+
+namespace tenon {
+
+/// What a contract says, as properties. They are deterministic, and go to ERROR with whatever they do not allow.
+struct Clauses {
+  std::vector<Component> assumptions, guarantees;
+};
+
+/// The clauses of a contract for the arguments of a copy, with the labels of its definition. It reports a formula that
+/// is not about safety, and a guarantee with an action that the definition does not have.
+Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering);
+
+/// The clauses over the rules of the system. They see an action of the definition only where this copy takes part in
+/// it. Where a rule has several names, an assumption has to allow all of them and a guarantee only one, which may take
+/// exponentially many states.
+Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const LeafNetwork &whole,
+                                 const Budget &budget);
+
+/// The property or safety formula of a goal, over the rules of the system. Without a name, it watches nothing. The
+/// error is an obstacle.
+llvm::Expected<LoweredLts> watcherOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
+
+/// The values of the channels of a copy that are among these labels.
+ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy);
+
+/// The property without actions.
+LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_CONTRACTS_CLAUSES_H

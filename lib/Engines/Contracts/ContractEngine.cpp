@@ -1,0 +1,266 @@
+//===- ContractEngine.cpp - Proofs by contracts ---------------------------===//
+
+#include "tenon/Engines/Contracts/ContractEngine.h"
+
+#include "Trial.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+const Goal *findContract(const Model &model, StringRef definition, StringRef title) {
+  ArrayRef<const Goal *> goals = model.goalsAbout(definition, title);
+  return !goals.empty() && goals.front()->contract ? goals.front() : nullptr;
+}
+
+std::vector<Value> ownArgumentsOf(const ContractModel &contract) {
+  std::vector<Value> arguments;
+  append_range(arguments, map_range(contract.parameters, std::mem_fn(&ParameterModel::defaultValue)));
+  return arguments;
+}
+
+static ContractReport::Premise reportOf(const PremiseResult &result, std::string subject) {
+  return {std::move(subject), {}, {}, {}, result.verdict, result.statistics, result.engine, 0, {}};
+}
+
+static Expected<Finding> checkByItself(const ContractModel &contract, const Task &task, const Budget &budget) {
+  Lowering &lowering = *task.lowering;
+  std::vector<Value> arguments = ownArgumentsOf(contract);
+  Lowered<LeafNetwork> alone;
+  if (Error obstacle = leafNetworkAlone(contract.definition.text, arguments, lowering).moveInto(alone))
+    return obstacle;
+  if (!alone)
+    return Finding{alone.failure()};
+  Copy copy = onlyCopyOf(contract.definition.text, arguments, *alone, lowering);
+  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering);
+  if (clauses)
+    clauses = clausesInSystem(*clauses, copy, *alone, budget);
+  if (!clauses)
+    return Finding{clauses.failure()};
+  Network premise = inductivePremise(copy, *clauses, *alone);
+  PremiseResult result = decidePremiseOnce(premise, task, budget);
+  RuleEvidence evidence;
+  evidence.verdict = result.verdict;
+  evidence.reason = result.reason;
+  evidence.certified = result.certified;
+  evidence.contracts.emplace().premises = {reportOf(result, copy.name)};
+  if (result.violation) {
+    evidence.counterexample = runOf(premise, result.violation->trace.steps);
+    if (result.violation->culprit >= clauses->guarantees.size())
+      evidence.reason = "it reaches ERROR, although no assumption is broken";
+    else if (LabelId last = result.violation->trace.steps.back().visibleLabel;
+             last != ruleInSystem(last, *premise.table))
+      evidence.notes.emplace_back("an assumption excuses only what happens after the step that breaks it");
+  }
+  return Finding{std::move(evidence)};
+}
+
+namespace {
+
+/// Decides the premises of one argument in turn, until one fails.
+class ContractProof {
+public:
+  ContractProof(const Argument &argument, const Task &task, const Budget &budget)
+      : argument(argument), task(task), budget(budget) {}
+
+  RuleEvidence run() {
+    evidence.rule = ContractsMethod;
+    if (task.certify)
+      evidence.certified = true;
+    if (argument.copies.empty())
+      evidence.notes.push_back("no part of " + task.question->system + " has a contract, so all stand for themselves");
+    findReliances();
+    if (all_of(argument.obligations, [&](const Obligation &one) { return isKept(one); }) && isEnough())
+      evidence.verdict = Verdict::Holds;
+    else if (evidence.verdict == Verdict::Unknown)
+      evidence.certified.reset();
+    evidence.contracts = std::move(report);
+    return std::move(evidence);
+  }
+
+private:
+  void noteCertificate(const PremiseResult &result) {
+    if (result.certified != true && evidence.certified != false)
+      evidence.certified = result.certified;
+  }
+
+  /// Copies with the same arguments have one entry, with the greatest size.
+  void addEntry(const Obligation &obligation, const PremiseResult &result) {
+    const Copy &copy = argument.copies[obligation.copy];
+    ContractReport::Premise entry =
+        reportOf(result, instanceName(copy.border.definition, copy.border.arguments, *argument.whole.network.table));
+    entry.goal = obligation.goal;
+    entry.arguments = copy.border.arguments;
+    append_range(entry.assumptions, map_range(obligation.clauses.assumptions, std::mem_fn(&Component::name)));
+    append_range(entry.guarantees, map_range(obligation.clauses.guarantees, std::mem_fn(&Component::name)));
+    auto same = find_if(report.premises, [&](const ContractReport::Premise &other) {
+      return other.goal == entry.goal && other.subject == entry.subject && other.verdict == entry.verdict;
+    });
+    ContractReport::Premise &kept = same == report.premises.end() ? report.premises.emplace_back(entry) : *same;
+    kept.copies.push_back(copy.name);
+    if (result.statistics.states > kept.statistics.states)
+      kept.statistics = result.statistics;
+  }
+
+  bool isKept(const Obligation &obligation) {
+    const Copy &copy = argument.copies[obligation.copy];
+    Network premise = inductivePremise(copy, obligation.clauses, argument.whole);
+    PremiseResult result = decidePremiseOnce(premise, task, budget);
+    addEntry(obligation, result);
+    noteCertificate(result);
+    if (result.verdict == Verdict::Unknown)
+      evidence.reason = "the contract of " + copy.name + " is undecided: " + result.reason;
+    if (!result.violation)
+      return result.verdict == Verdict::Holds;
+    uint32_t culprit = *result.violation->culprit;
+    evidence.reason =
+        copy.name + (culprit < obligation.clauses.guarantees.size()
+                         ? " breaks the guarantee " + premise.components[culprit].name + " of its contract"
+                         : " reaches ERROR under the assumptions of its contract");
+    tryRun(result.violation->trace, premise);
+    if (report.isReal == false)
+      evidence.notes.push_back("the contract of " + copy.border.definition + " has to assume more, or guarantee less");
+    return false;
+  }
+
+  /// What the component of the last premise with this number stands for.
+  std::string describeFault(size_t culprit, const Network &premise) const {
+    if (culprit == 0)
+      return "they do not imply " + argument.watcher.name;
+    size_t number = 0;
+    for (const Obligation &obligation : argument.obligations)
+      for (const Component &assumption : obligation.clauses.assumptions)
+        if (++number == culprit)
+          return "they do not give " + argument.copies[obligation.copy].name + " its assumption " + assumption.name;
+    return "they do not keep " + premise.components[culprit].name + " from ERROR";
+  }
+
+  bool isEnough() {
+    Network premise = withoutUnrelated(argument.conclusion());
+    PremiseResult result = decidePremise(premise, task, budget);
+    report.premises.push_back(reportOf(result, task.question->system));
+    noteCertificate(result);
+    if (result.verdict == Verdict::Unknown)
+      evidence.reason = "it is undecided whether the guarantees are enough: " + result.reason;
+    if (!result.violation)
+      return result.verdict == Verdict::Holds;
+    tryRun(result.violation->trace, premise);
+    if (evidence.counterexample && argument.copies.empty())
+      return false;
+    evidence.reason = (report.isReal == true ? "all contracts are kept, but " : "the guarantees are too weak: ") +
+                      describeFault(*result.violation->culprit, premise);
+    if (!report.refusing.empty())
+      evidence.notes.push_back("a stronger guarantee of " + join(report.refusing, " or ") + " could rule it out");
+    if (report.isReal != true)
+      evidence.notes.emplace_back("`tenon verify --method contracts --emit-contracts FILE` drafts what is missing");
+    return false;
+  }
+
+  /// ERROR of the system violates a property, but leaves a formula open.
+  bool violatesGoal(const Trace &trace) const {
+    const Step &last = trace.steps.back();
+    StringRef property = argument.watcher.name;
+    return property.empty() || task.lowering->theModel().findDefinition(property) ||
+           all_of(zip(last.movers, last.targets),
+                  [](auto move) { return std::get<0>(move) == 0 || std::get<1>(move) != ErrorState; });
+  }
+
+  void tryRun(const Trace &run, const Network &premise) {
+    Trial trial = tryInSystem(run, premise, argument, *task.engines, budget);
+    const std::string &system = task.question->system;
+    report.run = runOf(premise, run.steps);
+    report.isReal = trial.isReal;
+    for (size_t copy : trial.refusing)
+      report.refusing.push_back(argument.copies[copy].name);
+    if (trial.violation && violatesGoal(*trial.violation)) {
+      evidence.verdict = Verdict::Violated;
+      evidence.counterexample = runOf(argument.watched(), trial.violation->steps);
+      evidence.certified = task.certify ? std::optional(true) : std::nullopt; // The trial has replayed it.
+      evidence.notes.push_back("the run is real in " + system);
+    } else if (trial.isReal == true) {
+      evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");
+    } else if (!trial.isReal) {
+      evidence.notes.push_back("a short search did not decide whether the run is real in " + system);
+    } else {
+      evidence.notes.push_back("the run is not real: " + (trial.refusing.empty()
+                                                              ? "the parts of " + system + " cannot do it together"
+                                                              : join(report.refusing, ", ") + " cannot do it"));
+    }
+  }
+
+  /// A copy relies on the other parts that take part in what its assumption watches.
+  void findReliances() {
+    ArrayRef<Component> leaves = argument.whole.network.components;
+    std::vector<StringRef> owners;
+    DenseMap<LabelId, SmallVector<size_t, 2>> users;
+    for (auto [number, leaf] : enumerate(leaves)) {
+      owners.emplace_back(leaf.name);
+      for (LabelId rule :
+           argument.whole.system.leaves[number].isProperty ? std::vector<LabelId>() : leaf.lts->alphabet().labels())
+        users[rule].push_back(number);
+    }
+    for (const Copy &copy : argument.copies)
+      for (uint32_t leaf : copy.leaves)
+        owners[leaf] = copy.name;
+    for (const Obligation &obligation : argument.obligations)
+      for (const Component &assumption : obligation.clauses.assumptions) {
+        const std::string &name = argument.copies[obligation.copy].name;
+        StringSet<> seen{name};
+        for (LabelId rule : assumption.lts->alphabet().labels())
+          for (size_t leaf : users.lookup(rule))
+            if (seen.insert(owners[leaf]).second)
+              report.reliances.push_back({name, assumption.name, owners[leaf].str()});
+      }
+  }
+
+  const Argument &argument;
+  const Task &task;
+  const Budget &budget;
+  RuleEvidence evidence;
+  ContractReport report;
+};
+
+class ContractEngine : public Engine {
+public:
+  ContractEngine() : Engine(ContractsMethod, "prove it from the contracts of the parts", Input::Source) {}
+
+  std::string obstacleInSchedule(const Task &) const override { return "nobody has asked for contracts"; }
+
+  std::string obstacle(const Task &task) const override {
+    if (!task.question)
+      return "it is for systems of a model";
+    const Question &question = *task.question;
+    const Model &model = task.lowering->theModel();
+    if (question.aim == Goal::Kind::Contract)
+      return findContract(model, question.system, question.property) ? "" : "there is no such contract";
+    if (model.findObserver(question.property))
+      return "contracts speak of actions, and the goal looks at variables";
+    bool isSafety = (question.aim == Goal::Kind::Satisfies || question.aim == Goal::Kind::Repair) &&
+                    (model.findDefinition(question.property) || model.findAssertion(question.property));
+    return isSafety || question.aim == Goal::Kind::ErrorFree ? ""
+                                                             : "it is for properties, safety formulas and errorfree";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    const Question &question = *task.question;
+    if (question.aim == Goal::Kind::Contract)
+      return checkByItself(*findContract(task.lowering->theModel(), question.system, question.property)->contract, task,
+                           budget);
+    Lowered<Argument> argument;
+    if (Error obstacle = argumentFor(question, *task.lowering).moveInto(argument))
+      return obstacle;
+    if (!argument)
+      return Finding{argument.failure()};
+    return Finding{ContractProof(*argument, task, budget).run()};
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> contractEngine() {
+  return std::make_unique<ContractEngine>();
+}
+
+} // namespace tenon

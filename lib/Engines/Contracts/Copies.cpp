@@ -1,0 +1,309 @@
+//===- Copies.cpp - The copies of definitions in a network ----------------===//
+
+#include "Copies.h"
+
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Names
+//===----------------------------------------------------------------------===//
+
+/// The labels that a leaf's definition writes, each with its channel if it is one.
+static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &leaf, Lowering &lowering) {
+  LabelTable &labels = *lowering.theModel().labels;
+  MapVector<LabelId, const ChannelModel *> written;
+  for (LabelId label : leaf.component ? leaf.component->alphabet : lowering.process(leaf)->alphabet().labels())
+    written[label] = nullptr;
+  if (!leaf.component)
+    return written;
+  for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
+    const ChannelModel &channel = lowering.theModel().channels[number];
+    written[channel.label] = &channel;
+    for (const LongerLabel &value : longerLabels(channel.label, leaf, labels))
+      written.insert({labels.intern((labels.text(channel.label) + "." + value.rest).str()), nullptr});
+  }
+  return written;
+}
+
+/// Every leaf of a rule has to agree on its name.
+static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> others) {
+  SmallVector<RuleName, 1> common;
+  for (const RuleName &name : others)
+    if (const auto *same = find_if(known, [&](RuleName old) { return old.label == name.label; }); same != known.end())
+      common.push_back(name.channel == LabelTable::Tau ? *same : name);
+  if (common.empty())
+    append_range(known, others);
+  else
+    known = common;
+}
+
+/// Adds the actions of a leaf, and the names that its rules have within the border of the copy.
+static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole, Lowering &lowering) {
+  LabelTable &labels = *whole.network.table;
+  const SystemLeaf &leaf = whole.system.leaves[number];
+  size_t level = leaf.operations.size() - copy.border.operations.size();
+  StringMap<SmallVector<LabelId, 1>> inner; // By the name in the system.
+  for (const auto &written : writtenLabels(leaf, lowering))
+    followLabel(written.first, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+      inner[nameOfRule(labels.text(way.back()))].push_back(way[level]);
+      if (hiddenAt >= level && !copy.actions.lookup(way[level]))
+        copy.actions[way[level]] = written.second;
+    });
+  for (LabelId rule : whole.network.components[number].lts->alphabet().labels()) {
+    LabelId seen = whole.network.labelOf(rule);
+    std::string text = nameOfRule(labels.text(seen == LabelTable::Tau ? rule : seen));
+    StringRef action = text;
+    while (!inner.contains(action) && action.contains('.'))
+      action = action.rsplit('.').first;
+    StringRef values = StringRef(text).substr(action.size());
+    SmallVector<RuleName, 1> names;
+    for (LabelId label : inner.lookup(action)) {
+      StringRef name = labels.text(label).split('#').first, scope = labels.text(label).substr(name.size());
+      if (scope.empty() || whole.network.visible(rule) == LabelTable::Tau)
+        names.push_back({labels.intern((name + values + scope).str()), values.empty() ? LabelTable::Tau : label});
+    }
+    narrowNames(copy.names[rule], names);
+  }
+}
+
+bool Copy::has(LabelId label, const LabelTable &labels) const {
+  StringRef text = labels.text(label);
+  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1))
+    if (LabelId front = 0; labels.lookup(text.take_front(dot), front))
+      if (const ChannelModel *channel = actions.lookup(front); channel && channel->valuesNamed(text.substr(dot + 1)))
+        return true;
+  return actions.contains(label);
+}
+
+std::vector<Component> Copy::componentsIn(const LeafNetwork &whole) const {
+  std::vector<Component> components;
+  components.reserve(leaves.size());
+  for (uint32_t number : leaves)
+    components.push_back(whole.network.components[number]);
+  return components;
+}
+
+//===----------------------------------------------------------------------===//
+// Networks
+//===----------------------------------------------------------------------===//
+
+bool onlyFailsWith(const Lts &lts, LabelId label) {
+  std::optional<Action> action = lts.alphabet().find(label);
+  return action && all_of(seq(lts.stateCount()), [&](StateId s) {
+           return all_of(lts.successors(s, *action), [](const Transition &t) { return t.target == ErrorState; });
+         });
+}
+
+static Expected<Lowered<LeafNetwork>> withRuleNames(SystemModel system, Lowered<Network> network, Lowering &lowering) {
+  if (!network)
+    return network.failure();
+  if (network->components.size() != system.leaves.size())
+    return createStringError("some parts of '" + system.name + "' have to be composed first");
+  LeafNetwork whole;
+  whole.system = std::move(system);
+  whole.network = std::move(*network);
+  whole.names = onlyCopyOf("", {}, whole, lowering).names;
+  for (const auto &[rule, names] : whole.names)
+    for (const RuleName &name : names) {
+      StringRef last = whole.network.table->text(name.label).split('#').first.rsplit('.').second;
+      auto fails = [rule = rule](const Component &part) { return onlyFailsWith(*part.lts, rule); };
+      if (name.channel != LabelTable::Tau && (last == "undefined" || last == "failed") &&
+          any_of(whole.network.components, fails))
+        whole.failures.insert(rule);
+    }
+  return Lowered<LeafNetwork>(std::move(whole));
+}
+
+static FlatteningOptions asLoweringDoes(const Lowering &lowering) {
+  return {[isLtsa = lowering.language().ltsa](const CompositeModel &inner) {
+            return !inner.system && (isComposedFirst(inner) || (isLtsa && inner.hiding));
+          },
+          [](size_t) { return true; }};
+}
+
+Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::optional<DefinitionRef> definition = model.findDefinition(system);
+  const CompositeModel *composite = model.findComposite(system);
+  if (definition && (definition->kind != DefinitionKind::Composite || composite->modifiers.property ||
+                     composite->control != ControlKind::None))
+    return createStringError("'" + system + "' is no composition of parts");
+  if (const SystemModel *data = model.findSystem(system)) {
+    if (std::string why = whyNotExplicit(*data); !why.empty())
+      return createStringError(why);
+    return withRuleNames(*data, lowering.extendedNetwork(*data, [](ProgramSystem &) {}), lowering);
+  }
+  Lowered<Network> network = lowering.networkNamed(system);
+  std::optional<SystemModel> leaves =
+      network ? flatten(composite, {}, model, lowering.theEvaluator(), asLoweringDoes(lowering)) : std::nullopt;
+  if (!leaves)
+    return network.failure();
+  return withRuleNames(std::move(*leaves), std::move(network), lowering);
+}
+
+/// Gives a program a rule of its own for a channel, whose other end is then the environment.
+static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
+  Program &program = system.components[user];
+  LabelId own = system.labels->intern((system.labels->text(channel) + "#0" + Twine(user)).str());
+  system.seenAs.insert({own, system.visible(channel)});
+  std::ranges::replace(program.channels, channel, own);
+  llvm::sort(program.channels);
+  for (ProgramTransition &transition : program.transitions)
+    if (transition.action.label == channel)
+      transition.action.label = own;
+}
+
+/// The environment is the partner of all who only write a visible channel, or only read it, however many they are. It
+/// calls no hidden operation. The result is a channel that could not be opened because a process follows it.
+static std::optional<LabelId> openToEnvironment(ProgramSystem &system) {
+  MapVector<LabelId, std::vector<size_t>> users;
+  DenseSet<LabelId> read, written;
+  std::vector<std::string> events;
+  for (auto [number, program] : enumerate(system.components)) {
+    for (LabelId channel : program.channels)
+      users[channel].push_back(number);
+    for (LabelId event : program.events)
+      events.push_back(nameOfRule(system.labels->text(event)));
+    for (const ProgramTransition &transition : program.transitions)
+      if (transition.action.communicates())
+        (transition.action.kind == ActionKind::Read ? read : written).insert(transition.action.label);
+  }
+  for (const auto &entry : users) {
+    LabelId channel = entry.first, seen = system.visible(channel);
+    if (seen == LabelTable::Tau && !written.contains(channel))
+      erase_if(system.components[entry.second.front()].transitions,
+               [&](const ProgramTransition &t) { return t.action.label == channel && t.action.isOperation(); });
+    if (seen == LabelTable::Tau || entry.second.size() == 1 || read.contains(channel) == written.contains(channel))
+      continue;
+    if (any_of(events, [&](StringRef event) { return isLabelPrefix(system.labels->text(seen), event); }))
+      return seen;
+    for (size_t user : entry.second)
+      openChannel(system, user, channel);
+  }
+  return std::nullopt;
+}
+
+Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::optional<SystemModel> system =
+      flattenAlone(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));
+  if (!system)
+    return LoweringFailure();
+  Lowered<Network> network;
+  if (any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.component != nullptr; })) {
+    if (std::string why = whyNotExplicit(*system); !why.empty())
+      return createStringError(why);
+    std::optional<LabelId> closed;
+    network = lowering.extendedNetwork(*system, [&](ProgramSystem &programs) { closed = openToEnvironment(programs); });
+    if (closed)
+      return createStringError("a process of '" + definition + "' follows the channel '" + model.labels->text(*closed) +
+                               "', on which several of its components wait for the environment");
+  } else if (const CompositeModel *composite = model.findComposite(definition);
+             model.findDefinition(definition)->kind == DefinitionKind::Composite &&
+             !asLoweringDoes(lowering).staysWhole(*composite)) {
+    network = lowering.compositeNetwork(*composite, arguments);
+  } else if (LoweredLts lts = lowering.process(system->leaves.front())) {
+    network = networkOfOne(lts);
+  } else {
+    return lts.failure();
+  }
+  Expected<Lowered<LeafNetwork>> alone = withRuleNames(std::move(*system), std::move(network), lowering);
+  if (alone && *alone)
+    (*alone)->isAlone = true;
+  return alone;
+}
+
+//===----------------------------------------------------------------------===//
+// Copies
+//===----------------------------------------------------------------------===//
+
+Copy onlyCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwork &alone, Lowering &lowering) {
+  Copy copy;
+  copy.name = alone.system.name;
+  copy.border.definition = definition;
+  copy.border.arguments = arguments;
+  for (uint32_t number = 0; number < alone.system.leaves.size(); ++number)
+    addNamesOfLeaf(copy, copy.leaves.emplace_back(number), alone, lowering);
+  return copy;
+}
+
+std::vector<Value> allArgumentsOf(const SystemLeaf &leaf, const Model &model) {
+  if (leaf.component)
+    return leaf.component->arguments;
+  ArrayRef<ParameterModel> parameters;
+  if (leaf.kind == DefinitionKind::Process)
+    parameters = model.findProcess(leaf.definition)->parameters;
+  else if (leaf.kind == DefinitionKind::Composite)
+    parameters = model.findComposite(leaf.definition)->parameters;
+  Environment values = Lowering::environmentFor(parameters, leaf.arguments, 0);
+  return {values.begin(), values.end()};
+}
+
+/// A buffer belongs to the first copy that has both of its ends, and shared variables belong to their only user.
+static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const SystemModel &system,
+                           const Model &model) {
+  const SystemLeaf &implicit = system.leaves[number];
+  auto usesIt = [&](const SystemLeaf &leaf) {
+    return implicit.component->isShared && leaf.component &&
+           any_of(leaf.component->shared, [&](const VariableModel &used) {
+             return is_contained(map_range(implicit.component->variables, std::mem_fn(&VariableModel::name)),
+                                 used.name);
+           });
+  };
+  for (Copy &copy : copies) {
+    std::vector<SystemLeaf> own;
+    append_range(own, map_range(copy.leaves, [&](uint32_t leaf) { return system.leaves[leaf]; }));
+    if (implicit.component->isBuffer ? !haveBothEnds(own, implicit, model) : none_of(own, usesIt))
+      continue;
+    for (auto [other, leaf] : enumerate(system.leaves))
+      if (usesIt(leaf) && !is_contained(copy.leaves, other))
+        return make_error<UnfitSystem>(
+            "the contract of '" + copy.border.definition + "' cannot stand for " + copy.name +
+            ", which shares the variable '" + implicit.definition + "' with " + leaf.name +
+            "; contracts speak of actions, messages and calls, so give one to a composition of all its users");
+    copy.leaves.push_back(number);
+    break;
+  }
+  return Error::success();
+}
+
+Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafNetwork &whole, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<Copy> copies;
+  const LabelOperation *last = nullptr; // The leaves of one composite follow each other.
+  for (auto [number, leaf] : enumerate(whole.system.leaves)) {
+    if (isImplicit(leaf)) {
+      if (Error error = adoptImplicit(number, copies, whole.system, model))
+        return error;
+      continue;
+    }
+    auto border = find_if(reverse(leaf.operations), [&](const LabelOperation *operation) {
+      return operation->kind == LabelOperation::Kind::Enclose && definitions.contains(operation->composite->name.text);
+    });
+    if (border == leaf.operations.rend()) {
+      if (!definitions.contains(leaf.definition))
+        continue;
+      copies.emplace_back().name = whole.network.components[number].name;
+      copies.back().border = leaf;
+      copies.back().border.arguments = allArgumentsOf(leaf, model);
+    } else if (std::exchange(last, *border) != *border) {
+      Copy &copy = copies.emplace_back();
+      copy.border.operations.assign(border.base(), leaf.operations.end());
+      copy.border.definition = last->instance;
+      copy.name = copy.border.machineName(*model.labels);
+      copy.border.definition = last->composite->name.text;
+      copy.border.arguments = last->environment;
+    }
+    addNamesOfLeaf(copies.back(), copies.back().leaves.emplace_back(number), whole, lowering);
+  }
+  return copies;
+}
+
+} // namespace tenon

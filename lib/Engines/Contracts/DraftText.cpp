@@ -1,0 +1,242 @@
+//===- DraftText.cpp - Drafted contracts as source ------------------------===//
+
+#include "DraftText.h"
+
+#include "Clauses.h"
+
+#include "tenon/Core/Formats/Formats.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string propertyText(const Lts &lts, StringRef name) {
+  std::string text;
+  raw_string_ostream os(text);
+  consumeError(writeFsp(reachable(lts), name, os, {.property = true, .readableNames = true}));
+  return text;
+}
+
+std::string argumentText(const Value &value, const LabelTable &labels) {
+  return value.isLabel() ? "'" + spellLabel(labels.text(value.label())).value_or("") : std::to_string(value.number());
+}
+
+std::string unusedName(const Twine &wanted, const Model &model, StringSet<> &taken) {
+  for (unsigned number = 1;; ++number) {
+    std::string name = wanted.str() + (number == 1 ? "" : std::to_string(number));
+    if (!model.findDefinition(name) && !model.findAssertion(name) && !model.findObserver(name) &&
+        taken.insert(name).second)
+      return name;
+  }
+}
+
+Lts withoutIdleLabels(const Lts &lts, function_ref<bool(LabelId)> kept) {
+  return mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    auto stays = [&](StateId s) {
+      ArrayRef<Transition> next = lts.successors(s, *lts.alphabet().find(label));
+      return !next.empty() && next.front().target == s;
+    };
+    if ((kept && kept(label)) || !all_of(seq(lts.stateCount()), stays))
+      images.push_back(label);
+  });
+}
+
+static std::string parameterName(size_t position) {
+  return position == 0 ? "I" : "I" + std::to_string(position + 1);
+}
+
+static std::string withAllReplaced(StringRef text, StringRef old, StringRef replacement) {
+  SmallVector<StringRef> pieces;
+  text.split(pieces, old);
+  return join(pieces, replacement);
+}
+
+namespace {
+
+/// Writes the indices in which the clauses of several instances differ as expressions over one parameter. While a
+/// clause is printed, a word stands for each expression.
+class IndexFolder {
+public:
+  /// If the indices wrap around, they are taken modulo the size of their range.
+  IndexFolder(ArrayRef<LtsRef> clauses, ArrayRef<DraftedContract> instances, size_t parameter, bool wraps)
+      : clauses(clauses), name(parameterName(parameter)), wraps(wraps) {
+    for (size_t i = 0; i < clauses.size(); ++i) {
+      values.push_back(instances[i].arguments[parameter].number());
+      for (Action action : clauses[i]->alphabet().actions())
+        mapIndices(clauses[i]->alphabet().text(action), [&](const std::string &place, int64_t index) {
+          indices.try_emplace(place, clauses.size()).first->second[i].insert(index);
+          return std::string();
+        });
+    }
+  }
+
+  std::string textOf(size_t instance, StringRef title) {
+    LabelTable &labels = *clauses[instance]->alphabet().table();
+    auto fold = [&](const std::string &place, int64_t index) {
+      return wordFor(indices.at(place), index, values[instance]);
+    };
+    std::string text = propertyText(mapLabels(*clauses[instance],
+                                              [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+                                                images.push_back(labels.intern(mapIndices(labels.text(label), fold)));
+                                              }),
+                                    title);
+    for (const auto &[expression, word] : words) {
+      std::string index = "[" + expression + "]";
+      text = withAllReplaced(withAllReplaced(text, "." + word, index), word, index);
+    }
+    return withAllReplaced(withAllReplaced(text, "Folded", ""), "Index", ""); // The names of states keep the middle.
+  }
+
+private:
+  /// Replaces each number of a label. Its place is the label without numbers, and its position in that.
+  static std::string mapIndices(StringRef label, function_ref<std::string(const std::string &, int64_t)> map) {
+    std::vector<std::string> parts;
+    std::string pattern;
+    int64_t index = 0;
+    for (StringRef part : split(label, '.')) {
+      parts.push_back(part.str());
+      pattern += part.getAsInteger(10, index) ? part.str() + "." : ".";
+    }
+    for (auto [position, part] : enumerate(parts))
+      if (!StringRef(part).getAsInteger(10, index))
+        part = map(pattern + std::to_string(position), index);
+    return join(parts, ".");
+  }
+
+  static std::string plus(const std::string &term, int64_t offset) {
+    return offset == 0 ? term : term + (offset > 0 ? "+" : "") + std::to_string(offset);
+  }
+
+  std::string wordFor(ArrayRef<std::set<int64_t>> used, int64_t index, int64_t value) {
+    if (all_equal(used))
+      return std::to_string(index);
+    std::set<int64_t> all;
+    for (const std::set<int64_t> &some : used)
+      all.insert(some.begin(), some.end());
+    int64_t low = *all.begin(), size = *all.rbegin() - low + 1, shift = ((index - low - value) % size + size) % size;
+    std::string expression = plus(name, index - value);
+    if (wraps && value >= 0 &&
+        any_of(values, [&](int64_t other) { return (other + shift) % size + low - other != index - value; }))
+      expression = plus((shift == 0 ? name : "(" + plus(name, shift) + ")") + "%" + std::to_string(size), low);
+    std::string middle = expression == name ? "Own" : "Other" + (words.size() < 2 ? "" : std::to_string(words.size()));
+    while (is_contained(make_second_range(words), "folded" + middle + "Index"))
+      middle += '1';
+    return words.try_emplace(expression, "folded" + middle + "Index").first->second;
+  }
+
+  ArrayRef<LtsRef> clauses;
+  std::string name;
+  bool wraps;
+  std::vector<int64_t> values;                                   ///< Of the parameter, for each instance.
+  std::map<std::string, std::vector<std::set<int64_t>>> indices; ///< By place and instance.
+  std::map<std::string, std::string> words;                      ///< By expression.
+};
+
+class DraftWriter {
+public:
+  explicit DraftWriter(const Model &model) : model(model) {}
+
+  std::string run(const DraftedContracts &drafts) {
+    // The guarantees come first, so that an assumption that equals one has its name.
+    std::vector<std::string> guarantees;
+    for (const auto &[definition, instances] : drafts)
+      guarantees.push_back(
+          family(definition + "_Does", instances, [](const DraftedContract &one) { return one.guarantee; }));
+    std::string contracts;
+    for (auto [draft, guarantee] : zip(drafts, guarantees)) {
+      std::vector<std::string> assumptions;
+      auto hasMore = [&](const DraftedContract &one) { return assumptions.size() < one.assumptions.size(); };
+      while (any_of(draft.second, hasMore))
+        assumptions.push_back(family(draft.first + "_Needs", draft.second, [&](const DraftedContract &one) {
+          return hasMore(one) ? one.assumptions[assumptions.size()] : allowingAnything(model.labels);
+        }));
+      contracts += formatv("contract {0}{1}{2}{3} guarantees {4};\n", draft.first, parameters(draft.second.front()),
+                           assumptions.empty() ? "" : " assumes ", join(assumptions, ", "), guarantee);
+    }
+    return isSpelled ? properties + contracts : "";
+  }
+
+private:
+  static constexpr StringLiteral Unnamed = "UnnamedClause";
+
+  /// The parameters with `sign` and their values in this instance, or only their names if there is no sign.
+  std::string listed(const DraftedContract &instance, StringRef sign, StringRef separator) const {
+    std::vector<std::string> items;
+    for (auto [position, value] : enumerate(instance.arguments))
+      items.push_back(parameterName(position) + (sign.empty() ? "" : sign.str() + argumentText(value, *model.labels)));
+    return items.empty() ? "" : "(" + join(items, separator) + ")";
+  }
+  std::string parameters(const DraftedContract &instance) const { return listed(instance, "=", ", "); }
+
+  /// Writes a property unless it stands there already, and returns how a contract names it.
+  std::string define(const Twine &wanted, const std::string &text, const DraftedContract *instance) {
+    isSpelled &= !text.empty();
+    std::string arguments = instance ? listed(*instance, "", ", ") : "";
+    auto [known, isNew] = names.try_emplace(text + arguments);
+    if (isNew) {
+      bool isTrivial = text == propertyText(*allowingAnything(model.labels), Unnamed);
+      known->second = unusedName(isTrivial ? "Anything" : wanted.str(), model, taken);
+      auto [front, rest] = StringRef(text).split(Unnamed);
+      properties += join_items("", front, known->second, instance ? parameters(*instance) : "",
+                               withAllReplaced(rest, Unnamed, known->second), "\n");
+    }
+    return known->second + arguments;
+  }
+
+  /// The texts of the clauses, with the folding of indices that makes most of them equal.
+  static std::vector<std::string> foldedTexts(std::vector<std::string> best, ArrayRef<LtsRef> clauses,
+                                              ArrayRef<DraftedContract> instances) {
+    auto variety = [](ArrayRef<std::string> texts) { return std::set(texts.begin(), texts.end()).size(); };
+    for (size_t parameter = 0; parameter < instances.front().arguments.size(); ++parameter)
+      for (bool wraps : {false, true}) {
+        if (any_of(instances, [&](const DraftedContract &one) { return one.arguments[parameter].isLabel(); }))
+          continue;
+        IndexFolder folder(clauses, instances, parameter, wraps);
+        std::vector<std::string> texts(clauses.size());
+        for (auto [instance, text] : enumerate(texts))
+          text = folder.textOf(instance, Unnamed);
+        if (variety(texts) < variety(best))
+          best = std::move(texts);
+      }
+    return best;
+  }
+
+  /// Writes one clause for all instances, and returns how their contract names it.
+  std::string family(const Twine &wanted, ArrayRef<DraftedContract> instances,
+                     function_ref<LtsRef(const DraftedContract &)> clauseOf) {
+    std::vector<LtsRef> clauses;
+    std::vector<std::string> plain, uses;
+    for (const DraftedContract &instance : instances)
+      plain.push_back(propertyText(*clauses.emplace_back(clauseOf(instance)), Unnamed));
+    std::vector<std::string> texts = foldedTexts(plain, clauses, instances);
+    for (auto [instance, text, unfolded] : zip(instances, texts, plain))
+      uses.push_back(define(wanted + (all_equal(texts) ? "" : "Case"), text, text == unfolded ? nullptr : &instance));
+    if (all_equal(uses))
+      return uses.front();
+    std::string usual = std::ranges::max(uses, {}, [&](const std::string &use) { return count(uses, use); }), choice;
+    for (auto [instance, use] : zip(instances, uses))
+      if (use != usual)
+        choice += formatv("if {0} then {1} else ", listed(instance, " == ", " && "), use);
+    return define(wanted, formatv("property ||{0} = {1}{2}.\n", Unnamed, choice, usual), &instances.front());
+  }
+
+  const Model &model;
+  std::string properties;
+  StringMap<std::string> names; ///< By text.
+  StringSet<> taken;
+  bool isSpelled = true;
+};
+
+} // namespace
+
+std::string writeDrafts(const DraftedContracts &drafts, const Model &model) {
+  return DraftWriter(model).run(drafts);
+}
+
+} // namespace tenon

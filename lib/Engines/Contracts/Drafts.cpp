@@ -1,0 +1,267 @@
+//===- Drafts.cpp - Contracts that Tenon writes ---------------------------===//
+
+#include "tenon/Engines/Contracts/Drafts.h"
+
+#include "Localize.h"
+#include "Trial.h"
+
+#include "tenon/Engines/AssumeGuarantee/Verifier.h"
+#include "tenon/Lower/LoadedModel.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class Drafter {
+public:
+  Drafter(Argument given, const EngineTable &engines, Lowering &lowering, function_ref<bool(StringRef)> proves)
+      : argument(std::move(given)), engines(engines), lowering(lowering), budget(lowering.theBudget()), proves(proves) {
+  }
+
+  std::string run(const Answer &answer) {
+    if (!argument.obligations.empty()) {
+      std::vector<size_t> opened = tooWeak();
+      offer(solve(opened));
+      if (best.empty())
+        offer(interfacesOf(opened), /*onlyExact=*/true);
+      return best;
+    }
+    offer(claimsOf(answer));
+    for (bool byOperands : {false, true})
+      if (!isGood() && (!byOperands || any_of(argument.whole.system.leaves, outermostOf)) &&
+          choose(definitions(byOperands)))
+        offer(solve(neededBy(answer)));
+    for (bool byOperands : {true, false})
+      if (best.empty() && choose(definitions(byOperands)))
+        offer(interfacesOf(neededBy(answer)), /*onlyExact=*/true);
+    return best;
+  }
+
+private:
+  /// A draft that fits on a screen is not worth another search.
+  bool isGood() const {
+    constexpr size_t Screen = 24;
+    return !best.empty() && StringRef(best).count('\n') <= Screen;
+  }
+
+  void offer(const std::optional<PartClaims> &claims, bool onlyExact = false) {
+    for (bool exact : {false, true}) {
+      if (!claims || (onlyExact && !exact))
+        continue;
+      std::string text = writeDrafts(localize(*claims, exact, argument, engines, lowering), lowering.theModel());
+      if (!text.empty() && !isGood() && (best.empty() || text.size() < best.size()) && proves(text))
+        best = std::move(text);
+    }
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Which parts get contracts
+  //===--------------------------------------------------------------------===//
+
+  static const CompositeModel *outermostOf(const SystemLeaf &leaf) {
+    for (const LabelOperation *operation : reverse(leaf.operations))
+      if (operation->kind == LabelOperation::Kind::Enclose)
+        return operation->composite;
+    return nullptr;
+  }
+
+  StringSet<> definitions(bool ofOperands) const {
+    StringSet<> names;
+    for (const SystemLeaf &leaf : argument.whole.system.leaves)
+      if (const CompositeModel *operand = outermostOf(leaf); operand && ofOperands)
+        names.insert(operand->name.text);
+      else if (!isImplicit(leaf) && !leaf.isProperty && leaf.kind != DefinitionKind::Constraint)
+        names.insert(leaf.definition);
+    return names;
+  }
+
+  /// Makes the copies of these definitions those of the argument, except for those that share variables.
+  bool choose(const StringSet<> &wanted) {
+    StringSet<> fit;
+    for (StringRef name : wanted.keys())
+      if (!errorToBool(copiesOf({name}, argument.whole, lowering).takeError()))
+        fit.insert(name);
+    return !errorToBool(copiesOf(fit, argument.whole, lowering).moveInto(argument.copies)) && !argument.copies.empty();
+  }
+
+  std::vector<size_t> neededBy(const Answer &answer) const {
+    auto isNeeded = [&](const Component &part) {
+      return answer.components.empty() || part.lts->hasError() || is_contained(answer.components, part.name);
+    };
+    std::vector<size_t> needed;
+    for (auto [number, copy] : enumerate(argument.copies))
+      if (any_of(copy.componentsIn(argument.whole), isNeeded))
+        needed.push_back(number);
+    return needed;
+  }
+
+  /// The copies that have to stand for themselves before the last premise holds.
+  std::vector<size_t> tooWeak() const {
+    std::vector<size_t> opened;
+    while (true) {
+      Network premise = withoutUnrelated(argument.conclusion(opened));
+      Budget share;
+      limit(share);
+      PremiseResult result = decidePremise(premise, {.aim = SafetyAim(), .engines = &engines}, share);
+      if (!result.violation)
+        return opened;
+      std::vector<size_t> more = copiesRefusing(result.violation->trace, premise, argument, engines, budget);
+      if (more.empty())
+        return neededBy({});
+      // A contract is about a definition, so all its copies get the stronger one.
+      for (auto [number, copy] : enumerate(argument.copies))
+        if (copy.border.definition == argument.copies[more.front()].border.definition)
+          opened.push_back(number);
+    }
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Claims
+  //===--------------------------------------------------------------------===//
+
+  void limit(Budget &share) const {
+    constexpr Work ForAnyDraft = 10'000 * WorkPerMillisecond, ForShorterDraft = 2'000 * WorkPerMillisecond;
+    share.inherit(budget);
+    share.limitWork(best.empty() ? ForAnyDraft : ForShorterDraft);
+  }
+
+  /// A rule of the system may be named without its number. The actions by which a rule stands for ERROR are dropped.
+  LtsRef overRules(const Lts &claim) const {
+    StringMap<SmallVector<LabelId, 1>> rules;
+    for (LabelId rule : make_first_range(argument.whole.names)) {
+      StringRef text = argument.whole.network.table->text(rule);
+      rules[claim.alphabet().find(text) ? text.str() : nameOfRule(text)].push_back(rule);
+    }
+    LtsBuilder builder(argument.whole.network.table); // The claim may have a table of its own.
+    builder.reserveStates(claim.stateCount());
+    for (Action action : claim.alphabet().actions())
+      for (LabelId rule : rules.lookup(claim.alphabet().text(action))) {
+        builder.addLabel(rule);
+        for (StateId s = 0; s < claim.stateCount(); ++s)
+          for (const Transition &t : claim.successors(s, action))
+            if (t.target != ErrorState)
+              builder.add(s, rule, t.target);
+      }
+    return std::make_shared<const Lts>(builder.build(claim.name()));
+  }
+
+  std::optional<PartClaims> claimsOf(const Answer &answer) {
+    StringSet<> named = answer.method == ruleName(Rule::NWay) ? definitions(/*ofOperands=*/false) : StringSet<>();
+    for (const AssumptionReport &assumption : answer.assumptions) {
+      auto leaf =
+          find_if(argument.whole.system.leaves, [&](const SystemLeaf &one) { return one.name == assumption.about; });
+      named.insert(leaf == argument.whole.system.leaves.end() ? definitionName(assumption.about)
+                                                              : StringRef(leaf->definition));
+    }
+    if (!choose(named))
+      return std::nullopt;
+    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    for (const AssumptionReport &assumption : answer.assumptions) {
+      if (!assumption.lts)
+        return std::nullopt;
+      auto copy = find_if(argument.copies, [&](const Copy &one) { return one.name == assumption.about; });
+      (copy == argument.copies.end() ? claims.ofOthers.emplace_back()
+                                     : claims.ofCopies[copy - argument.copies.begin()]) = overRules(*assumption.lts);
+    }
+    return claims;
+  }
+
+  /// Applies the n-way rule to these copies and the components of the last premise. The sides are named by numbers.
+  std::optional<PartClaims> solve(ArrayRef<size_t> opened) const {
+    Network rest = argument.conclusion(), network{rest.name, rest.table, {}, {}, {}};
+    std::vector<Operand> sides;
+    auto addSide = [&](const LtsRef &lts) {
+      std::string name = std::to_string(sides.size());
+      sides.push_back({name, {network.components.emplace_back(Component{name, lts})}});
+    };
+    for (size_t copy : opened) {
+      LtsRef lts = composedIfSmall(argument.copies[copy].componentsIn(argument.whole), budget);
+      if (!lts)
+        return std::nullopt;
+      addSide(lts);
+    }
+    for (const Component &part : drop_begin(rest.components))
+      addSide(part.lts);
+    // The other copies may do what the property watches at any time.
+    const Component &watcher = rest.components.front();
+    Alphabet known = network.rules();
+    addSide(allowingOnly(watcher.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
+    VerifyOptions options;
+    options.rule = Rule::NWay;
+    options.shortestTraceStates = 1;
+    Budget share;
+    limit(share);
+    std::optional<RuleEvidence> proof =
+        expectedToStdOptional(verify(network, sides, watcher.name, watcher.lts, options, share));
+    if (!proof || proof->verdict != Verdict::Holds)
+      return std::nullopt;
+    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    for (const AssumptionReport &assumption : proof->assumptions) {
+      size_t side = std::stoul(assumption.about);
+      (side < opened.size() ? claims.ofCopies[opened[side]] : claims.ofOthers.emplace_back()) =
+          overRules(*assumption.lts);
+    }
+    return claims;
+  }
+
+  /// One state with a loop for each of the chosen rules.
+  static LtsRef allowingOnly(const Alphabet &rules, function_ref<bool(LabelId)> isChosen) {
+    LtsBuilder builder(rules.table());
+    StateId only = builder.addState();
+    for (LabelId rule : rules.labels())
+      if (isChosen(rule))
+        builder.add(only, rule, only);
+    return std::make_shared<const Lts>(builder.build("others"));
+  }
+
+  /// Claims that say nothing, but have all rules that these copies share with each other or with the last premise.
+  PartClaims interfacesOf(ArrayRef<size_t> opened) const {
+    Alphabet outer = argument.conclusion().rules();
+    DenseMap<LabelId, unsigned> users;
+    for (size_t copy : opened)
+      for (LabelId rule : make_first_range(argument.copies[copy].names))
+        ++users[rule];
+    PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
+    for (size_t copy : opened)
+      claims.ofCopies[copy] =
+          allowingOnly(networkLike(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
+                       [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
+    return claims;
+  }
+
+  Argument argument;
+  const EngineTable &engines;
+  Lowering &lowering;
+  const Budget &budget;
+  function_ref<bool(StringRef)> proves;
+  std::string best;
+};
+
+} // namespace
+
+Expected<std::string> draftContracts(const Question &question, const Answer &answer, const EngineTable &engines,
+                                     Lowering &lowering, function_ref<bool(StringRef)> proves) {
+  Task task{.aim = SafetyAim(), .question = &question, .lowering = &lowering};
+  const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
+  if (std::string obstacle = engine.obstacle(task); !obstacle.empty())
+    return problem(engine.refusal(createStringError(obstacle)));
+  Lowered<Argument> argument;
+  if (Error obstacle = argumentFor(question, lowering).moveInto(argument))
+    return problem(engine.refusal(std::move(obstacle)));
+  if (!argument)
+    return problem(argument.failure().isLimit() ? argument.failure().reason : "a contract of the model has an error");
+  bool hasContracts = !argument->obligations.empty();
+  if (hasContracts && proves(""))
+    return "";
+  std::string text = Drafter(std::move(*argument), engines, lowering, proves).run(answer);
+  if (!text.empty())
+    return text;
+  if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
+    return problem(lowering.theBudget().describe(limit));
+  return problem(hasContracts ? "none were found that complete those of the model" : "none were found that prove it");
+}
+
+} // namespace tenon

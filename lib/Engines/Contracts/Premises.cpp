@@ -1,0 +1,261 @@
+//===- Premises.cpp - The premises of a proof by contracts ----------------===//
+
+#include "Premises.h"
+
+#include "tenon/Core/Lts/ErrorTransform.h"
+
+#include "llvm/ADT/IntEqClasses.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+Network networkLike(const Network &other, std::vector<Component> components) {
+  Network network{other.name, other.table, std::move(components), std::nullopt, other.hiding};
+  for (Component &component : network.components) {
+    component.rest = nullptr;
+    for (LabelId rule : component.lts->alphabet().labels())
+      if (other.seenAs.contains(rule))
+        network.seenAs[rule] = other.labelOf(rule);
+  }
+  return network;
+}
+
+Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering) {
+  Lowered<LeafNetwork> whole;
+  if (Error obstacle = leafNetworkOf(question.system, lowering).moveInto(whole))
+    return obstacle;
+  if (!whole)
+    return whole.failure();
+  LoweredLts watcher;
+  if (Error obstacle = watcherOfGoal(question.property, whole->network, lowering).moveInto(watcher))
+    return obstacle;
+  if (!watcher)
+    return watcher.failure();
+  Argument argument{std::move(*whole), {question.property, watcher}, {}, {}};
+  const Model &model = lowering.theModel();
+  StringSet<> definitions;
+  for (const Goal &goal : model.goals)
+    if (goal.contract)
+      definitions.insert(goal.subject.text);
+  if (Error unfit = copiesOf(definitions, argument.whole, lowering).moveInto(argument.copies))
+    return unfit;
+  for (auto [number, copy] : enumerate(argument.copies))
+    for (const Goal *goal : model.goalsAbout(copy.border.definition)) {
+      if (!goal->contract)
+        continue;
+      Lowered<Clauses> clauses = clausesOf(*goal->contract, copy, lowering);
+      if (clauses)
+        clauses = clausesInSystem(*clauses, copy, argument.whole, lowering.theBudget());
+      if (!clauses)
+        return clauses.failure();
+      argument.obligations.push_back({static_cast<uint32_t>(goal - model.goals.data()), number, std::move(*clauses)});
+    }
+  return Lowered<Argument>(std::move(argument));
+}
+
+Network Argument::watched() const {
+  Network network = whole.network;
+  network.components.insert(network.components.begin(), watcher);
+  return network;
+}
+
+/// Two automata are the same if these numbers are.
+static std::vector<uint32_t> contentsOf(const Lts &lts) {
+  std::vector<uint32_t> numbers = lts.alphabet().labels();
+  numbers.push_back(LabelTable::Tau);
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      append_values(numbers, s, t.action, t.target);
+  return numbers;
+}
+
+Network withoutUnrelated(Network network) {
+  if (network.priority)
+    return network;
+  auto error = static_cast<unsigned>(network.components.size());
+  IntEqClasses linked(error + 1);
+  DenseMap<LabelId, unsigned> firstWith;
+  for (auto [number, component] : enumerate(network.components)) {
+    if (component.lts->hasError())
+      linked.join(number, error);
+    for (LabelId rule : component.lts->alphabet().labels())
+      linked.join(number, firstWith.try_emplace(rule, number).first->second);
+  }
+  for (auto [number, component] : enumerate(network.components))
+    if (linked.findLeader(number) != linked.findLeader(error))
+      component = {component.name, allowingAnything(network.table)};
+  return network;
+}
+
+Network Argument::conclusion(ArrayRef<size_t> opened) const {
+  if (copies.empty())
+    return watched();
+  // A message that fails is an ERROR of the part that fails, and so needs no watching.
+  auto unlessFailure = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
+    if (!whole.failures.contains(rule))
+      images.push_back(rule);
+  };
+  std::vector<Component> parts{{watcher.name, std::make_shared<const Lts>(mapLabels(*watcher.lts, unlessFailure))}};
+  std::set<std::vector<uint32_t>> guaranteed;
+  for (const Obligation &obligation : obligations)
+    for (const Component &guarantee : obligation.clauses.guarantees)
+      guaranteed.insert(contentsOf(*guarantee.lts));
+  for (const Obligation &obligation : obligations)
+    for (const Component &assumption : obligation.clauses.assumptions)
+      parts.push_back(
+          {copies[obligation.copy].name + " assumes " + assumption.name,
+           guaranteed.contains(contentsOf(*assumption.lts)) ? allowingAnything(whole.network.table) : assumption.lts});
+  for (const Obligation &obligation : obligations)
+    for (const Component &guarantee : obligation.clauses.guarantees)
+      parts.push_back({copies[obligation.copy].name + " guarantees " + guarantee.name,
+                       std::make_shared<const Lts>(withoutError(*guarantee.lts))});
+  DenseSet<uint32_t> replaced;
+  for (auto [number, copy] : enumerate(copies))
+    if (!is_contained(opened, number))
+      replaced.insert(copy.leaves.begin(), copy.leaves.end());
+  for (auto [number, component] : enumerate(whole.network.components))
+    if (!replaced.contains(number))
+      parts.push_back(component);
+  return networkLike(whole.network, std::move(parts));
+}
+
+//===----------------------------------------------------------------------===//
+// Induction
+//===----------------------------------------------------------------------===//
+
+/// No rule of a system has this in its name.
+static constexpr StringLiteral LastStepMark = ".#000";
+
+LabelId ruleInSystem(LabelId rule, LabelTable &labels) {
+  return labels.intern(labels.text(rule).split(LastStepMark).first);
+}
+
+static void forEachError(const Lts &lts, function_ref<void(StateId, LabelId)> visit) {
+  for (StateId s = 0; s < lts.stateCount(); ++s)
+    for (const Transition &t : lts.successors(s))
+      if (t.target == ErrorState)
+        visit(s, lts.alphabet().label(t.action));
+}
+
+/// The assumptions block what they do not allow. They must not block the very step that breaks a guarantee, so that
+/// step gets a second rule, in which only the copy and this guarantee take part.
+Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNetwork &whole) {
+  LabelTable &labels = *whole.network.table;
+  DenseSet<LabelId> mayBeBlocked;
+  for (const Component &assumption : clauses.assumptions)
+    forEachError(*assumption.lts, [&](StateId, LabelId rule) { mayBeBlocked.insert(rule); });
+  std::vector<Component> parts;
+  std::map<LabelId, std::set<LabelId>> lastSteps;
+  for (const Component &guarantee : clauses.guarantees) {
+    LtsBuilder builder(whole.network.table);
+    builder.copy(*guarantee.lts);
+    forEachError(*guarantee.lts, [&](StateId s, LabelId rule) {
+      if (!mayBeBlocked.contains(rule))
+        return;
+      LabelId last = labels.intern((labels.text(rule) + LastStepMark + Twine(parts.size())).str());
+      lastSteps[rule].insert(last);
+      builder.add(s, last, ErrorState);
+    });
+    parts.push_back(
+        {guarantee.name, std::make_shared<const Lts>(builder.build(guarantee.lts->name(), LtsBuilder::Keep::All))});
+  }
+  for (const Component &assumption : clauses.assumptions) {
+    LtsBuilder builder(assumption.lts->alphabet());
+    builder.copy(*assumption.lts, [](StateId, const Transition &t) {
+      return t.target == ErrorState ? std::nullopt : std::optional(t.target);
+    });
+    parts.push_back(
+        {assumption.name, std::make_shared<const Lts>(builder.build(assumption.lts->name(), LtsBuilder::Keep::All))});
+  }
+  for (Component &component : copy.componentsIn(whole)) {
+    if (!lastSteps.empty())
+      component.lts =
+          std::make_shared<const Lts>(mapLabels(*component.lts, [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
+            images.push_back(rule);
+            append_range(images, lastSteps[rule]);
+          }));
+    parts.push_back(std::move(component));
+  }
+  Network premise = networkLike(whole.network, std::move(parts));
+  for (const auto &[rule, twins] : lastSteps)
+    for (LabelId last : twins)
+      premise.seenAs[last] = whole.network.labelOf(rule);
+  return premise;
+}
+
+//===----------------------------------------------------------------------===//
+// Decisions
+//===----------------------------------------------------------------------===//
+
+PremiseResult decidePremise(const Network &premise, const Task &like, const Budget &budget) {
+  Task task{.aim = SafetyAim(),
+            .network = &premise,
+            .jobs = like.jobs,
+            .certify = like.certify,
+            .needsCertificate = like.needsCertificate};
+  Finding finding = decide(task, *like.engines, budget);
+  const auto &search = std::get<SafetySearch>(finding.found);
+  PremiseResult result{finding.verdict(), search.error,
+                       search.statistics, like.engines->labelOf(*finding.engine).str(),
+                       finding.reason,    {}};
+  if (result.verdict == Verdict::Unknown && result.reason.empty())
+    result.reason = budget.describe(finding.limit);
+  if (!like.certify || result.verdict == Verdict::Unknown)
+    return result;
+  constexpr uint64_t AffordableMoves = 3'000'000;
+  if (result.violation)
+    result.certified = canReplayTo(premise, result.violation->trace, ReplayOutcome::Error);
+  else if (finding.certificate)
+    result.certified = finding.certificate(budget);
+  else
+    result.certified =
+        certifyAbsence(premise, ReplayOutcome::Error, budget, like.needsCertificate ? UINT64_MAX : AffordableMoves);
+  if (!result.certified && budget.exceeded() != Budget::Limit::None) {
+    result.verdict = Verdict::Unknown;
+    result.reason = "it holds, but was not certified: " + budget.describe(budget.exceeded());
+  }
+  return result;
+}
+
+namespace {
+/// A network without its names. For each rule that can happen, it lists the component, source and target of all its
+/// transitions. The silent steps come first.
+using PremiseShape = std::vector<std::vector<uint32_t>>;
+struct ProvedPremises : std::map<PremiseShape, PremiseResult> {};
+} // namespace
+
+static PremiseShape shapeOf(const Network &network) {
+  Alphabet rules = network.rules();
+  PremiseShape shape(rules.size() + size_t(1));
+  std::vector<Action> blocked;
+  for (auto [number, component] : enumerate(network.components)) {
+    const Lts &lts = *component.lts;
+    std::vector<bool> isDone(lts.alphabet().size() + size_t(1));
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      for (const Transition &t : lts.successors(s)) {
+        append_values(shape[*rules.find(lts.alphabet().label(t.action))], static_cast<uint32_t>(number), s, t.target);
+        isDone[t.action] = true;
+      }
+    for (Action action : lts.alphabet().actions())
+      if (!isDone[action])
+        blocked.push_back(*rules.find(lts.alphabet().label(action)));
+  }
+  for (Action rule : blocked)
+    shape[rule].clear();
+  shape.emplace_back();
+  llvm::sort(drop_begin(shape));
+  shape.erase(std::unique(shape.begin() + 1, shape.end()), shape.end());
+  return shape;
+}
+
+PremiseResult decidePremiseOnce(const Network &premise, const Task &like, const Budget &budget) {
+  PremiseResult &known = like.lowering->memo<ProvedPremises>()[shapeOf(premise)];
+  if (known.verdict != Verdict::Holds || like.certify != known.certified.has_value())
+    known = decidePremise(premise, like, budget);
+  return known;
+}
+
+} // namespace tenon

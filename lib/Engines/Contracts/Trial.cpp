@@ -1,0 +1,88 @@
+//===- Trial.cpp - The run of a premise in the whole system ---------------===//
+
+#include "Trial.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr Work WorkOfTrial = 500 * WorkPerMillisecond;
+
+namespace {
+enum class AfterRun { Fail, AllowAll };
+} // namespace
+
+/// Searches the components together with a guide, which lets these rules happen only as they do in the run.
+static PremiseResult searchGuided(Network network, const Trace &run, const Alphabet &rules, AfterRun after,
+                                  const EngineTable &engines, const Budget &budget) {
+  std::vector<LabelId> common = network.rules().labels();
+  erase_if(common, [&](LabelId rule) { return !rules.contains(rule); });
+  Alphabet alphabet(network.table, std::move(common));
+  LtsBuilder guide(alphabet);
+  StateId last = guide.addState();
+  for (const Step &step : run.steps)
+    if (Action action = alphabet.find(ruleInSystem(step.visibleLabel, *network.table)).value_or(TauAction))
+      guide.addAction(last++, action, guide.addState());
+  if (after == AfterRun::Fail)
+    guide.addAction(last, TauAction, ErrorState);
+  else
+    for (Action action : alphabet.actions())
+      guide.addAction(last, action, last);
+  network.components.push_back({"run", std::make_shared<const Lts>(guide.build("run"))});
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfTrial);
+  return decidePremise(networkLike(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
+}
+
+static Trace withoutGuide(Trace trace, const Network &network) {
+  for (Step &step : trace.steps)
+    if (const auto *guide = find(step.movers, network.components.size()); guide != step.movers.end()) {
+      step.targets.erase(step.targets.begin() + (guide - step.movers.begin()));
+      step.movers.erase(guide);
+    }
+  erase_if(trace.steps, [](const Step &step) { return step.movers.empty(); });
+  return trace;
+}
+
+std::vector<size_t> copiesRefusing(const Trace &run, const Network &premise, const Argument &argument,
+                                   const EngineTable &engines, const Budget &budget) {
+  Alphabet rules = premise.rules();
+  std::vector<size_t> refusing;
+  for (auto [number, copy] : enumerate(argument.copies)) {
+    Network own = networkLike(argument.whole.network, copy.componentsIn(argument.whole));
+    if (searchGuided(own, run, rules, AfterRun::Fail, engines, budget).verdict == Verdict::Holds)
+      refusing.push_back(number);
+  }
+  return refusing;
+}
+
+Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argument, const EngineTable &engines,
+                  const Budget &budget) {
+  if (argument.copies.empty() && canReplayTo(argument.watched(), run, ReplayOutcome::Error))
+    return {true, {}, run};
+  Trial trial{false, copiesRefusing(run, premise, argument, engines, budget), {}};
+  if (!trial.refusing.empty())
+    return trial;
+  Network whole = argument.watched();
+  PremiseResult along = searchGuided(whole, run, premise.rules(), AfterRun::Fail, engines, budget);
+  if (along.verdict == Verdict::Holds)
+    return trial;
+  trial.isReal.reset();
+  if (!along.violation)
+    return trial;
+  // The searches ignore priority, and a replay does not.
+  Trace real = withoutGuide(along.violation->trace, whole);
+  std::optional<ReplayOutcome> outcome = replay(whole, real);
+  if (!outcome)
+    return trial;
+  trial.isReal = true;
+  if (outcome != ReplayOutcome::Error)
+    if (auto beyond = searchGuided(whole, real, whole.rules(), AfterRun::AllowAll, engines, budget).violation)
+      real = withoutGuide(beyond->trace, whole);
+  if (canReplayTo(whole, real, ReplayOutcome::Error))
+    trial.violation = std::move(real);
+  return trial;
+}
+
+} // namespace tenon

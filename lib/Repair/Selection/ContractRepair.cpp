@@ -1,0 +1,323 @@
+//===- ContractRepair.cpp - The repair of a definition by its contract ----===//
+
+#include "ContractRepair.h"
+
+#include "RepairAnswers.h"
+
+#include "tenon/Engines/Contracts/ContractEngine.h"
+#include "tenon/Engines/Contracts/Isolation.h"
+#include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/Versions.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A contract with arguments for its definition.
+struct ContractInstance {
+  const Goal *goal = nullptr;
+  std::vector<Value> arguments;
+  friend bool operator==(const ContractInstance &, const ContractInstance &) = default;
+};
+
+} // namespace
+
+static std::optional<ContractInstance> brokenContract(const RepairQuestion &question, const Answer &answer,
+                                                      const Model &model) {
+  if (const Goal *goal = findContract(model, question.system, question.property); goal && answer.counterexample)
+    return ContractInstance{goal, ownArgumentsOf(*goal->contract)};
+  const ContractReport::Premise *last = answer.contracts() ? &answer.contracts()->premises.back() : nullptr;
+  if (last && !last->copies.empty() && last->verdict == Verdict::Violated)
+    return ContractInstance{&model.goals[last->goal], last->arguments};
+  return std::nullopt;
+}
+
+bool blamesContract(const RepairQuestion &question, const Answer &answer, LoadedModel &model) {
+  std::optional<ContractInstance> broken = brokenContract(question, answer, model.theModel());
+  return broken && (question.component.empty() ||
+                    Mentions(model).partsOf(broken->goal->subject.text).contains(question.component));
+}
+
+namespace {
+
+class ContractRepairer {
+public:
+  ContractRepairer(LoadedModel &original, StringRef file, const RepairQuestion &question, ContractInstance broken,
+                   const RepairSettings &settings, const Budget &budget)
+      : original(original), model(original.theModel()), file(file), question(question), broken(std::move(broken)),
+        settings(settings), budget(budget) {}
+
+  Expected<Answer> run() {
+    constexpr unsigned MoreAlternatives = 4;
+    if (Error error = isolate())
+      return withoutRepair(Verdict::Unknown, toString(std::move(error)));
+    for (unsigned more : {0U, MoreAlternatives}) {
+      local.alternatives = settings.alternatives + more;
+      Expected<Answer> result = repairSource(isolatedText, file, alone, local, budget);
+      if (!result)
+        return result;
+      RepairReport &report = std::get<RepairReport>(result->evidence);
+      if (report.alternatives.empty() && result->verdict == Verdict::Holds)
+        return withoutRepair(Verdict::Unknown,
+                             definition.str() +
+                                 " keeps its contract by itself, and breaks it only with what its partners send");
+      if (report.alternatives.empty())
+        return named(std::move(*result));
+      for (RepairReport::Alternative &found : std::exchange(report.alternatives, {}))
+        if (report.alternatives.size() < settings.alternatives && fitsWhole(found, report.alternatives.empty()))
+          report.alternatives.push_back(std::move(found));
+      if (!report.alternatives.empty())
+        return described(std::move(*result));
+    }
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+      return withoutRepair(Verdict::Unknown, budget.describe(limit));
+    return withoutRepair(Verdict::Violated, "with each repair of " + definition.str() +
+                                                " that was found, it is not proved that " + objection);
+  }
+
+private:
+  static constexpr StringLiteral Border = "\n// The contracts as plain goals.";
+
+  /// The broken one comes first. The others keep a repair from serving only one contract or one value of a parameter.
+  std::vector<ContractInstance> instances() const {
+    std::vector<ContractInstance> all{broken};
+    auto add = [&](const ContractInstance &one) {
+      if (!is_contained(all, one))
+        all.push_back(one);
+    };
+    for (const Goal *goal : model.goalsAbout(definition))
+      if (goal->contract && goal->expectation != Goal::Expectation::Violated)
+        add({goal, goal->contract->parameters.empty() || !broken.arguments.empty() ? broken.arguments
+                                                                                   : ownArgumentsOf(*goal->contract)});
+    for (const Goal &goal : model.goals)
+      if (goal.method.text == ContractsMethod)
+        if (auto used = argumentsIn(goal.subject.text, definition, original.lowering()); !used.empty()) {
+          add({broken.goal, used.front()});
+          add({broken.goal, used.back()});
+        }
+    return all;
+  }
+
+  Error isolate() {
+    isolatedText = (original.text() + Border + "\n").str();
+    StringSet<> taken;
+    for (const ContractInstance &instance : instances()) {
+      Expected<IsolatedContract> one =
+          isolateContract(*instance.goal->contract, instance.arguments, taken, original.lowering());
+      if (!one)
+        return one.takeError();
+      isolatedText += one->source;
+      local.sema.isolated.insert(one->system);
+      if (instance == broken)
+        alone = {one->system, question.component, one->property};
+    }
+    local.check.method = {};
+    // A process may run a composite, and a controllerSpec may name one.
+    Mentions mentions(original);
+    for (const CompositeModel &composite : model.composites)
+      local.sema.leftOut.insert(composite.name.text);
+    for (const ast::Definition *user : original.definitions())
+      if (user->name.name == definition || isa<ast::ProcessDefinition, ast::SpecDefinition>(user))
+        for (StringSet<> parts = mentions.partsOf(user->name.name); StringRef part : parts.keys())
+          local.sema.leftOut.erase(part);
+    return Error::success();
+  }
+
+  /// A goal that does not use contracts may be far too large, so it gets little work.
+  Verdict verdictOf(const Goal &goal, StringRef text) const {
+    constexpr Work WorkOfOtherGoal = 500 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(budget);
+    share.limitWork(WorkOfOtherGoal);
+    LoadedModel loaded(text, file, settings.sema, share);
+    RepairSettings brief = settings;
+    brief.check.jobs = 1;
+    return verdictIn(loaded, goal, brief);
+  }
+
+  static Verdict verdictIn(LoadedModel &loaded, const Goal &goal, const RepairSettings &how) {
+    std::optional<Answer> answer = worstResultOf(RepairQuestion::of(goal), loaded.lowering(), how, false, false);
+    return answer ? answer->verdict : Verdict::Violated;
+  }
+
+  /// Whether a repair leaves the clauses of all contracts as they are, with what they are made of.
+  bool keepsClauses(const StringSet<> &changed) const {
+    for (const Goal &goal : model.goals)
+      if (const ContractModel *contract = goal.contract.get())
+        for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
+          if (changed.contains(clause.name.text))
+            return false;
+    return true;
+  }
+
+  StringSet<> changedIn(const LoadedModel &repaired) {
+    StringSet<> spellings, changed;
+    for (const ast::Definition *now : repaired.definitions())
+      spellings.insert(spellingOf(now->range));
+    Mentions mentions(original);
+    for (const ast::Definition *old : original.definitions())
+      if (!spellings.contains(spellingOf(old->range)))
+        for (StringRef user : mentions.usersOf(old->name.name).keys())
+          changed.insert(user);
+    return changed;
+  }
+
+  /// Takes the plain goals out of a repair, and asks the goals of the file that it touches.
+  bool fitsWhole(RepairReport::Alternative &found, bool isFirst) {
+    found.source = withLineEndsOf(original.text(), found.source.substr(0, found.source.rfind(Border)));
+    LoadedModel repaired(found.source, file, settings.sema, budget);
+    objection = "the file is valid, and has the same contracts";
+    StringSet<> changed = repaired.isGood() ? changedIn(repaired) : StringSet<>();
+    if (changed.empty() || !keepsClauses(changed))
+      return false;
+    std::vector<std::string> outcomes;
+    std::vector<SourceEdit> expectations;
+    for (const Goal &goal : repaired.theModel().goals) {
+      RepairQuestion asked = RepairQuestion::of(goal);
+      if (!changed.contains(asked.system) && !changed.contains(asked.property))
+        continue;
+      bool isModular = goal.contract || goal.method.text == ContractsMethod;
+      objection = asked.statement();
+      Verdict now = isModular ? verdictIn(repaired, goal, settings) : verdictOf(goal, found.source);
+      if (repaired.lowering().theDiagnostics().hasErrors() ||
+          (goal.contract && asked.asksTheSame(question) && now != Verdict::Holds))
+        return false;
+      if (now != Verdict::Holds && (isModular || now == Verdict::Violated) &&
+          (isModular ? verdictIn(original, goal, settings) : verdictOf(goal, original.text())) == Verdict::Holds)
+        return false;
+      if (!goal.contract)
+        outcomes.push_back((now == Verdict::Holds ? "proved again: " : "not proved after this repair: ") + objection);
+      if (now == Verdict::Holds)
+        expectToHold(asked, repaired, expectations);
+    }
+    llvm::sort(expectations, [](const SourceEdit &a, const SourceEdit &b) { return a.offset < b.offset; });
+    expectations.erase(
+        llvm::unique(expectations, [](const SourceEdit &a, const SourceEdit &b) { return a.offset == b.offset; }),
+        expectations.end());
+    found.source = applyEdits(found.source, expectations);
+    found.diff = diffOfFiles(FileChange{file, original.text(), found.source});
+    if (isFirst)
+      afterwards = std::move(outcomes);
+    return true;
+  }
+
+  Answer named(Answer result) const {
+    result.kind = CheckKind::Repair;
+    result.system = question.system;
+    result.property = question.aim();
+    if (std::string &component = std::get<RepairReport>(result.evidence).component; component == alone.system)
+      component = definition;
+    return result;
+  }
+
+  Answer withoutRepair(Verdict verdict, std::string reason) const {
+    Answer result;
+    result.verdict = verdict;
+    result.reason = std::move(reason);
+    RepairReport &report = result.evidence.emplace<RepairReport>();
+    report.component = definition;
+    report.outcome = verdict == Verdict::Unknown ? "unknown" : "unrepairable";
+    report.method = repairMethodName(RepairMethod::Mutation);
+    return named(std::move(result));
+  }
+
+  Answer described(Answer result) const {
+    RepairReport &report = std::get<RepairReport>(result.evidence);
+    const RepairReport::Alternative &best = report.alternatives.front();
+    if (best.changes != report.remarks) {
+      result.reason = best.kind == repairKindName(RepairKind::Guess) ? "a guess" : "repaired";
+      result.certified.reset();
+      report.steps.clear();
+    }
+    report.source = best.source;
+    report.diff = best.diff;
+    report.remarks = best.changes;
+    report.costs = best.costs;
+    result.notes = {instanceName(definition, broken.arguments, *model.labels) +
+                    " breaks its contract, and was repaired alone, under its assumptions"};
+    append_range(result.notes, concat<const std::string>(best.changes, best.costs));
+    result.notes.push_back(best.kind + ": " + best.grounds.front());
+    append_range(result.notes, drop_begin(best.grounds));
+    append_range(result.notes, afterwards);
+    return named(std::move(result));
+  }
+
+  LoadedModel &original;
+  const Model &model;
+  StringRef file;
+  const RepairQuestion &question;
+  ContractInstance broken;
+  StringRef definition = broken.goal->subject.text;
+  const RepairSettings &settings;
+  const Budget &budget;
+  // These three ask for the repair of the definition by itself.
+  std::string isolatedText;
+  RepairQuestion alone;
+  RepairSettings local = settings;
+  std::string objection;               ///< What the last repair that was dropped did not keep.
+  std::vector<std::string> afterwards; ///< What the goals of the file say after the best repair.
+};
+
+} // namespace
+
+/// Makes one result of two repairs, of which the second has begun with the text of the first.
+static void appendRepair(Answer &first, const Answer &second, StringRef file, StringRef text) {
+  RepairReport &report = std::get<RepairReport>(first.evidence);
+  erase_if(first.notes,
+           [](StringRef note) { return note.contains("proved again: ") || note.starts_with("not proved after"); });
+  append_range(first.notes, second.notes);
+  first.certified = first.certified == true ? second.certified : first.certified;
+  if (second.verdict != Verdict::Holds) {
+    first.verdict = second.verdict;
+    first.reason = second.reason;
+    report.outcome = second.repair()->outcome;
+    return;
+  }
+  report.alternatives.resize(1);
+  RepairReport::Alternative &both = report.alternatives.front();
+  const RepairReport::Alternative &more = second.repair()->alternatives.front();
+  append_range(both.changes, more.changes);
+  append_range(both.lines, more.lines);
+  append_range(both.costs, more.costs);
+  if (more.kind == repairKindName(RepairKind::Guess)) {
+    both.kind = more.kind;
+    both.grounds = more.grounds;
+    first.reason = second.reason;
+  }
+  report.source = both.source = more.source;
+  report.diff = both.diff = diffOfFiles(FileChange{file, text, more.source});
+  report.remarks = both.changes;
+  report.costs = both.costs;
+}
+
+Expected<Answer> repairByContract(LoadedModel &model, StringRef file, const RepairQuestion &question,
+                                  const Answer &answer, const RepairSettings &settings, const Budget &budget) {
+  ContractInstance broken = *brokenContract(question, answer, model.theModel());
+  Expected<Answer> result = ContractRepairer(model, file, question, broken, settings, budget).run();
+  if (!result || result->verdict != Verdict::Holds || question.kind == Goal::Kind::Contract)
+    return result;
+  std::string text = result->repair()->source;
+  LoadedModel repaired(text, file, settings.sema, budget);
+  std::optional<Answer> now = worstResultOf(question, repaired.lowering(), settings, false, false);
+  if (!now)
+    return repaired.failure();
+  if (now->verdict == Verdict::Holds)
+    return result;
+  // The proof has to get further each time, or two repairs could undo each other for ever.
+  if (!now->contracts() || now->contracts()->premises.size() <= answer.contracts()->premises.size()) {
+    result->verdict = now->verdict;
+    result->reason = now->reason;
+    result->certified.reset();
+    std::get<RepairReport>(result->evidence).outcome = "unknown";
+    return result;
+  }
+  Expected<Answer> next = repairSource(text, file, question, settings, budget);
+  if (!next)
+    return next;
+  appendRepair(*result, *next, file, model.text());
+  return result;
+}
+
+} // namespace tenon

@@ -1,0 +1,271 @@
+//===- ContractsTest.cpp - Proofs by contracts against the direct search --===//
+
+#include "Methods.h"
+
+#include "tenon/Services/Workspace/ContractDrafts.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <gtest/gtest.h>
+
+#include <random>
+#include <set>
+
+using namespace tenon;
+using llvm::join;
+using llvm::join_items;
+using std::string;
+using std::to_string;
+
+namespace {
+
+using Words = std::vector<string>;
+
+/// A system S of the definitions D0, D1, D2 and Pair, with a property P, and contracts that are often true.
+class RandomContracts {
+public:
+  RandomContracts(unsigned seed, bool hasData) : random(seed), hasData(hasData) {
+    if (hasData)
+      model = "channel c : 0..1;\nchannel d : 0..1" + pick({"", "", " buffer 1", " buffer 2 lossy"}) + ";\n";
+    isBuffered = model.find("buffer") != string::npos;
+    model += "property Common = " + propertyOver({"a", "b"}) + ".\n";
+    for (const char *name : {"D0", "D1", "D2"})
+      addContract(name, hasData && !oneIn(5) ? addComponent(name) : addProcess(name));
+    model += "||Pair = (D0 || D1)" + pick({"", "", hasData ? "" : " >> {a}"}) + pick({"", " \\ {c}"}) + ".\n";
+    addContract("Pair", {"a", "b"});
+    Words parts{decorated(pick({"D0", "Pair"})), decorated(pick({"D1", "D2"})), decorated("D2")};
+    parts.resize(2 + below(2));
+    if (model.find("take(") != string::npos) {
+      model += "component Store { bool full = true; operation bool take(0..1 n) { assert(full || n == 0); full = "
+               "!full; return full; } }\n";
+      model += "property Calls = " + propertyOver({pick({"take", "take[1].{true, false}"})}) + ".\n";
+      contracts += pick({"", "property None = STOP.\ncontract Store assumes Calls guarantees None;\n"});
+      parts.emplace_back("Store || {x, y}::Store");
+    }
+    model += "||S = (" + join(parts, " || ") + ")" + (!hasData && oneIn(6) ? " << {b}" : "") +
+             (oneIn(6) ? " \\ {d}" : "") + ".\n";
+    model += oneIn(2) ? "property ||P = (Common).\n" : clause("P", {"a", "b", "x.a", hasData ? "c[1]" : "c", "d"});
+  }
+
+  string model, contracts;
+
+private:
+  size_t below(size_t count) { return random() % count; }
+  bool oneIn(size_t count) { return below(count) == 0; }
+  string pick(const Words &words) { return words[below(words.size())]; }
+
+  string propertyOver(const Words &labels) {
+    string first = pick(labels), second = pick(labels);
+    return pick({"STOP + {" + first + "}", "(" + first + " -> STOP)", "Q, Q = (" + first + " -> " + second + " -> Q)",
+                 "(" + first + " -> Q), Q = ({" + first + ", " + second + "} -> Q)"});
+  }
+
+  string clause(const string &name, const Words &labels) {
+    string first = pick(labels), second = pick(labels);
+    return oneIn(6) ? "assert " + name + " = (!" + first + " W " + second + ")\n"
+                    : "property " + name + " = " + propertyOver(labels) + ".\n";
+  }
+
+  Words addProcess(const string &name) {
+    Words labels{"a", "b", hasData ? "c[1]" : "c"}, states;
+    if (!hasData && oneIn(2))
+      labels.emplace_back("d");
+    size_t count = 1 + below(3);
+    for (size_t s = 0; s < count; ++s) {
+      Words choices(1 + below(2));
+      for (string &choice : choices) {
+        choice = oneIn(12) ? "own" : pick(labels);
+        choice += oneIn(25) ? " -> ERROR" : " -> Q" + to_string(below(count));
+      }
+      states.push_back(join_items("", "Q", to_string(s), " = (", join(choices, " | "), ")"));
+    }
+    model += name + " = Q0, " + join(states, ", ") + " + {" + join(labels, ", ") + "} \\ {own}.\n";
+    return labels;
+  }
+
+  Words addComponent(const string &name) {
+    Words labels{"a", "b"}, branches(1 + below(2));
+    for (string &branch : branches)
+      for (size_t steps = 1 + below(3); steps > 0; --steps) {
+        string step = oneIn(8) ? pick({"assert(v == 0);", "c!v+v;", "if (take(v)) a;"})
+                               : pick({"a;", "b;", "c!v;", "c?v;", "d!v;", "d?v;", "v = 1-v;", "if (v == 1) b;"});
+        branch += step;
+        if (string channel = step == "d?v;" && isBuffered ? "d.out" : step.substr(0, 1);
+            step[1] == '!' || step[1] == '?')
+          llvm::append_values(labels, channel, channel + "[1]");
+      }
+    model += "component " + name + " { 0..1 v = 0; while (true) select { " + join(branches, " or ") + " } a; b; }\n";
+    return labels;
+  }
+
+  void addContract(const string &name, const Words &labels) {
+    if (oneIn(4))
+      return;
+    Words watched = labels;
+    watched.emplace_back("d");
+    contracts += clause(name + "A", watched);
+    contracts += clause(name + "G", labels);
+    contracts +=
+        "contract " + name +
+        pick({"", " assumes Common", " assumes Common", " assumes " + name + "A", " assumes Common, " + name + "A"});
+    contracts += " guarantees " + pick({"Common", "Common", name + "G", name + "G, Common"}) + ";\n";
+  }
+
+  string decorated(const string &name) {
+    string front = oneIn(5) ? pick({"x:", "{x, y}:", "{x, y}::"}) : "";
+    return front + name +
+           (oneIn(4) ? pick({"/{a/b}", "/{a/b, b/a}", "/{{a, e}/a}", "/{a/x.a, a/y.a}", "/{c/x.c}",
+                             hasData ? "/{e/c}" : "/{a/c, b/d}"})
+                     : "");
+  }
+
+  std::mt19937 random;
+  bool hasData, isBuffered = false;
+};
+
+struct Loaded {
+  explicit Loaded(const string &text) {
+    isGood = workspace.frontend().parseText(text, "model.fsp") && workspace.analyze();
+  }
+
+  static WorkspaceOptions options() {
+    static const CheckOptions Unreviewed{.engines = standardEngines(), .review = false};
+    return {.check = Unreviewed};
+  }
+  Question question(llvm::StringRef method) const {
+    Question asked = workspace.question("S", Goal::Kind::Satisfies, "P");
+    asked.method = *workspace.options().check.engines->findMethod(method);
+    return asked;
+  }
+  string errors() const {
+    string text;
+    for (const Diagnostic &diagnostic : workspace.diagnostics().all())
+      if (diagnostic.severity == Severity::Error)
+        text += diagnostic.message + "\n";
+    return text;
+  }
+
+  Budget budget;
+  Workspace workspace{options(), budget};
+  bool isGood = false;
+};
+
+unsigned runs(unsigned usual) {
+  const char *given = std::getenv("TENON_RUNS");
+  return std::max(usual, given ? static_cast<unsigned>(std::stoul(given)) : 0);
+}
+
+void compareWithSearch(unsigned count, bool hasData) {
+  std::map<string, unsigned> tally;
+  for (unsigned seed = 0; seed < count; ++seed) {
+    RandomContracts text(seed, hasData);
+    SCOPED_TRACE(text.model + text.contracts);
+    Loaded loaded(text.model + text.contracts);
+    ASSERT_TRUE(loaded.isGood) << loaded.errors();
+    std::vector<Answer> answers = loaded.workspace.ask(loaded.question("contracts"));
+    ASSERT_EQ(loaded.errors(), "");
+    const Answer &answer = answers.at(0);
+    ASSERT_TRUE(answer.contracts()) << answer.reason;
+    if (!answer.contracts()->premises.front().copies.empty())
+      ++tally[verdictName(answer.verdict).str()];
+    if (answer.verdict == Verdict::Unknown)
+      continue;
+    tally["proved with assumptions"] += answer.verdict == Verdict::Holds && !answer.contracts()->reliances.empty();
+    Answer searched = loaded.workspace.ask(loaded.question(hasData ? "auto" : "direct")).at(0);
+    ASSERT_EQ(verdictName(answer.verdict).str(), verdictName(searched.verdict).str()) << searched.reason;
+  }
+  for (const auto &[what, number] : tally)
+    std::cout << what << ": " << number << "\n";
+  EXPECT_GE(tally["holds"], count / 10);
+  EXPECT_GE(tally["violated"], count / 10);
+  EXPECT_GE(tally["proved with assumptions"], count / 20);
+}
+
+TEST(Contracts, NeverContradictTheSearchOfProcesses) {
+  compareWithSearch(runs(5000), /*hasData=*/false);
+}
+
+TEST(Contracts, NeverContradictTheSearchOfComponents) {
+  compareWithSearch(runs(1000), /*hasData=*/true);
+}
+
+/// The definition of the manual, for a process. The first `assumed` clauses are its assumptions.
+bool keepsContract(const Lts &process, const std::vector<LtsRef> &clauses, ptrdiff_t assumed) {
+  std::set<std::pair<StateId, std::vector<StateId>>> seen{{0, std::vector<StateId>(clauses.size())}};
+  for (std::vector pending(seen.begin(), seen.end()); !pending.empty();) {
+    auto [state, watching] = pending.back();
+    pending.pop_back();
+    std::vector<std::pair<LabelId, StateId>> moves;
+    for (const Transition &t : process.successors(state))
+      moves.emplace_back(process.alphabet().label(t.action), t.target);
+    for (const LtsRef &clause : clauses)
+      for (LabelId label : clause->alphabet().labels())
+        if (!process.alphabet().contains(label))
+          moves.emplace_back(label, state);
+    for (auto [label, target] : moves) {
+      std::vector<StateId> next = watching;
+      for (auto [clause, s] : llvm::zip(clauses, next))
+        if (Action action = clause->alphabet().find(label).value_or(TauAction))
+          s = clause->successors(s, action).front().target;
+      bool isExcused = std::count(next.begin(), next.begin() + assumed, ErrorState) > 0;
+      if (std::count(next.begin() + assumed, next.end(), ErrorState) > 0 || (target == ErrorState && !isExcused))
+        return false;
+      if (!isExcused && seen.emplace(target, next).second)
+        pending.emplace_back(target, next);
+    }
+  }
+  return true;
+}
+
+TEST(Contracts, MeanWhatTheManualSays) {
+  std::map<bool, unsigned> tally;
+  for (unsigned seed = 0; seed < runs(500); ++seed) {
+    RandomContracts text(seed, /*hasData=*/false);
+    if (text.contracts.find("assert") != string::npos)
+      continue;
+    Loaded loaded(text.model + text.contracts);
+    Lowering &lowering = loaded.workspace.lowering();
+    for (const Goal &goal : loaded.workspace.model().goals) {
+      std::vector<LtsRef> clauses;
+      for (const auto &clause :
+           llvm::concat<const ContractModel::Clause>(goal.contract->assumptions, goal.contract->guarantees))
+        clauses.push_back(lowering.ltsNamed(clause.name.text));
+      bool isKept =
+          keepsContract(*lowering.ltsNamed(goal.subject.text), clauses, std::ssize(goal.contract->assumptions));
+      ++tally[isKept];
+      ASSERT_EQ(loaded.workspace.ask(loaded.workspace.question(goal)).at(0).verdict,
+                isKept ? Verdict::Holds : Verdict::Violated)
+          << goal.subject.text.str() << " in\n"
+          << text.model << text.contracts;
+    }
+  }
+  EXPECT_GE(std::min(tally[false], tally[true]), 100U);
+}
+
+TEST(Contracts, AreDraftedForWhatHolds) {
+  unsigned wanted = 0, drafted = 0;
+  for (unsigned seed = 0; seed < runs(300); ++seed) {
+    RandomContracts text(seed, /*hasData=*/seed % 3 == 0);
+    SCOPED_TRACE(text.model);
+    Loaded loaded(text.model);
+    Question question = loaded.question(Words{"nway", "asym-learn", "parts", "symmetric"}[seed % 4]);
+    question.method.isBinding = false;
+    Answer answer = loaded.workspace.ask(question).at(0);
+    if (answer.verdict != Verdict::Holds || text.model.find("<<") != string::npos)
+      continue;
+    ++wanted;
+    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(provedDraft(loaded.workspace, question, answer));
+    if (!draft)
+      continue;
+    ++drafted;
+    Loaded both(draft->source + text.model + "check S satisfies P using contracts;");
+    ASSERT_TRUE(both.isGood) << both.errors() << draft->source;
+    for (const Answer &result : both.workspace.check())
+      ASSERT_EQ(result.verdict, Verdict::Holds) << draft->source;
+    ASSERT_EQ(both.errors(), "");
+  }
+  std::cout << drafted << " of " << wanted << " drafted\n";
+  EXPECT_GE(drafted, std::max(50U, wanted * 9 / 10));
+}
+
+} // namespace
