@@ -87,10 +87,12 @@ public:
                                               }),
                                     title);
     for (const auto &[expression, word] : words) {
-      std::string index = "[" + expression + "]";
-      text = withAllReplaced(withAllReplaced(text, "." + word, index), word, index);
+      std::string index = "[" + expression + "]", inLabel = "folded" + word + "Index",
+                  inState = "Folded" + word + "Index";
+      text = withAllReplaced(withAllReplaced(text, "." + inLabel, index), inLabel, index);
+      text = withAllReplaced(text, inState, word);
     }
-    return withAllReplaced(withAllReplaced(text, "Folded", ""), "Index", ""); // The names of states keep the middle.
+    return text;
   }
 
 private:
@@ -124,10 +126,9 @@ private:
     if (wraps && value >= 0 &&
         any_of(values, [&](int64_t other) { return (other + shift) % size + low - other != index - value; }))
       expression = plus((shift == 0 ? name : "(" + plus(name, shift) + ")") + "%" + std::to_string(size), low);
-    std::string middle = expression == name ? "Own" : "Other" + (words.size() < 2 ? "" : std::to_string(words.size()));
-    while (is_contained(make_second_range(words), "folded" + middle + "Index"))
-      middle += '1';
-    return words.try_emplace(expression, "folded" + middle + "Index").first->second;
+    size_t others = words.size() - words.count(name);
+    std::string word = expression == name ? "Own" : "Other" + (others == 0 ? "" : std::to_string(others + 1));
+    return "folded" + words.try_emplace(expression, word).first->second + "Index";
   }
 
   ArrayRef<LtsRef> clauses;

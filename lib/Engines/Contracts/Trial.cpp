@@ -35,7 +35,15 @@ static PremiseResult searchGuided(Network network, const Trace &run, const Alpha
   return decidePremise(networkLike(network, network.components), {.aim = SafetyAim(), .engines = &engines}, share);
 }
 
+/// Takes the guide out of a run, and also the steps that its last one does not depend on.
 static Trace withoutGuide(Trace trace, const Network &network) {
+  DenseSet<uint32_t> needed;
+  for (Step &step : reverse(trace.steps))
+    if (needed.empty() || network.priority ||
+        any_of(step.movers, [&](uint32_t mover) { return needed.contains(mover); }))
+      needed.insert(step.movers.begin(), step.movers.end());
+    else
+      step.movers.clear();
   for (Step &step : trace.steps)
     if (const auto *guide = find(step.movers, network.components.size()); guide != step.movers.end()) {
       step.targets.erase(step.targets.begin() + (guide - step.movers.begin()));
@@ -81,7 +89,7 @@ Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argu
     if (auto beyond = searchGuided(whole, real, whole.rules(), AfterRun::AllowAll, engines, budget).violation)
       real = withoutGuide(beyond->trace, whole);
   if (canReplayTo(whole, real, ReplayOutcome::Error))
-    trial.violation = std::move(real);
+    trial.violation = withoutGuide(std::move(real), whole);
   return trial;
 }
 

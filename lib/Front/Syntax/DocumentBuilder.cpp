@@ -298,7 +298,6 @@ void DocumentBuilder::contract(const GoalDefinition &contract) {
   auto group = out.group();
   header("contract", contract.subject);
   parameters(contract.parameters);
-  auto indent = out.indent(2);
   auto clauses = [&](StringRef keyword, ArrayRef<GoalDefinition::Clause> items) {
     out.line({.flatSpace = true, .sticky = true});
     word(keyword);

@@ -3,11 +3,14 @@
 #include "ContractRepair.h"
 
 #include "RepairAnswers.h"
+#include "SmallInstance.h"
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Engines/Contracts/Isolation.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/Versions.h"
+
+#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
@@ -49,9 +52,31 @@ public:
       : original(original), model(original.theModel()), file(file), question(question), broken(std::move(broken)),
         settings(settings), budget(budget) {}
 
+  /// A definition that is large because of a constant is repaired at a small value first.
   Expected<Answer> run() {
+    if (question.kind == Goal::Kind::Contract)
+      if (std::optional<SmallInstance> small = findSmallInstance(original, file, question, settings, budget)) {
+        LoadedModel shrunk(original.text(), file, small->settings.sema, budget);
+        const Goal *goal = findContract(shrunk.theModel(), question.system, question.property);
+        std::optional<Answer> result =
+            expectedToStdOptional(search(shrunk, {goal, ownArgumentsOf(*goal->contract)}, small->settings));
+        if (result && result->verdict == Verdict::Holds) {
+          result->certified.reset();
+          result->notes.push_back("it was found and compared with " + small->values +
+                                  "; the goals are proved at the real size");
+          return std::move(*result);
+        }
+      }
+    return search(original, broken, settings);
+  }
+
+private:
+  static constexpr StringLiteral Border = "\n// The contracts as plain goals.";
+
+  Expected<Answer> search(LoadedModel &loaded, const ContractInstance &failing, const RepairSettings &how) {
     constexpr unsigned MoreAlternatives = 4;
-    if (Error error = isolate())
+    local = how;
+    if (Error error = isolate(loaded, failing))
       return withoutRepair(Verdict::Unknown, toString(std::move(error)));
     for (unsigned more : {0U, MoreAlternatives}) {
       local.alternatives = settings.alternatives + more;
@@ -77,40 +102,37 @@ public:
                                                 " that was found, it is not proved that " + objection);
   }
 
-private:
-  static constexpr StringLiteral Border = "\n// The contracts as plain goals.";
-
   /// The broken one comes first. The others keep a repair from serving only one contract or one value of a parameter.
-  std::vector<ContractInstance> instances() const {
-    std::vector<ContractInstance> all{broken};
+  std::vector<ContractInstance> instances(LoadedModel &loaded, const ContractInstance &failing) const {
+    std::vector<ContractInstance> all{failing};
     auto add = [&](const ContractInstance &one) {
       if (!is_contained(all, one))
         all.push_back(one);
     };
-    for (const Goal *goal : model.goalsAbout(definition))
+    for (const Goal *goal : loaded.theModel().goalsAbout(definition))
       if (goal->contract && goal->expectation != Goal::Expectation::Violated)
-        add({goal, goal->contract->parameters.empty() || !broken.arguments.empty() ? broken.arguments
-                                                                                   : ownArgumentsOf(*goal->contract)});
-    for (const Goal &goal : model.goals)
+        add({goal, goal->contract->parameters.empty() || !failing.arguments.empty() ? failing.arguments
+                                                                                    : ownArgumentsOf(*goal->contract)});
+    for (const Goal &goal : loaded.theModel().goals)
       if (goal.method.text == ContractsMethod)
-        if (auto used = argumentsIn(goal.subject.text, definition, original.lowering()); !used.empty()) {
-          add({broken.goal, used.front()});
-          add({broken.goal, used.back()});
+        if (auto used = argumentsIn(goal.subject.text, definition, loaded.lowering()); !used.empty()) {
+          add({failing.goal, used.front()});
+          add({failing.goal, used.back()});
         }
     return all;
   }
 
-  Error isolate() {
-    isolatedText = (original.text() + Border + "\n").str();
+  Error isolate(LoadedModel &loaded, const ContractInstance &failing) {
+    isolatedText = (loaded.text() + Border + "\n").str();
     StringSet<> taken;
-    for (const ContractInstance &instance : instances()) {
+    for (const ContractInstance &instance : instances(loaded, failing)) {
       Expected<IsolatedContract> one =
-          isolateContract(*instance.goal->contract, instance.arguments, taken, original.lowering());
+          isolateContract(*instance.goal->contract, instance.arguments, taken, loaded.lowering());
       if (!one)
         return one.takeError();
       isolatedText += one->source;
       local.sema.isolated.insert(one->system);
-      if (instance == broken)
+      if (instance == failing)
         alone = {one->system, question.component, one->property};
     }
     local.check.method = {};
@@ -207,6 +229,11 @@ private:
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.aim();
+    // The process that stands for the assumptions has no line in the file.
+    Regex madeUp("(_assumes[0-9]*) [(]line [0-9]+[)]");
+    for (std::string &sentence : std::get<RepairReport>(result.evidence).diagnosis)
+      while (madeUp.match(sentence))
+        sentence = madeUp.sub("\\1", sentence);
     if (std::string &component = std::get<RepairReport>(result.evidence).component; component == alone.system)
       component = definition;
     return result;
@@ -255,7 +282,7 @@ private:
   // These three ask for the repair of the definition by itself.
   std::string isolatedText;
   RepairQuestion alone;
-  RepairSettings local = settings;
+  RepairSettings local;
   std::string objection;               ///< What the last repair that was dropped did not keep.
   std::vector<std::string> afterwards; ///< What the goals of the file say after the best repair.
 };

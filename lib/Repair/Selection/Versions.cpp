@@ -176,6 +176,26 @@ static std::set<std::string> namesFor(const SystemLeaf &leaf, const std::set<Lab
   return names;
 }
 
+/// What stands for a contract names the values of channels. These are messages, and no actions that a component lacks.
+static void dropMessages(std::set<LabelId> &actions, ArrayRef<Participant> participants, LabelTable &labels) {
+  for (const Participant &who : participants)
+    for (const Participant::Part &part : who.parts)
+      if (part.isChannel && who.leaf.component)
+        for (LabelId channel : labelsInSystem(part.written, who.leaf, labels))
+          std::erase_if(actions,
+                        [&](LabelId action) { return isLabelPrefix(labels.text(channel), labels.text(action)); });
+}
+
+/// The properties and formulas that contracts list.
+static StringSet<> clausesOfContracts(const Model &model) {
+  StringSet<> names;
+  for (const Goal &goal : model.goals)
+    if (const ContractModel *contract = goal.contract.get())
+      for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
+        names.insert(clause.name.text);
+  return names;
+}
+
 Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
                              ArrayRef<RepairQuestion> others) {
   const Model &model = loaded.theModel();
@@ -194,10 +214,8 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (who.isProperty)
       fixed.insert(who.leaf.definition);
   }
-  for (const Goal &goal : model.goals)
-    if (const ContractModel *contract = goal.contract.get())
-      for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
-        fixed.insert(clause.name.text);
+  for (StringSet<> clauses = clausesOfContracts(model); StringRef name : clauses.keys())
+    fixed.insert(name);
   for (StringRef name : to_vector(fixed.keys()))
     for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
       fixed.insert(part);
@@ -211,6 +229,8 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (specification.contains(StringRef(fluent.name).split('.').first))
       for (LabelId label : concat<const LabelId>(fluent.starting, fluent.ending))
         actions.insert(label);
+  if (!model.isolated.empty())
+    dropMessages(actions, participants, *model.labels);
 
   EditWords words{loaded.text(), {}, {}, fixed, {}, {}};
   for (StringRef name : specification.keys())

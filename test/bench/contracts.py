@@ -1,0 +1,53 @@
+"""Measures proofs and repairs by contracts: contracts.py TENON [SECONDS]
+
+For each system of Inputs/contracts, it prints the processor time of the proof and of the repair of one slip. With
+SECONDS, it also says what the default method answers within that time.
+"""
+
+import json
+import pathlib
+import resource
+import subprocess
+import sys
+import tempfile
+from typing import Any
+
+# The right text and the wrong one.
+SLIPS = {
+    "wormhole": ("OPEN[i][o][r > 0]) else", "OPEN[i][o][r > 1]) else"),
+    "snapshot": ("save -> out[0].marker -> out[1].marker", "save -> out[0].marker -> out[0].marker"),
+    "shuffle": ("first <= second", "first != second"),
+    "simulation": ("left < above", "left > above"),
+}
+
+
+def processor_time() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def run(command: str, text: str, seconds: str = "600") -> tuple[list[dict[str, Any]], str]:
+    """Returns the results of a command, and its last verdict with its time."""
+    with tempfile.TemporaryDirectory() as folder:
+        model = pathlib.Path(folder, "model.fsp")
+        model.write_text(text)
+        before = processor_time()
+        done = subprocess.run([sys.argv[1], command, model, "--format=json", "--jobs=1", "--timeout", seconds],
+                              capture_output=True, text=True, check=False)
+    results = json.loads(done.stdout)["results"]
+    return results, f"{results[-1]['verdict']}, {processor_time() - before:.2f} s"
+
+
+def measure(name: str, right: str, wrong: str) -> list[str]:
+    text = (pathlib.Path(__file__).parent / "Inputs" / "contracts" / f"{name}.fsp").read_text()
+    assert text.count(right) == 1
+    contracts = text.partition("// Contracts\n")[2].partition("\ncheck ")[0]
+    default = run("check", text.replace(" using contracts", ""), sys.argv[2])[1] if sys.argv[2:] else "-"
+    repairs, repair = run("repair", text.replace(right, wrong))
+    changes = "; ".join(repairs[0]["repaired"].get("remarks", []))
+    return [name, str(contracts.count("\n")), default, run("check", text)[1], repair, changes]
+
+
+print("| system | lines of contracts | default | contracts | repair | its change |\n|---|---|---|---|---|---|")
+for system, slip in SLIPS.items():
+    print("|", " | ".join(measure(system, *slip)), "|", flush=True)
