@@ -16,7 +16,7 @@ from typing import Any
 SLIPS = {
     "wormhole": ("OPEN[i][o][r > 0]) else", "OPEN[i][o][r > 1]) else"),
     "snapshot": ("save -> out[0].marker -> out[1].marker", "save -> out[0].marker -> out[0].marker"),
-    "shuffle": ("first <= second", "first != second"),
+    "shuffle": ("first <= second", "first <= second+1"),
     "simulation": ("left < above", "left > above"),
 }
 

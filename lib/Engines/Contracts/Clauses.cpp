@@ -157,13 +157,13 @@ static bool checkOwnActions(const Component &guarantee, SMRange place, const Cop
   return false;
 }
 
-Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering) {
+Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict) {
   Environment env = Lowering::environmentFor(contract.parameters, copy.border.arguments, contract.slotCount);
   Clauses clauses;
   for (bool isGuarantee : {false, true})
     for (const ContractModel::Clause &clause : isGuarantee ? contract.guarantees : contract.assumptions) {
       Lowered<Component> monitor = monitorOfClause(clause, env, copy, lowering);
-      if (!monitor || (isGuarantee && !checkOwnActions(*monitor, clause.name.range, copy, lowering)))
+      if (!monitor || (isGuarantee && isStrict && !checkOwnActions(*monitor, clause.name.range, copy, lowering)))
         return monitor.failure();
       (isGuarantee ? clauses.guarantees : clauses.assumptions).push_back(std::move(*monitor));
     }

@@ -13,8 +13,8 @@ struct Clauses {
 };
 
 /// The clauses of a contract for the arguments of a copy, with the labels of its definition. It reports a formula that
-/// is not about safety, and a guarantee with an action that the definition does not have.
-Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering);
+/// is not about safety, and if it `isStrict`, a guarantee with an action that the definition does not have.
+Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict);
 
 /// The clauses over the rules of the system. They see an action of the definition only where this copy takes part in
 /// it. Where a rule has several names, an assumption has to allow all of them and a guarantee only one, which may take

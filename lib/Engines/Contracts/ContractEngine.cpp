@@ -10,6 +10,16 @@ using namespace llvm;
 
 namespace tenon {
 
+namespace {
+struct MissingActions {
+  bool areTolerated = false;
+};
+} // namespace
+
+void tolerateMissingActions(Lowering &lowering) {
+  lowering.memo<MissingActions>().areTolerated = true;
+}
+
 const Goal *findContract(const Model &model, StringRef definition, StringRef title) {
   ArrayRef<const Goal *> goals = model.goalsAbout(definition, title);
   return !goals.empty() && goals.front()->contract ? goals.front() : nullptr;
@@ -34,13 +44,16 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
   if (!alone)
     return Finding{alone.failure()};
   Copy copy = onlyCopyOf(contract.definition.text, arguments, *alone, lowering);
-  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering);
+  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
   if (clauses)
     clauses = clausesInSystem(*clauses, copy, *alone, budget);
   if (!clauses)
     return Finding{clauses.failure()};
   Network premise = inductivePremise(copy, *clauses, *alone);
   PremiseResult result = decidePremiseOnce(premise, task, budget);
+  if (result.verdict == Verdict::Holds)
+    if (Lowered<Clauses> strict = clausesOf(contract, copy, lowering, /*isStrict=*/true); !strict)
+      return Finding{strict.failure()};
   RuleEvidence evidence;
   evidence.verdict = result.verdict;
   evidence.reason = result.reason;
@@ -115,10 +128,10 @@ private:
     if (!result.violation)
       return result.verdict == Verdict::Holds;
     uint32_t culprit = *result.violation->culprit;
-    evidence.reason =
-        copy.name + (culprit < obligation.clauses.guarantees.size()
-                         ? " breaks the guarantee " + premise.components[culprit].name + " of its contract"
-                         : " reaches ERROR under the assumptions of its contract");
+    evidence.reason = "the part " + copy.name +
+                      (culprit < obligation.clauses.guarantees.size()
+                           ? " breaks the guarantee " + premise.components[culprit].name + " of its contract"
+                           : " reaches ERROR under the assumptions of its contract");
     tryRun(result.violation->trace, premise);
     if (report.isReal == false)
       evidence.notes.push_back("the contract of " + copy.border.definition + " has to assume more, or guarantee less");
@@ -249,11 +262,19 @@ public:
       return checkByItself(*findContract(task.lowering->theModel(), question.system, question.property)->contract, task,
                            budget);
     Lowered<Argument> argument;
-    if (Error obstacle = argumentFor(question, *task.lowering).moveInto(argument))
+    bool isStrict = !task.lowering->memo<MissingActions>().areTolerated;
+    if (Error obstacle = argumentFor(question, *task.lowering, isStrict).moveInto(argument))
       return obstacle;
     if (!argument)
       return Finding{argument.failure()};
-    return Finding{ContractProof(*argument, task, budget).run()};
+    RuleEvidence evidence = ContractProof(*argument, task, budget).run();
+    if (!isStrict && evidence.verdict == Verdict::Holds)
+      for (const Obligation &one : argument->obligations)
+        if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],
+                                    *task.lowering, /*isStrict=*/true);
+            !strict)
+          return Finding{strict.failure()};
+    return Finding{std::move(evidence)};
   }
 };
 

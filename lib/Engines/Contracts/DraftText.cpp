@@ -89,7 +89,7 @@ public:
     for (const auto &[expression, word] : words) {
       std::string index = "[" + expression + "]", inLabel = "folded" + word + "Index",
                   inState = "Folded" + word + "Index";
-      text = withAllReplaced(withAllReplaced(text, "." + inLabel, index), inLabel, index);
+      text = withAllReplaced(withAllReplaced(text, join_items("", ".", inLabel), index), inLabel, index);
       text = withAllReplaced(text, inState, word);
     }
     return text;

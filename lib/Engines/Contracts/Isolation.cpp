@@ -62,7 +62,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   if (!alone)
     return problem(alone.failure().reason);
   Copy copy = onlyCopyOf(name, arguments, *alone, lowering);
-  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering);
+  Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, /*isStrict=*/false);
   if (!clauses)
     return problem(clauses.failure().isLimit() ? clauses.failure().reason : "the contract has an error");
   std::vector<LabelId> named;

@@ -144,9 +144,16 @@ private:
 
   std::optional<DraftedContract> projection() const {
     LtsRef product = composedIfSmall(alone.network.components, budget);
-    std::optional<Lts> seen =
-        product ? projectedLts(withOwnNames(*product, itself, alone), lettersOfProof(), ProjectionWork, budget)
-                : std::nullopt;
+    if (!product)
+      return std::nullopt;
+    // A component by itself has no label for a value that it never sends.
+    Alphabet letters = lettersOfProof();
+    std::vector<LabelId> values = letters.labels();
+    erase_if(values,
+             [&](LabelId label) { return itself.actions.contains(label) || !itself.has(label, *letters.table()); });
+    auto unchanged = [](LabelId label, SmallVectorImpl<LabelId> &images) { images.push_back(label); };
+    std::optional<Lts> seen = projectedLts(mapLabels(withOwnNames(*product, itself, alone), unchanged, values), letters,
+                                           ProjectionWork, budget);
     if (!seen)
       return std::nullopt;
     LtsBuilder lenient(seen->alphabet());

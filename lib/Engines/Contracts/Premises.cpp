@@ -23,7 +23,7 @@ Network networkLike(const Network &other, std::vector<Component> components) {
   return network;
 }
 
-Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering) {
+Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering, bool isStrict) {
   Lowered<LeafNetwork> whole;
   if (Error obstacle = leafNetworkOf(question.system, lowering).moveInto(whole))
     return obstacle;
@@ -46,7 +46,7 @@ Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowe
     for (const Goal *goal : model.goalsAbout(copy.border.definition)) {
       if (!goal->contract)
         continue;
-      Lowered<Clauses> clauses = clausesOf(*goal->contract, copy, lowering);
+      Lowered<Clauses> clauses = clausesOf(*goal->contract, copy, lowering, isStrict);
       if (clauses)
         clauses = clausesInSystem(*clauses, copy, argument.whole, lowering.theBudget());
       if (!clauses)

@@ -41,7 +41,8 @@ struct Argument {
 };
 
 /// Lowers the system of a question and applies the contracts of the model. The error is an obstacle or an UnfitSystem.
-llvm::Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering);
+/// `isStrict` is that of clausesOf().
+llvm::Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowering, bool isStrict = true);
 
 /// A network that reaches ERROR if the copy breaks a guarantee while all earlier steps have kept the assumptions, or
 /// if it reaches ERROR while all steps have. The guarantees come first in it, and then the assumptions.

@@ -2,6 +2,8 @@
 
 #include "RepairAnswers.h"
 
+#include "tenon/Engines/Contracts/ContractEngine.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -55,6 +57,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
                        ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
                        : question.kind == Goal::Kind::Satisfies &&
                              (question.property.empty() || question.property == DefaultProgress);
+  tolerateMissingActions(lowering);
   Checker checker(lowering, options);
   std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
   asked.method = {};

@@ -99,7 +99,7 @@ std::pair<StringRef, StringRef> sidesOf(const Goal &goal) {
 }
 
 static bool isCheck(const Goal &goal) {
-  return goal.kind != Goal::Kind::Interface && goal.kind != Goal::Kind::Repair;
+  return goal.kind != Goal::Kind::Interface && goal.kind != Goal::Kind::Repair && goal.kind != Goal::Kind::Contract;
 }
 
 static bool isAbout(const Goal &goal, const StringSet<> &names) {
@@ -110,8 +110,8 @@ static bool isAbout(const Goal &goal, const StringSet<> &names) {
 /// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
 void Exercise::chooseSystems() {
   const Model &model = written->theModel();
-  if (systems.empty())
-    systems.emplace_back().name = model.goals.empty() ? "" : systemOf(model.goals.front());
+  if (auto first = find_if(model.goals, [](const Goal &goal) { return !goal.contract; }); systems.empty())
+    systems.emplace_back().name = first == model.goals.end() ? "" : systemOf(*first);
   Mentions mentions(*written);
   StringSet<> covered, means;
   auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };

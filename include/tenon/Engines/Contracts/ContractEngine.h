@@ -19,6 +19,10 @@ namespace tenon {
 /// A mistake in a clause goes to the diagnostics. A copy that shares variables with other parts is an UnfitSystem.
 std::unique_ptr<Engine> contractEngine();
 
+/// From now on, a guarantee with an action that its definition lacks is an error only where the answer would be that it
+/// holds. The missing action may be the very slip that a repair is to mend.
+void tolerateMissingActions(Lowering &lowering);
+
 /// The contract that a question of the kind Goal::Kind::Contract names by its system and property, or null.
 const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::StringRef title);
 

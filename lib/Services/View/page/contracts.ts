@@ -23,7 +23,7 @@ function relianceGraph({ premises, reliances }: ContractsData) {
   const idOf = (name: string) => `c${names.indexOf(name)}`;
   const nodes = names.map((name) => {
     const promises = premises.filter(({ copies }) => copies.includes(name))
-      .map(({ verdict, guarantees }) => `${verdict === "violated" ? "✗ breaks" : "guarantees"} ${guarantees.join(", ")}`);
+      .map(({ verdict, guarantees }) => (verdict === "violated" ? "✗ breaks its contract" : `guarantees ${guarantees.join(", ")}`));
     const lines = [name, ...promises].map((line) => shorten(line, 40));
     return { id: idOf(name), lines, kind: "component", title: [name, ...promises].join("\n"),
       width: Math.max(70, ...lines.map((line) => measureText(line, nodeFont) + 24)), height: 18 + lineHeight * lines.length };
