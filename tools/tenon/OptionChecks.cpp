@@ -48,7 +48,7 @@ static bool checkRuleOptions(const Options &options) {
   const VerifyOptions &rules = options.engines.rules;
   std::string names;
   for (auto table = standardEngines(); const Engine &engine : table->engines())
-    if (engine.input == Engine::Input::Source && !engine.name.empty())
+    if (Options::isRule(engine))
       names += (names.empty() ? "" : ", ") + engine.name.str();
   if (options.method && !options.usesRule() && !rules.split.items.empty())
     return usageError("--split is for auto and for rules: " + names);

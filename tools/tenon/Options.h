@@ -117,7 +117,11 @@ struct Options {
   std::vector<std::string> excluded; ///< Test: patterns of paths.
   bool markdown = false;
 
-  bool usesRule() const { return method && method->input == Engine::Input::Source; }
+  /// Whether the engine divides a system into sides, and finds assumptions about them.
+  static bool isRule(const Engine &engine) {
+    return engine.input == Engine::Input::Source && !engine.name.empty() && engine.name != ContractsMethod;
+  }
+  bool usesRule() const { return method && isRule(*method); }
   bool uses(Rule rule) const { return method && method->name == ruleName(rule); }
   bool isMutation() const { return repairMethod == RepairMethod::Mutation; }
   /// Repair: of C programs, by mutation.
