@@ -7,6 +7,7 @@ endif()
 # Paths within the clone count as relative ones. Files that were just checked out or generated are cached, too, and so
 # are those that use a precompiled header.
 set(TENON_CCACHE env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_COMPILERCHECK=content
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE_PROGRAM})
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+    sh ${CMAKE_CURRENT_LIST_DIR}/cached-compile.sh ${CCACHE_PROGRAM})
 set(CMAKE_CXX_COMPILER_LAUNCHER ${TENON_CCACHE})
 set(CMAKE_C_COMPILER_LAUNCHER ${TENON_CCACHE})
