@@ -5,8 +5,10 @@
 #include "SourceCertificate.h"
 #include "WatchedVariables.h"
 
+#include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
+#include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/Conditions.h"
@@ -459,6 +461,24 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   checkLivenessGoal(question, definition);
 }
 
+/// Shows the reviewer a safety formula that was decided without a search of its system.
+static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &review, Lowering &lowering) {
+  Lowered<Network> network = lowering.networkNamed(asked.system);
+  if (!network)
+    return;
+  const AssertionModel &assertion = *lowering.theModel().findAssertion(asked.property);
+  LiveSystem system(std::move(*network));
+  FormulaOverValues over(*assertion.formula, system.network, nullptr, lowering);
+  FormulaQuestion question{over.model, *over.formula, asked.meaning.fair, /*byPrefix=*/true, &system.threads};
+  CheckedFormula checked{asked, assertion, system, question, &over, over.occurring, /*hasConditions=*/false};
+  review.warnOfAbsentLabels(checked);
+  // The finding has no engine if the alphabet alone settles the formula.
+  Finding finding = decideFormula(system.network, question, lowering.theBudget(), [&](const FormulaAim &) {
+    return Finding{.found = AcceptanceSearch(), .engine = result.answeredBy};
+  });
+  review.reviewFormula(result, checked, finding);
+}
+
 void Checker::checkFromSource(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
   const Engine *engine = kind == CheckKind::Interface ? nullptr : question.method.engine;
@@ -484,6 +504,8 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
   if (result.contracts())
     result.kind = kind;
   result.answeredBy = finding->engine;
+  if (result.kind == CheckKind::Ltl && options.review)
+    reviewUnsearched(result, question, *review, lowering);
   add(question, std::move(result));
 }
 

@@ -36,7 +36,8 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
     if (result.counterexample->network)
       unwatch(result, definition);
     result.property = result.counterexample->culprit;
-    result.reason.clear();
+    if (!result.contracts())
+      result.reason.clear();
   }
 }
 

@@ -230,6 +230,12 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     share.inherit(lowering.theBudget());
     share.limitWork(2 * result->work + options.engines->schedule().firstRound);
     finding = decide(task, *options.engines, share, winner);
+  } else if (finding.limit == Budget::Limit::States && result && result->contracts()) {
+    constexpr Work WorkAfterContracts = 200 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(lowering.theBudget());
+    share.limitWork(WorkAfterContracts);
+    finding = decide(task, *options.engines, share);
   }
   task.jobs = options.jobs;
   if (finding.limit == Budget::Limit::States && isAsked)

@@ -157,13 +157,54 @@ static bool checkOwnActions(const Component &guarantee, SMRange place, const Cop
   return false;
 }
 
+/// Whether the end of a label after a channel is a value, a failure, or another action of its buffer.
+static bool canFollow(const ChannelModel &channel, StringRef rest, const LabelTable &labels) {
+  auto isMeant = [&](LabelId action) {
+    return action != channel.label && labels.text(action).rsplit('.').second == rest.split('.').first;
+  };
+  return channel.valuesNamed(rest) || rest == "undefined" || rest == "failed" || rest.ends_with(".failed") ||
+         (channel.buffer && any_of(channel.buffer->alphabet, isMeant));
+}
+
+/// An assumption may name actions of other parts, but no message or call that cannot exist.
+static bool checkAssumedValues(const Component &assumption, SMRange place, const Copy &copy, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  for (LabelId label : assumption.lts->alphabet().labels()) {
+    if (copy.has(label, *model.labels) || model.findChannel(label))
+      continue;
+    StringRef text = model.labels->text(label), name = text;
+    const ChannelModel *channel = nullptr;
+    while (!channel && name.contains('.')) {
+      name = name.rsplit('.').first;
+      if (LabelId front = 0; model.labels->lookup(name, front)) {
+        channel = copy.actions.lookup(front);
+        if (auto declared = model.findChannel(front); declared && !channel)
+          channel = &model.channels[*declared];
+      }
+    }
+    if (!channel || canFollow(*channel, text.substr(name.size() + 1), *model.labels) ||
+        any_of(model.components, [&](const ComponentModel &other) { return is_contained(other.alphabet, label); }))
+      continue;
+    if (lowering.isFirstWarningAt(place))
+      lowering.theDiagnostics()
+          .error(place, "the assumption '" + assumption.name + "' has the label '" + text +
+                            "', but that is no value of " + (channel->isOperation() ? "operation '" : "channel '") +
+                            name + "'")
+          .note(channel->range, channel->isOperation() ? "a label names all arguments, then the result"
+                                                       : "the channel is declared here");
+    return false;
+  }
+  return true;
+}
+
 Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict) {
   Environment env = Lowering::environmentFor(contract.parameters, copy.border.arguments, contract.slotCount);
   Clauses clauses;
   for (bool isGuarantee : {false, true})
     for (const ContractModel::Clause &clause : isGuarantee ? contract.guarantees : contract.assumptions) {
       Lowered<Component> monitor = monitorOfClause(clause, env, copy, lowering);
-      if (!monitor || (isGuarantee && isStrict && !checkOwnActions(*monitor, clause.name.range, copy, lowering)))
+      if (!monitor || (isGuarantee && isStrict && !checkOwnActions(*monitor, clause.name.range, copy, lowering)) ||
+          (!isGuarantee && !checkAssumedValues(*monitor, clause.name.range, copy, lowering)))
         return monitor.failure();
       (isGuarantee ? clauses.guarantees : clauses.assumptions).push_back(std::move(*monitor));
     }

@@ -13,7 +13,8 @@ struct Clauses {
 };
 
 /// The clauses of a contract for the arguments of a copy, with the labels of its definition. It reports a formula that
-/// is not about safety, and if it `isStrict`, a guarantee with an action that the definition does not have.
+/// is not about safety, an assumption about a value that its channel lacks, and if it `isStrict`, a guarantee with an
+/// action that the definition does not have.
 Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict);
 
 /// The clauses over the rules of the system. They see an action of the definition only where this copy takes part in

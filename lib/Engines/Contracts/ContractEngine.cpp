@@ -166,9 +166,26 @@ private:
                       describeFault(*result.violation->culprit, premise);
     if (!report.refusing.empty())
       evidence.notes.push_back("a stronger guarantee of " + join(report.refusing, " or ") + " could rule it out");
+    else if (report.isReal == false)
+      blameTogether(copiesRefusingTogether(result.violation->trace, premise, argument, *task.engines, budget));
     if (report.isReal != true)
-      evidence.notes.emplace_back("`tenon verify --method contracts --emit-contracts FILE` drafts what is missing");
+      evidence.notes.push_back("`tenon verify MODEL --system " + task.question->system + " --property " +
+                               (argument.watcher.name.empty() ? "errorfree" : argument.watcher.name) +
+                               " --method contracts --emit-contracts FILE` drafts what is missing");
     return false;
+  }
+
+  void blameTogether(ArrayRef<size_t> copies) {
+    constexpr size_t MaxNamed = 4;
+    for (size_t copy : copies)
+      report.refusing.push_back(argument.copies[copy].name);
+    std::string names = join(ArrayRef(report.refusing).take_front(MaxNamed), ", ");
+    if (copies.size() > MaxNamed)
+      names += " and " + std::to_string(copies.size() - MaxNamed) + " more";
+    if (!copies.empty())
+      evidence.notes.push_back(
+          (copies.size() == 1 ? "a stronger guarantee of " + names : "stronger guarantees of " + names + " together") +
+          " could rule it out");
   }
 
   /// ERROR of the system violates a property, but leaves a formula open.
@@ -268,7 +285,8 @@ public:
     if (!argument)
       return Finding{argument.failure()};
     RuleEvidence evidence = ContractProof(*argument, task, budget).run();
-    if (!isStrict && evidence.verdict == Verdict::Holds)
+    // A missing action is tolerated only where a contract is broken, since a repair starts from that run.
+    if (!isStrict && evidence.contracts->premises.back().copies.empty())
       for (const Obligation &one : argument->obligations)
         if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],
                                     *task.lowering, /*isStrict=*/true);

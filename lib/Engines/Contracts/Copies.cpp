@@ -290,9 +290,13 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
     if (border == leaf.operations.rend()) {
       if (!definitions.contains(leaf.definition))
         continue;
-      copies.emplace_back().name = whole.network.components[number].name;
-      copies.back().border = leaf;
-      copies.back().border.arguments = allArgumentsOf(leaf, model);
+      Copy &copy = copies.emplace_back();
+      copy.name = whole.network.components[number].name;
+      copy.border = leaf;
+      copy.border.arguments = allArgumentsOf(leaf, model);
+      if (StringRef(copy.name).split('#').first == leaf.definition)
+        copy.name.replace(0, leaf.definition.size(),
+                          instanceName(leaf.definition, copy.border.arguments, *model.labels));
     } else if (std::exchange(last, *border) != *border) {
       Copy &copy = copies.emplace_back();
       copy.border.operations.assign(border.base(), leaf.operations.end());

@@ -3,6 +3,7 @@
 #include "DraftText.h"
 
 #include "Clauses.h"
+#include "FoldedStates.h"
 
 #include "tenon/Core/Formats/Formats.h"
 
@@ -19,8 +20,11 @@ namespace tenon {
 std::string propertyText(const Lts &lts, StringRef name) {
   std::string text;
   raw_string_ostream os(text);
-  consumeError(writeFsp(reachable(lts), name, os, {.property = true, .readableNames = true}));
-  return text;
+  Lts reached = reachable(lts);
+  if (errorToBool(writeFsp(reached, name, os, {.property = true, .readableNames = true})))
+    return "";
+  std::string folded = foldedPropertyText(reached, name);
+  return !folded.empty() && folded.size() < text.size() ? folded : text;
 }
 
 std::string argumentText(const Value &value, const LabelTable &labels) {
@@ -111,10 +115,6 @@ private:
     return join(parts, ".");
   }
 
-  static std::string plus(const std::string &term, int64_t offset) {
-    return offset == 0 ? term : term + (offset > 0 ? "+" : "") + std::to_string(offset);
-  }
-
   std::string wordFor(ArrayRef<std::set<int64_t>> used, int64_t index, int64_t value) {
     if (all_equal(used))
       return std::to_string(index);
@@ -122,10 +122,11 @@ private:
     for (const std::set<int64_t> &some : used)
       all.insert(some.begin(), some.end());
     int64_t low = *all.begin(), size = *all.rbegin() - low + 1, shift = ((index - low - value) % size + size) % size;
-    std::string expression = plus(name, index - value);
+    std::string expression = withOffset(name, index - value);
     if (wraps && value >= 0 &&
         any_of(values, [&](int64_t other) { return (other + shift) % size + low - other != index - value; }))
-      expression = plus((shift == 0 ? name : "(" + plus(name, shift) + ")") + "%" + std::to_string(size), low);
+      expression =
+          withOffset((shift == 0 ? name : "(" + withOffset(name, shift) + ")") + "%" + std::to_string(size), low);
     size_t others = words.size() - words.count(name);
     std::string word = expression == name ? "Own" : "Other" + (others == 0 ? "" : std::to_string(others + 1));
     return "folded" + words.try_emplace(expression, word).first->second + "Index";

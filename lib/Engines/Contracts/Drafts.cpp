@@ -162,7 +162,11 @@ private:
     for (const AssumptionReport &assumption : answer.assumptions) {
       if (!assumption.lts)
         return std::nullopt;
-      auto copy = find_if(argument.copies, [&](const Copy &one) { return one.name == assumption.about; });
+      auto copy = find_if(argument.copies, [&](const Copy &one) {
+        return one.name == assumption.about ||
+               (one.leaves.size() == 1 &&
+                argument.whole.network.components[one.leaves.front()].name == assumption.about);
+      });
       (copy == argument.copies.end() ? claims.ofOthers.emplace_back()
                                      : claims.ofCopies[copy - argument.copies.begin()]) = overRules(*assumption.lts);
     }
@@ -252,10 +256,16 @@ Expected<std::string> draftContracts(const Question &question, const Answer &ans
   if (Error obstacle = argumentFor(question, lowering).moveInto(argument))
     return problem(engine.refusal(std::move(obstacle)));
   if (!argument)
-    return problem(argument.failure().isLimit() ? argument.failure().reason : "a contract of the model has an error");
+    return problem(argument.failure().isLimit() ? argument.failure().reason : "the goal or a contract has an error");
   bool hasContracts = !argument->obligations.empty();
   if (hasContracts && proves(""))
     return "";
+  task.engines = &engines;
+  for (const Obligation &one : argument->obligations)
+    if (const Copy &copy = argument->copies[one.copy];
+        decidePremiseOnce(inductivePremise(copy, one.clauses, argument->whole), task, lowering.theBudget()).violation)
+      return problem(copy.name + " breaks its contract, and a draft can only add further contracts; write the "
+                                 "`assumes` that it lacks, or take the contract out to have it drafted");
   std::string text = Drafter(std::move(*argument), engines, lowering, proves).run(answer);
   if (!text.empty())
     return text;

@@ -138,7 +138,7 @@ private:
       for (LabelId rule : claim ? claim->alphabet().labels() : std::vector<LabelId>())
         for (size_t copy : copies)
           for (const RuleName &name : argument.copies[copy].names.lookup(rule))
-            append_values(letters, name.label, name.channel);
+            letters.insert(letters.end(), {name.label, name.channel});
     return {alone.network.table, std::move(letters)};
   }
 

@@ -2,7 +2,9 @@
 
 #include "Premises.h"
 
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Lts/ErrorTransform.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -34,8 +36,14 @@ Expected<Lowered<Argument>> argumentFor(const Question &question, Lowering &lowe
     return obstacle;
   if (!watcher)
     return watcher.failure();
-  Argument argument{std::move(*whole), {question.property, watcher}, {}, {}};
   const Model &model = lowering.theModel();
+  // A label that is no value of its channel is judged as the default method judges it.
+  if (std::optional<DefinitionRef> property = model.findDefinition(question.property);
+      property && model.findSystem(question.system) &&
+      namesMissingValue(*lowering.lts(*property), whole->system, model))
+    if (Lowered<ProgramSystem> programs = lowerPrograms(question, lowering); !programs)
+      return programs.failure();
+  Argument argument{std::move(*whole), {question.property, watcher}, {}, {}};
   StringSet<> definitions;
   for (const Goal &goal : model.goals)
     if (goal.contract)
@@ -68,7 +76,7 @@ static std::vector<uint32_t> contentsOf(const Lts &lts) {
   numbers.push_back(LabelTable::Tau);
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
-      append_values(numbers, s, t.action, t.target);
+      numbers.insert(numbers.end(), {s, t.action, t.target});
   return numbers;
 }
 
@@ -236,7 +244,8 @@ static PremiseShape shapeOf(const Network &network) {
     std::vector<bool> isDone(lts.alphabet().size() + size_t(1));
     for (StateId s = 0; s < lts.stateCount(); ++s)
       for (const Transition &t : lts.successors(s)) {
-        append_values(shape[*rules.find(lts.alphabet().label(t.action))], static_cast<uint32_t>(number), s, t.target);
+        std::vector<uint32_t> &ofRule = shape[*rules.find(lts.alphabet().label(t.action))];
+        ofRule.insert(ofRule.end(), {static_cast<uint32_t>(number), s, t.target});
         isDone[t.action] = true;
       }
     for (Action action : lts.alphabet().actions())

@@ -2,6 +2,8 @@
 
 #include "Trial.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -63,6 +65,23 @@ std::vector<size_t> copiesRefusing(const Trace &run, const Network &premise, con
       refusing.push_back(number);
   }
   return refusing;
+}
+
+std::vector<size_t> copiesRefusingTogether(const Trace &run, const Network &premise, const Argument &argument,
+                                           const EngineTable &engines, const Budget &budget) {
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfTrial);
+  std::vector<size_t> needed;
+  append_range(needed, seq(argument.copies.size()));
+  for (size_t copy = argument.copies.size(); copy-- > 0 && share.exceeded() == Budget::Limit::None;) {
+    std::vector<size_t> fewer = needed;
+    llvm::erase(fewer, copy);
+    if (searchGuided(argument.conclusion(fewer), run, premise.rules(), AfterRun::Fail, engines, share).verdict ==
+        Verdict::Holds)
+      needed = std::move(fewer);
+  }
+  return needed;
 }
 
 Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argument, const EngineTable &engines,

@@ -18,6 +18,11 @@ struct Trial {
 std::vector<size_t> copiesRefusing(const Trace &run, const Network &premise, const Argument &argument,
                                    const EngineTable &engines, const Budget &budget);
 
+/// For a run of the last premise that is not real, finds copies that cannot do it together, while the others only keep
+/// their guarantees. None of them can be left out, as far as a fixed amount of work shows.
+std::vector<size_t> copiesRefusingTogether(const Trace &run, const Network &premise, const Argument &argument,
+                                           const EngineTable &engines, const Budget &budget);
+
 /// Looks for a run of the system that agrees with this one on the rules of the premise, and for a way from there into a
 /// violation of the goal. Each search gets a fixed amount of work.
 Trial tryInSystem(const Trace &run, const Network &premise, const Argument &argument, const EngineTable &engines,

@@ -147,8 +147,26 @@ private:
         put(EditKind::Operand, operand, other.name);
     if (where->isCondition && variable && !variable->isParameter() && (type.isTruth() || !own.hasData()))
       put(EditKind::Operand, operand, cat("!", variable->name));
+    if (type.low && isNumberLiteral(*type.low, 0) && !where->isCondition && &operand == where->root)
+      takeNextInCircle(operand, *type.high);
     if (type.isNumeric())
       changeNumber(operand, isTight);
+  }
+
+  /// For a variable that goes from 0 to `last`, the other side or the next place in a ring may have been meant.
+  void takeNextInCircle(const ast::Expr &variable, const ast::Expr &last) {
+    StringRef name = spellingOf(variable.range);
+    const auto *difference = dyn_cast<ast::BinaryExpr>(&last);
+    if (isNumberLiteral(last, 1))
+      put(EditKind::Operand, variable, cat("1-", name));
+    else if (isa<ast::IntegerExpr>(last))
+      put(EditKind::Invent, variable, cat("(", name, "+1)%", shiftedByOne(last, 1)));
+    else if (difference && difference->op == Op::Subtract && isNumberLiteral(*difference->rhs, 1) &&
+             !isa<ast::BinaryExpr>(difference->lhs))
+      put(EditKind::Invent, variable, cat("(", name, "+1)%", spellingOf(difference->lhs->range)));
+    else
+      put(EditKind::Invent, variable, cat("(", name, "+1)%(", shiftedByOne(last, 1), ")"));
+    --edits.back().familiarity;
   }
 
   void changeNumber(const ast::Expr &operand, bool isTight) {

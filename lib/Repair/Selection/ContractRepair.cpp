@@ -188,6 +188,8 @@ private:
 
   /// Takes the plain goals out of a repair, and asks the goals of the file that it touches.
   bool fitsWhole(RepairReport::Alternative &found, bool isFirst) {
+    if (isFirst)
+      bestAlone = found.source;
     found.source = withLineEndsOf(original.text(), found.source.substr(0, found.source.rfind(Border)));
     LoadedModel repaired(found.source, file, settings.sema, budget);
     objection = "the file is valid, and has the same contracts";
@@ -255,7 +257,11 @@ private:
     const RepairReport::Alternative &best = report.alternatives.front();
     if (best.changes != report.remarks) {
       result.reason = best.kind == repairKindName(RepairKind::Guess) ? "a guess" : "repaired";
-      result.certified.reset();
+      LoadedModel loaded(bestAlone, file, local.sema, budget);
+      std::optional<Answer> proof =
+          loaded.isGood() ? worstResultOf(alone, loaded.lowering(), local, false, /*certifies=*/true) : std::nullopt;
+      result.certified = proof ? proof->certified : std::nullopt;
+      result.isAfterTranslation = proof && proof->isAfterTranslation;
       report.steps.clear();
     }
     report.source = best.source;
@@ -283,6 +289,7 @@ private:
   std::string isolatedText;
   RepairQuestion alone;
   RepairSettings local;
+  std::string bestAlone;               ///< The best repair, with the plain goals still in it.
   std::string objection;               ///< What the last repair that was dropped did not keep.
   std::vector<std::string> afterwards; ///< What the goals of the file say after the best repair.
 };

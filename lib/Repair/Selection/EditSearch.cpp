@@ -312,6 +312,15 @@ private:
            });
   }
 
+  /// A guard that is never true is no better than leaving its branch out, which is a guess.
+  bool onlyDisablesBranch(const Revision &revision) {
+    return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
+             return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
+                    other.repair.changes.front().definition == revision.repair.changes.front().definition &&
+                    other.distance == revision.distance && !differ(&other, &revision);
+           });
+  }
+
   bool differ(const Revision *better, const Revision *other) {
     auto [entry, isNew] = differences.try_emplace({better, other});
     if (isNew)
@@ -330,7 +339,7 @@ private:
       Revision &revision = **first;
       if (!revision.isGuess() && revision.repair.grounds.empty()) {
         // What gives up too much is a guess, whatever it keeps.
-        if (counts && !isDoubtfulSlip(revision))
+        if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
           judge.vouch(revision);
         else
           revision.repair.kind = RepairKind::Guess;

@@ -151,14 +151,17 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   for (LabelId label : baseline.allowed.watched)
     if (!baseline.allowed.forbidden.contains(label))
       baseline.absent.insert(nameOf(label).str());
+  if (faulty.theModel().isolated.contains(system))
+    baseline.contract.emplace(system, *baseline.space, baseline.allowed.watched, faulty.lowering());
   for (auto [action, partners] : baseline.space->partners)
-    if (partners > 1) {
+    if (partners > 1 && !(baseline.contract && baseline.space->blocked.contains(action))) {
       joint.insert(wordOf(action));
       jointNames.insert(nameOf(action));
     }
   for (auto [action, partners] : baseline.space->partners) {
     baseline.absent.erase(nameOf(action).str());
-    if (partners == 1 && joint.contains(wordOf(action)) && !baseline.space->calls.contains(action))
+    if (partners == 1 && joint.contains(wordOf(action)) && !baseline.space->calls.contains(action) &&
+        !(baseline.contract && baseline.contract->isGuaranteed(action)))
       baseline.lone.insert(action);
     if (baseline.lone.contains(action) && jointNames.contains(nameOf(action)))
       baseline.stray.insert(action);
@@ -335,6 +338,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
     bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
     revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);
+    if (before.contract)
+      revision.flaws += before.contract->count(revision, after);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Where the first runs are the same, the number of steps tells how much has changed further on.

@@ -8,6 +8,7 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_REGRET_H
 #define TENON_LIB_REPAIR_SELECTION_REGRET_H
 
+#include "ContractFlaws.h"
 #include "EditClaims.h"
 #include "RegretRules.h"
 
@@ -53,6 +54,7 @@ private:
     llvm::DenseSet<LabelId> lone;  ///< One does these alone, and others with the same word are done together.
     llvm::DenseSet<LabelId> stray; ///< These lone ones differ only in their values from those that are done together.
     Behavior::Names absent;        ///< A violated goal waits for these actions, which the system lacks.
+    std::optional<ContractFlaws> contract; ///< It is set if the system is a definition under its assumptions.
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
   };

@@ -40,6 +40,16 @@ struct Allowance : Budget {
   }
 };
 
+/// Whether an edit only puts one variable of a component in the place of another.
+bool swapsVariables(const ModelEdit &edit, LoadedModel &loaded) {
+  const ComponentModel *component = loaded.theModel().findComponent(edit.definition);
+  if (!component || edit.kind != EditKind::Operand)
+    return false;
+  auto names = map_range(component->variables, std::mem_fn(&VariableModel::name));
+  const SourceEdit &change = edit.changes.front();
+  return is_contained(names, change.text) && is_contained(names, loaded.text().substr(change.offset, change.length));
+}
+
 /// Judges edits by the goals of the model, and by what the faulty model could do.
 class RepairJudge final : public EditJudge {
 public:
@@ -345,6 +355,9 @@ private:
                (options.allows && !options.allows(edit));
       });
     });
+    // A component by itself has no race and no partner to be out of step with, so it rather computes with a wrong name.
+    for (ModelEdit &edit : edits)
+      edit.familiarity += int(!settings.sema.isolated.empty() && swapsVariables(edit, loaded));
     // A goal that looks at values is there to judge them, so that changing them is the last resort.
     for (ModelEdit &edit : edits)
       if (edit.changesValues && looksAtValues())

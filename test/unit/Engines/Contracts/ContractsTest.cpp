@@ -242,6 +242,30 @@ TEST(Contracts, MeanWhatTheManualSays) {
   EXPECT_GE(std::min(tally[false], tally[true]), 100U);
 }
 
+/// The goal is the process itself, so a draft proves it only if it allows exactly the same.
+TEST(Contracts, AreDraftedWithFoldedStates) {
+  unsigned folded = 0;
+  for (unsigned seed = 0; seed < 200; ++seed) {
+    std::mt19937 random(seed);
+    auto pick = [&](const Words &words) { return string(words[random() % words.size()]); };
+    string body = "X[2]";
+    for (const char *local : {",\nX[v:1..3] = (", ",\nY[v:1..3] = ("}) {
+      body += local + pick({"a[v]", "a[v-2].b", "[v].a", "a[v][0..1]", "a"});
+      body += pick({" -> Y[v]", " -> X[v%3+1]", " -> e -> Y[v]", " -> Y[4-v]", " -> Y[1]"});
+      body += pick({")", " | c[w:0..2] -> X[w+1])", " | {c, c[-1..1]} -> X[v])", " | d[v] -> STOP)"});
+    }
+    body += pick({".\n", " + {f[0..1], g}.\n"});
+    Loaded loaded(llvm::join_items("", "M = ", body, "property P = ", body, "||S = (M)."));
+    ASSERT_TRUE(loaded.isGood) << loaded.errors();
+    Question question = loaded.question("direct");
+    Answer answer = loaded.workspace.ask(question).at(0);
+    std::optional<ContractDraft> draft = llvm::expectedToStdOptional(provedDraft(loaded.workspace, question, answer));
+    ASSERT_TRUE(draft && draft->source.find("contract M") != string::npos) << body;
+    folded += draft->source.find("[v:") != string::npos;
+  }
+  EXPECT_GE(folded, 20U);
+}
+
 TEST(Contracts, AreDraftedForWhatHolds) {
   unsigned wanted = 0, drafted = 0;
   for (unsigned seed = 0; seed < runs(300); ++seed) {

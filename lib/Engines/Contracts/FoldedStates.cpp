@@ -1,0 +1,262 @@
+//===- FoldedStates.cpp - States that differ only in a value --------------===//
+
+#include "FoldedStates.h"
+
+#include "tenon/Support/LabelSets.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/FormatVariadic.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Actions that differ only in one index, whose values follow each other.
+struct ActionSeries {
+  StringRef front, back; ///< What stands before and after that index.
+  int64_t low = 0;
+  std::vector<Action> actions;
+
+  std::string with(StringRef index) const {
+    auto spelled = [](StringRef parts) {
+      std::string text;
+      for (StringRef part : split(parts, '.'))
+        if (int64_t number = 0; !part.empty())
+          text += part.getAsInteger(10, number) ? "." + part.str() : "[" + part.str() + "]";
+      return text;
+    };
+    return StringRef(join_items("", spelled(front), "[", index, "]", spelled(back))).ltrim('.').str();
+  }
+};
+
+std::vector<ActionSeries> seriesIn(const Alphabet &alphabet) {
+  std::map<std::pair<StringRef, StringRef>, std::map<int64_t, Action>> alike;
+  for (Action action : alphabet.actions())
+    for (StringRef text = alphabet.text(action); StringRef part : split(text, '.'))
+      if (int64_t index = 0; !part.getAsInteger(10, index))
+        alike[{text.take_front(part.begin() - text.begin()), text.take_back(text.end() - part.end())}][index] = action;
+  std::vector<ActionSeries> all;
+  for (const auto &[around, actions] : alike)
+    if (int64_t low = actions.begin()->first;
+        actions.size() > 1 && actions.rbegin()->first - low + 1 == std::ssize(actions)) {
+      all.push_back({around.first, around.second, low, {}});
+      append_range(all.back().actions, make_second_range(actions));
+    }
+  return all;
+}
+
+class StateFolder {
+public:
+  StateFolder(const Lts &lts, StringRef name) : lts(lts), name(name), series(seriesIn(lts.alphabet())) {
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      for (const Transition &t : lts.successors(s)) {
+        firstStep.try_emplace(t.action, s, t.target);
+        reachedBy.try_emplace(t.target, t.action);
+      }
+  }
+
+  std::string run() {
+    // The actions that come first give the names.
+    std::vector<const ActionSeries *> done;
+    copy_if(make_pointer_range(series), std::back_inserter(done), [&](const ActionSeries *one) {
+      return all_of(one->actions, [&](Action action) { return firstStep.contains(action); });
+    });
+    std::ranges::stable_sort(done, {}, [&](const ActionSeries *one) { return firstStep.at(one->actions.front()); });
+    for (const ActionSeries *one : done)
+      tryFamiliesAround(*one);
+    if (locals.empty())
+      return "";
+    std::vector<std::string> texts;
+    if (places.contains(Lts::initial()))
+      texts.push_back(name.str() + " = " + referenceTo(Lts::initial()));
+    for (StateId s = 0; s < lts.stateCount(); ++s)
+      if (!places.contains(s)) {
+        add({s}, 0, s == Lts::initial() ? name : lts.alphabet().text(reachedBy.at(s)));
+        findSteps(locals.size() - 1);
+      }
+    for (const auto &[local, position] : make_second_range(places))
+      if (position == 0)
+        texts.push_back(textOf(locals[local]));
+    std::vector<std::string> unused;
+    for (Action action : lts.alphabet().actions())
+      if (!firstStep.contains(action))
+        unused.push_back(lts.alphabet().text(action).str());
+    return "property " + join(texts, ",\n") + (unused.empty() ? "" : " + {" + compactSet(unused) + "}") + ".\n";
+  }
+
+private:
+  using States = std::vector<StateId>;
+  /// A local process has one state for each value of its index, and each step has a target for each of these.
+  struct Local {
+    std::string name;
+    int64_t low = 0;
+    States states;
+    std::map<Action, States> common;
+    std::vector<std::pair<const ActionSeries *, States>> indexed;
+  };
+
+  /// The states before the actions of a series may count, and those after them may remember the value.
+  void tryFamiliesAround(const ActionSeries &one) {
+    States sources, targets;
+    for (Action action : one.actions) {
+      sources.push_back(firstStep.at(action).first);
+      targets.push_back(firstStep.at(action).second);
+    }
+    for (const States &states : {targets, sources}) {
+      size_t known = locals.size();
+      bool fits = add(states, one.low, (one.front + one.back).str());
+      for (size_t next = known; fits && next < locals.size(); ++next)
+        fits = findSteps(next);
+      for (; !fits && locals.size() > known; locals.pop_back()) {
+        taken.erase(locals.back().name);
+        for (StateId s : locals.back().states)
+          places.erase(s);
+      }
+    }
+  }
+
+  /// Makes a local process that is named after a label, unless one of the states has one.
+  bool add(const States &states, int64_t low, StringRef label) {
+    if (std::set(states.begin(), states.end()).size() != states.size() ||
+        any_of(states, [&](StateId s) { return places.contains(s); }))
+      return false;
+    std::string stem;
+    for (StringRef part : split(label, '.'))
+      if (StringRef word = part.ltrim("_-"); !word.empty())
+        stem += toUpper(word.front()) + word.drop_front().str();
+    if (stem.empty() || !isUpper(stem.front()))
+      stem.insert(0, "S");
+    std::string fresh = stem;
+    for (unsigned number = 2; !taken.insert(fresh).second; ++number)
+      fresh = stem + std::to_string(number);
+    for (auto [position, s] : enumerate(states))
+      places[s] = {locals.size(), position};
+    locals.push_back({fresh, low, states, {}, {}});
+    return true;
+  }
+
+  /// Where each state goes with its action. The result is empty if one cannot do it.
+  States after(const States &states, ArrayRef<Action> actions) const {
+    States targets;
+    for (auto [s, action] : zip(states, actions)) {
+      if (lts.successors(s, action).empty())
+        return {};
+      targets.push_back(lts.successors(s, action).front().target);
+    }
+    return targets;
+  }
+
+  /// Whether these are the states of one local process in their order, beginning with any of them.
+  bool isRotation(States states) const {
+    auto place = places.find(states.front());
+    if (place == places.end() || locals[place->second.first].states.size() != states.size())
+      return false;
+    std::rotate(states.begin(), states.end() - static_cast<ptrdiff_t>(place->second.second), states.end());
+    return states == locals[place->second.first].states;
+  }
+
+  /// Returns whether one text describes all states of a local process. Their targets may become further ones.
+  bool findSteps(size_t number) {
+    Local local = locals[number];
+    std::set<std::pair<StateId, Action>> covered;
+    auto follow = [&](ArrayRef<Action> actions, StringRef label) {
+      States targets = after(local.states, actions);
+      if (targets.empty() ||
+          any_of(zip(local.states, actions),
+                 [&](auto step) {
+                   return covered.contains({std::get<0>(step), std::get<1>(step)});
+                 }) ||
+          !(all_equal(targets) || isRotation(targets) || add(targets, local.low, label)))
+        return States();
+      for (auto [s, action] : zip(local.states, actions))
+        covered.emplace(s, action);
+      return targets;
+    };
+    for (const Transition &t : lts.successors(local.states.front()))
+      if (States targets = follow(std::vector(local.states.size(), t.action), lts.alphabet().text(t.action));
+          !targets.empty())
+        local.common[t.action] = targets;
+    for (const ActionSeries &one : series)
+      if (one.actions.size() == local.states.size())
+        if (States targets = follow(one.actions, (one.front + one.back).str()); !targets.empty())
+          local.indexed.emplace_back(&one, targets);
+    locals[number] = local;
+    return all_of(local.states,
+                  [&](StateId s) { return lts.successors(s).size() == local.common.size() + local.indexed.size(); });
+  }
+
+  std::string referenceTo(StateId s) const {
+    auto [number, position] = places.at(s);
+    const Local &local = locals[number];
+    return local.states.size() == 1 ? local.name
+                                    : formatv("{0}[{1}]", local.name, local.low + static_cast<int64_t>(position)).str();
+  }
+
+  /// The targets in terms of a variable whose values begin with `low`.
+  std::string referenceTo(const States &targets, const std::string &variable, int64_t low) const {
+    if (all_equal(targets))
+      return referenceTo(targets.front());
+    auto [number, shift] = places.at(targets.front());
+    int64_t offset = static_cast<int64_t>(shift) - low;
+    std::string position = formatv(offset == 0 ? "{0}%{1}" : "({0})%{1}", withOffset(variable, offset), targets.size());
+    const Local &local = locals[number];
+    return formatv("{0}[{1}]", local.name,
+                   shift == 0 ? withOffset(variable, local.low - low) : withOffset(position, local.low));
+  }
+
+  std::string textOf(Local local) const {
+    auto range = [](StringRef variable, int64_t low, const States &states) {
+      return formatv("{0}:{1}..{2}", variable, low, low + std::ssize(states) - 1).str();
+    };
+    std::vector<std::string> steps;
+    steps.reserve(local.indexed.size());
+    for (const auto &[one, targets] : local.indexed)
+      steps.push_back(one->with(withOffset("v", one->low - local.low)) + " -> " + referenceTo(targets, "v", local.low));
+    std::string chosen = local.states.size() == 1 ? "v" : "w";
+    for (const ActionSeries &one : series) {
+      States targets;
+      for (Action action : one.actions)
+        if (auto step = local.common.find(action); step != local.common.end() && all_equal(step->second))
+          targets.push_back(step->second.front());
+      if (targets.size() != one.actions.size() || !isRotation(targets))
+        continue;
+      steps.push_back(one.with(range(chosen, one.low, targets)) + " -> " + referenceTo(targets, chosen, one.low));
+      for (Action action : one.actions)
+        local.common.erase(action);
+    }
+    std::map<States, std::vector<std::string>> labelsTo;
+    for (const auto &[action, targets] : local.common)
+      labelsTo[targets].push_back(lts.alphabet().text(action).str());
+    for (const auto &[targets, labels] : labelsTo)
+      steps.push_back(compactSet(labels) + " -> " + referenceTo(targets, "v", local.low));
+    return local.name + (local.states.size() == 1 ? "" : "[" + range("v", local.low, local.states) + "]") + " = " +
+           (steps.empty() ? "STOP" : "(" + join(steps, "\n  | ") + ")");
+  }
+
+  const Lts &lts;
+  StringRef name;
+  std::vector<ActionSeries> series;
+  std::map<Action, std::pair<StateId, StateId>> firstStep;
+  std::map<StateId, Action> reachedBy;
+  std::vector<Local> locals;
+  std::map<StateId, std::pair<size_t, size_t>> places; ///< The local process of a state, and its position there.
+  StringSet<> taken{"STOP", "END", "ERROR"};
+};
+
+} // namespace
+
+std::string withOffset(const std::string &term, int64_t offset) {
+  return offset == 0 ? term : term + (offset > 0 ? "+" : "") + std::to_string(offset);
+}
+
+std::string foldedPropertyText(const Lts &lts, StringRef name) {
+  return StateFolder(lts, name).run();
+}
+
+} // namespace tenon
