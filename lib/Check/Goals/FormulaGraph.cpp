@@ -23,7 +23,8 @@ public:
   Lowered<LiveSystem> run();
 
 private:
-  Lowered<LiveSystem> wholeGraph(uint64_t maxStates) const;
+  Lowered<LiveSystem> wholeGraph(uint64_t maxStates, StepPasses passes = {}) const;
+  Lowered<LiveSystem> graphToCertify();
   Lowered<LiveSystem> growingGraph();
   bool hasViolation(const LiveSystem &part);
   bool allowsPasses();
@@ -42,10 +43,18 @@ private:
 
 } // namespace
 
-Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates) const {
+Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPasses passes) const {
   GraphView limited = view;
   limited.maxStates = maxStates;
+  limited.passes = passes;
   return graphWithView(question, limited, lowering);
+}
+
+Lowered<LiveSystem> FormulaExplorer::graphToCertify() {
+  Lowered<LiveSystem> plain = wholeGraph(MaxCertifiedGraph);
+  if (plain.failure().hasTooManyStates() && allowsPasses())
+    return wholeGraph(MaxCertifiedGraph, StepPasses::all());
+  return plain;
 }
 
 bool FormulaExplorer::allowsPasses() {
@@ -108,8 +117,8 @@ bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
 }
 
 Lowered<LiveSystem> FormulaExplorer::run() {
-  // So many states cost about as much as the passes, and so many take the independent check some seconds.
-  constexpr uint64_t FewStates = uint64_t(1) << 11, CertifiedStates = uint64_t(1) << 22;
+  // So many states cost about as much as the passes.
+  constexpr uint64_t FewStates = uint64_t(1) << 11;
   if (question.meaning.fair == Choice::Fair || question.method.engine || over.isSafety())
     return growingGraph();
   uint64_t opening = options.engines->schedule().openingStates;
@@ -130,7 +139,7 @@ Lowered<LiveSystem> FormulaExplorer::run() {
       (holds && (search.reachesError || (options.review && mayBeVacuous(*part)))))
     return growingGraph();
   if (holds && options.certify)
-    if (Lowered<LiveSystem> whole = wholeGraph(CertifiedStates))
+    if (Lowered<LiveSystem> whole = graphToCertify())
       part = std::move(whole);
   part->searched = search.statistics;
   part->endOfSearch = search.limit;

@@ -38,6 +38,11 @@ void LiveSystem::tidy(Run &run) const {
     run.network = nullptr;
 }
 
+void LiveSystem::qualifyCertificate(Answer &answer) const {
+  if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.isAfterTranslation)
+    answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
+}
+
 std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> labels) {
   std::vector<std::string> result;
   for (LabelId label : labels)
@@ -101,10 +106,11 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
       return isViolated(LiveSystem(std::make_shared<const SystemGraph>(part)));
     };
   }
-  if (options.certify || (question.method.engine && !asksForReduction(question)))
+  if (question.method.engine && !asksForReduction(question))
     return build({}, UINT64_MAX);
-  if (!question.method.engine)
-    if (Lowered<LiveSystem> small = build({}, opening); !small.failure().hasTooManyStates())
+  if (!question.method.engine || options.certify)
+    if (Lowered<LiveSystem> small = build({}, options.certify ? MaxCertifiedGraph : opening);
+        !small.failure().hasTooManyStates())
       return small;
   if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
       !large || !large->isReduced() || large->isPart() ||

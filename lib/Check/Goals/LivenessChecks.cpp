@@ -173,6 +173,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
       noteSourceCheck(
           result,
           SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
+    seen.qualifyCertificate(result);
     if (options.review && question.aim)
       review->reviewProgress(result, named, occurring);
     if (options.review && !tests.empty() && result.verdict == Verdict::Holds && !result.vacuous &&
@@ -271,8 +272,10 @@ static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormul
   return conditions;
 }
 
+/// A graph that is to be certified is reduced only if the whole is too large.
 static bool isBeyondInterpreter(const LiveSystem &system) {
-  return system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations;
+  return system.isReduced() ||
+         (system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
 }
 
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
@@ -346,6 +349,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   else if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
     noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
                                 .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
+  live->qualifyCertificate(result);
   result.system = system.str();
   result.property = assertion.name.text.str();
   if (options.review && isMeant)

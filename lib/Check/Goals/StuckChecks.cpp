@@ -45,6 +45,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));
   if (data && result.certified == true)
     noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStuck(result));
+  system->qualifyCertificate(result);
   add(question, std::move(result));
 }
 

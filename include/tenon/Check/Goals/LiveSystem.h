@@ -3,6 +3,7 @@
 #ifndef TENON_CHECK_GOALS_LIVESYSTEM_H
 #define TENON_CHECK_GOALS_LIVESYSTEM_H
 
+#include "tenon/Check/Goals/Answer.h"
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/SystemGraph.h"
@@ -24,6 +25,8 @@ struct LiveSystem {
   Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
   /// Takes from such a run what only the graph has.
   void tidy(Run &run) const;
+  /// Adds a note to a proof that was certified on a reduced graph alone.
+  void qualifyCertificate(Answer &answer) const;
 
   Network network;
   ThreadRoles threads;
@@ -50,9 +53,12 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
 /// The graph of the system of a question, just as the view says.
 Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &view, Lowering &lowering);
 
-/// The graph of a system with finite data. A small system keeps all its states, and so does one that is to be certified
-/// or whose question names a method without the passes. Otherwise the passes are used, unless the graph then has
-/// ERROR or is not `enough`. For the default method, a large graph ends early with a part that `isViolated`.
+/// A graph with so many states takes the independent check some seconds.
+constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
+
+/// The graph of a system with finite data. A small system keeps all its states, and so does one that can be certified
+/// with them or whose question names a method without the passes. Otherwise the passes are used, unless the graph then
+/// has ERROR or is not `enough`. For the default method, a large graph ends early with a part that `isViolated`.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
