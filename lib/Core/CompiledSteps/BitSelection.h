@@ -52,6 +52,7 @@ public:
     }
     return key;
   }
+  llvm::ArrayRef<uint64_t> lastKey() const { return key; }
 
 private:
   struct Piece {

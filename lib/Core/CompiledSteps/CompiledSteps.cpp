@@ -172,8 +172,16 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
     std::vector<Memo> &parts = memos[number];
     if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
       bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
+    // Long states have many tables, which do not fit the processor's cache.
+    if constexpr (Words == 0)
+      for (Memo &memo : parts)
+        memo.announce(state);
     for (Memo &memo : parts) {
-      StepOutcomes outcomes = outcomesOf(memo, nullptr, state);
+      StepOutcomes outcomes;
+      if constexpr (Words != 0)
+        outcomes = outcomesOf(memo, nullptr, state);
+      else if (!memo.findAnnounced(outcomes))
+        outcomes = learn(memo, nullptr, state);
       emit(outcomes, action, state, out);
       action += outcomes.actions;
     }

@@ -86,6 +86,7 @@ private:
   uint32_t link = 0, depth = 0;
   std::vector<uint32_t> unlinked; ///< The steps from `link` to here. They are stored only if they lead to an entry.
   std::vector<uint32_t> moving, novel; ///< Successors that differ from here, and those that are new in the view.
+  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< Those that differ in the view, with their keys.
 };
 
 /// Adds random variables and locations to some fields. Of an array that is too large, it takes one element.
@@ -153,12 +154,12 @@ bool SteeredWalks::Course::step(ViewArchive &archive) {
     return false;
   }
   moving.clear();
+  changing.clear();
   novel.clear();
   uint64_t ownKey = archive.keyOf(here.data());
   for (uint32_t i = 0; i < successors.size(); ++i) {
-    auto linkThere = [&] { return archive.extend(linkHere(archive), i); };
     if (successors.isError(i) && !wantsDeadlock) {
-      recordFault(archive, linkThere());
+      recordFault(archive, archive.extend(linkHere(archive), i));
       return false;
     }
     ArrayRef<uint64_t> there(successors.vector(i), here.size());
@@ -166,10 +167,15 @@ bool SteeredWalks::Course::step(ViewArchive &archive) {
         (!moving.empty() && there.equals({successors.vector(moving.back()), here.size()})))
       continue;
     moving.push_back(i);
-    if (uint64_t key = archive.keyOf(there.data());
-        key != ownKey && archive.visit(key, there.data(), depth + 1, linkThere))
-      novel.push_back(i);
+    if (uint64_t key = archive.keyOf(there.data()); key != ownKey) {
+      archive.announce(key);
+      changing.emplace_back(i, key);
+    }
   }
+  for (auto [i, key] : changing)
+    if (archive.visit(key, successors.vector(i), depth + 1,
+                      [&, i = i] { return archive.extend(linkHere(archive), i); }))
+      novel.push_back(i);
   if (moving.empty())
     return false;
   const std::vector<uint32_t> &best = novel.empty() ? moving : novel;

@@ -22,11 +22,18 @@ public:
 
   /// Says whether the outcomes are known.
   bool find(const uint64_t *state, StepOutcomes &outcomes) {
-    ++lookUps;
-    uint64_t head = slotOf(touched.keyOf(state).data())[keyWords()];
-    outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
-                static_cast<uint32_t>(head >> CountBits & MaxCount)};
-    return head != 0;
+    return read(slotOf(touched.keyOf(state).data()), outcomes);
+  }
+
+  /// These two are find() in two halves. Between them, the memory can serve several tables at once.
+  void announce(const uint64_t *state) requires(Words == 0) {
+    const uint64_t *key = touched.keyOf(state).data();
+    announced = keyWords() == 1 ? homeOf(key, 1) : homeOf(key, keyWords());
+    __builtin_prefetch(table.data() + announced * (keyWords() + 1));
+  }
+  bool findAnnounced(StepOutcomes &outcomes) requires(Words == 0) {
+    const uint64_t *key = touched.lastKey().data();
+    return read(keyWords() == 1 ? probe(announced, key, 1) : probe(announced, key, keyWords()), outcomes);
   }
 
   /// The state must not be known.
@@ -65,14 +72,27 @@ private:
   size_t words() const { return Words ? Words : wordCount; }
   size_t keyWords() const { return touched.keyWords(); }
 
+  bool read(const uint64_t *slot, StepOutcomes &outcomes) {
+    ++lookUps;
+    uint64_t head = slot[keyWords()];
+    outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
+                static_cast<uint32_t>(head >> CountBits & MaxCount)};
+    return head != 0;
+  }
+
   /// The slot with this key, or else the empty one where it belongs.
-  uint64_t *slotOf(const uint64_t *key) { return keyWords() == 1 ? slotOf(key, 1) : slotOf(key, keyWords()); }
-  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *slotOf(const uint64_t *key, size_t length) {
+  uint64_t *slotOf(const uint64_t *key) {
+    return keyWords() == 1 ? probe(homeOf(key, 1), key, 1) : probe(homeOf(key, keyWords()), key, keyWords());
+  }
+  LLVM_ATTRIBUTE_ALWAYS_INLINE size_t homeOf(const uint64_t *key, size_t length) const {
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
     uint64_t hash = 0;
     for (size_t w = 0; w < length; ++w)
       hash = (llvm::rotl(hash, 32) ^ key[w]) * GoldenRatio;
-    for (size_t at = (hash ^ hash >> 32) * GoldenRatio >> shift;; at = (at + 1) & lastSlot) {
+    return (hash ^ hash >> 32) * GoldenRatio >> shift;
+  }
+  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *probe(size_t home, const uint64_t *key, size_t length) {
+    for (size_t at = home;; at = (at + 1) & lastSlot) {
       uint64_t *slot = table.data() + at * (length + 1), difference = 0;
       for (size_t w = 0; w < length; ++w)
         difference |= key[w] ^ slot[w];
@@ -100,6 +120,7 @@ private:
   std::vector<uint64_t> table;
   std::vector<uint64_t> results;
   uint64_t lastSlot = 0, entries = 0, lookUps = 0;
+  size_t announced = 0; ///< The slot at which findAnnounced() begins.
   unsigned shift = 0;
 };
 

@@ -33,21 +33,27 @@ public:
     uint64_t key = 0;
     for (uint64_t word : view.keyOf(vector))
       key = scramble(key ^ word);
-    return key >> 1;
+    return key;
   }
+  /// Lets the processor fetch what visit() will need for this key.
+  void announce(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
 
   /// Notes a state at this depth, and says whether its key is new. If the state is kept, `link` gives the way to it.
   bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
-    auto [known, isNew] = numbers.try_emplace(key, static_cast<uint32_t>(size()));
+    if (2 * size() > slots.size())
+      grow();
+    Slot &slot = slotOf(key);
+    bool isNew = slot.entry == 0;
     if (isNew) {
+      slot = {key, static_cast<uint32_t>(size())};
       entries.emplace_back();
       states.resize(states.size() + words);
     }
-    Entry &kept = entries[known->second];
+    Entry &kept = entries[slot.entry];
     ++kept.visits;
     if (isNew || depth < kept.depth) {
       kept = {link(), depth};
-      std::copy_n(vector, words, &states[known->second * words]);
+      std::copy_n(vector, words, &states[slot.entry * words]);
     }
     return isNew;
   }
@@ -71,12 +77,29 @@ private:
     uint32_t parent = 0, successor = 0;
   };
 
+  /// The first entry has no key, so its number marks an empty slot.
+  struct Slot {
+    uint64_t key = 0;
+    uint32_t entry = 0;
+  };
+
+  Slot &slotOf(uint64_t key) {
+    for (uint64_t at = key;; ++at)
+      if (Slot &slot = slots[at & (slots.size() - 1)]; slot.entry == 0 || slot.key == key)
+        return slot;
+  }
+  void grow() {
+    for (const Slot &old : std::exchange(slots, std::vector<Slot>(2 * slots.size())))
+      if (old.entry != 0)
+        slotOf(old.key) = old;
+  }
+
   size_t words;
   BitSelection<0> view;
   std::vector<uint64_t> states;
   std::vector<Entry> entries{Entry()};
   std::vector<Link> links{Link()};
-  llvm::DenseMap<uint64_t, uint32_t> numbers;
+  std::vector<Slot> slots{Slot()};
 };
 
 } // namespace tenon
