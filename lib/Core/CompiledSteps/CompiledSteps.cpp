@@ -40,9 +40,15 @@ private:
   using Memo = StepMemo<Words>;
   /// The rules of a station share a table until it has so many entries. Then each half gets its own, with fewer bits.
   static constexpr size_t SplitAt = 2048;
+  /// Each miss runs all rules of a table. So one with many is split after so many runs, if it misses most of the time.
+  static constexpr size_t FewRules = 4, MaxRuns = 4096;
   static constexpr size_t MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
 
   size_t words() const { return Words ? Words : table.layout.words(); }
+  static bool isToBeSplit(const Memo &memo) {
+    return (memo.rules.size() > 1 && memo.size() >= SplitAt) ||
+           (memo.rules.size() > FewRules && memo.runs >= MaxRuns && !memo.pays());
+  }
   StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
     StepOutcomes outcomes;
     return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
@@ -85,7 +91,8 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
     memo.add(state, runner.footprint(), outcomes);
   }
   bytes += memo.bytes();
-  maySplit |= !eager && memo.rules.size() > 1 && memo.size() >= SplitAt;
+  memo.runs += memo.rules.size();
+  maySplit |= !eager && isToBeSplit(memo);
   return outcomes;
 }
 
@@ -93,7 +100,7 @@ template <unsigned Words, bool Records> void StepGenerator<Words, Records>::spli
   maySplit = false;
   for (Memo &memo : std::exchange(parts, {})) {
     size_t half = memo.rules.size() / 2;
-    if (half == 0 || memo.size() < SplitAt) {
+    if (!isToBeSplit(memo)) {
       parts.push_back(std::move(memo));
       continue;
     }

@@ -64,6 +64,7 @@ public:
 
   llvm::ArrayRef<uint32_t> rules;
   bool isGivenUp = false;
+  size_t runs = 0; ///< How often a rule had to run because the outcomes were not known.
 
 private:
   static constexpr unsigned CountBits = 20;

@@ -90,6 +90,8 @@ public:
         terms.insert(term);
   }
 
+  Term truths[2] = {}; ///< `false` and `true`, once they have been made.
+
 private:
   std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
   llvm::BumpPtrAllocator allocator;
@@ -112,7 +114,10 @@ size_t TermContext::size() const {
 //===----------------------------------------------------------------------===//
 
 Term TermContext::boolean(bool value) {
-  return number(Sort::boolean(), truth(value));
+  Term &known = storage->truths[value];
+  if (!known)
+    known = number(Sort::boolean(), truth(value));
+  return known;
 }
 
 Term TermContext::number(const Sort &sort, Rational value) {

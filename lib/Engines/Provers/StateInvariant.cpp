@@ -33,6 +33,12 @@ public:
   Term of(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
     if (column == numbers.size())
       return terms.boolean(true);
+    // Columns in which all rows agree are joined at once, because a set can have thousands of them.
+    std::vector<Term> common;
+    for (; column < numbers.size() && rows.front()[column] == rows.back()[column]; ++column)
+      common.push_back(within(numbers[column], {rows.front()[column], rows.front()[column]}));
+    if (!common.empty())
+      return terms.andOf({terms.andOf(common), of(rows, column)});
     std::vector<Term> cases;
     std::optional<std::pair<int64_t, int64_t>> range;
     Term rest = nullptr;
