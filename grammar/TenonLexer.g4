@@ -15,6 +15,7 @@ tokens {
   Atomic, Idle, Operation, Struct, Buffer, Lossy, Duplicating, Reordering, Crash, Given,
   ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,
   Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair, Contract, Assumes, Guarantees,
+  Choose, Unfair, Restart, Durable, Count, Sum, Min, Max, SetType, SetEnd, SizeOf,
   FunctionMark, ListMark, CallMark
 }
 

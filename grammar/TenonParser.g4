@@ -123,7 +123,7 @@ relabelClause
 //===-- Components with data ----------------------------------------------===//
 
 channelDefinition
-  : Channel names+=label (Comma names+=label)* Colon type=dataType
+  : shared=Shared? Channel names+=label (Comma names+=label)* Colon type=dataType
     (traits+=channelTrait (Comma? traits+=channelTrait)*)? Semicolon
   ;
 
@@ -140,9 +140,9 @@ functionDefinition : FunctionMark Operation? (type=dataType | Void) function=fun
 componentDefinition
   : Component name=(Upper | Next | Until | WeakUntil) params=parameters?
     open=LeftBrace items+=statement* close=RightBrace
-    (Or crash=Crash Semicolon?)?
+    (Or crash=(Crash | Restart) Semicolon?)?
     ( Equal idle=Idle? content=body (Comma others+=localProcess)* (Plus extension=set)?
-      (Or crash=Crash (Dot | Semicolon) | Dot (Or crash=Crash (Dot | Semicolon))?)
+      (Or crash=(Crash | Restart) (Dot | Semicolon) | Dot (Or crash=(Crash | Restart) (Dot | Semicolon))?)
     )?
   ;
 
@@ -151,6 +151,7 @@ dataType : base=dataBase (LeftBracket sizes+=dataExpr RightBracket)* ;
 dataBase
   : word=(IntType | RealType | BoolType)
   | word=BitsType LeftBracket width=dataExpr RightBracket
+  | SetType Less member=dataType SetEnd
   | name=(Upper | Next | Until | WeakUntil)
   | low=dataExpr DotDot high=dataExpr
   ;
@@ -169,11 +170,12 @@ block : LeftBrace inner+=statement* RightBrace ;
 statement
   : compound=block
   | Operation? (type=dataType | Void) function=functionTail
-  | declares=declaration Semicolon
+  | durable=Durable? declares=declaration Semicolon
   | If LeftParen conditions+=dataExpr RightParen inner+=statement
     (Else If LeftParen conditions+=dataExpr RightParen inner+=statement)* (Else otherwise=statement)?
   | kind=Atomic atomic=block
-  | kind=Idle content=statement
+  | kind=(Idle | Unfair) content=statement
+  | kind=Choose (LeftBracket indices+=indexSpec RightBracket)+ content=statement
   | kind=Synchronized (LeftParen lock=label RightParen content=statement | locked=block)
   | kind=(When | While) LeftParen condition=dataExpr RightParen content=statement
   | kind=Do content=statement While LeftParen condition=dataExpr RightParen Semicolon
@@ -397,7 +399,7 @@ operand
 dataExpr
   : operands+=dataOperand
     ( ops+=( BarBar | AmpAmp | Bar | Caret | Ampersand | EqualEqual | NotEqual | Less | LessEqual | Greater
-           | GreaterEqual | ShiftLeft | ShiftRight | Plus | Minus | Star | Slash | Percent | StarStar )
+           | GreaterEqual | ShiftLeft | ShiftRight | Plus | Minus | Star | Slash | Percent | StarStar | In )
       operands+=dataOperand )*
     (Question whenTrue=dataExpr Colon whenFalse=dataExpr)?
   ;
@@ -406,9 +408,11 @@ dataOperand
   : sign=(Plus | Minus | Bang | Tilde)?
     ( integer=Integer
     | decimal=Decimal
-    | ListMark LeftBrace items+=dataExpr (Comma items+=dataExpr)* RightBrace
+    | list=ListMark LeftBrace (items+=dataExpr (Comma items+=dataExpr)*)? RightBrace
+    | SizeOf counted=dataOperand
     | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* args=dataArguments?
-    | quantifier=(Forall | Exists) (LeftBracket indices+=indexSpec RightBracket)+ quantified=dataOperand
+    | quantifier=(Forall | Exists | Count | Sum | Min | Max) (LeftBracket indices+=indexSpec RightBracket)+
+      quantified=dataOperand
     | LeftParen inner=dataExpr RightParen
     | Quote constant=constantLabel
     | Hash sizeOf=set

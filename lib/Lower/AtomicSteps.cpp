@@ -231,12 +231,25 @@ private:
            any_of(statement.children, [](const StatementRef &child) { return meetsPartner(*child); });
   }
 
+  bool isBuffered(const DataAction &action) const {
+    return (action.kind == DataAction::Kind::Read || action.kind == DataAction::Kind::Write) &&
+           model.channels[action.channel].buffer;
+  }
+
+  void suggestSharing(const DataAction &action) {
+    if (isBuffered(action))
+      problem->note(
+          "a step can use any number of buffers, with shared variables, if they are declared `shared channel`");
+  }
+
   void meet(Way &way, const DataAction &source, ActionKind kind, LabelId label) {
-    if (way.step.communication)
+    if (way.step.communication) {
       refuse(source.range, "an `atomic` block can have only one communication, call or action on each way through it")
           .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
                                                    ? "it is done more than once"
                                                    : "the first is here");
+      suggestSharing(isBuffered(source) ? source : *way.step.communication);
+    }
     way.step.communication = &source;
     way.step.action.kind = kind;
     way.step.action.label = label;
@@ -529,12 +542,14 @@ private:
         step.action.communicates() && !sharedUses.empty() ? step.action.variablesRead() : std::vector<VariableId>();
     append_range(used, map_range(step.action.stores, std::mem_fn(&ProgramAction::Store::variable)));
     auto shared = find_if(used, [&](VariableId id) { return id >= ownVariables; });
-    if (step.action.communicates() && shared != used.end())
-      refuse(step.communication->range, Twine("a step that uses a shared variable cannot also ") +
-                                            (step.action.isOperation() ? "call an operation" : "communicate"))
-          .note(sharedUses.lookup(*shared),
-                "it uses '" + variables[*shared].name + "' here, within the same `atomic` or `when`")
-          .note("make them two steps, and keep the value in a variable of the component between them");
+    if (!step.action.communicates() || shared == used.end())
+      return;
+    refuse(step.communication->range, Twine("a step that uses a shared variable cannot also ") +
+                                          (step.action.isOperation() ? "call an operation" : "communicate"))
+        .note(sharedUses.lookup(*shared),
+              "it uses '" + variables[*shared].name + "' here, within the same `atomic` or `when`")
+        .note("make them two steps, and keep the value in a variable of the component between them");
+    suggestSharing(*step.communication);
   }
 
   const Model &model;

@@ -50,6 +50,7 @@ private:
 
   Point link(Point from, Edge kind, Point to) {
     graph.points[from].edges.push_back({kind, to});
+    graph.points[from].edges.back().isUnfair = isUnfair;
     return to;
   }
 
@@ -71,6 +72,7 @@ private:
     edge.endsStep = outcome.endsStep;
     edge.returnEndsStep = !returnsIntoExpression;
     edge.isIdle = isMarked || isCovered;
+    edge.isUnfair = isUnfair;
     edge.order = works++;
     return edge;
   }
@@ -122,6 +124,8 @@ private:
     const Statement &statement = *given;
     switch (statement.kind) {
     case Statement::Kind::Block:
+      if (statement.isUnfair)
+        return lowerUnfair(statement, at);
       if (std::optional<LockedBlock> locked = LockedBlock::of(statement))
         return lowerLocked(*locked, at);
       return statement.passesVariables ? lowerArguments(statement, at) : lowerBlock(statement, at);
@@ -168,6 +172,11 @@ private:
     for (const StatementRef &child : statement.children)
       at = lower(child, at);
     return at;
+  }
+
+  Point lowerUnfair(const Statement &statement, Point at) {
+    llvm::SaveAndRestore within(isUnfair, true);
+    return lowerBlock(statement, follow(at, Edge::Gate));
   }
 
   /// What follows cannot be reached, but its locations are the program's all the same until it is cleaned.
@@ -384,6 +393,7 @@ private:
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   uint32_t works = 0;
   bool isAccepting;
+  bool isUnfair = false;
   bool isInPrelude = false;           ///< No statement ends a step.
   bool returnsIntoExpression = false; ///< Nor does a `return`.
   bool isMarked = false;              ///< An `idle` stands in front of the statement at work.

@@ -20,6 +20,8 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
+    if (declared.declared && declared.declared->named && declared.declared->named->isQueue)
+      variable.queues = std::make_shared<const DataType>(*declared.declared);
     variable.isScratch = declared.isScratch;
     variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)
@@ -90,6 +92,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
     draft.firstWork = std::min(draft.firstWork, orderOf(path));
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
+      transition.isUnfair = path.isUnfair;
       if (path.pieces.empty())
         transition.range = place->range;
       draft.transitions.push_back(std::move(transition));
@@ -140,11 +143,16 @@ Program ComponentBuilder::build() {
 
 /// Operations are offered between any two steps and after the last. A crash can come wherever the component waits.
 void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
-  std::vector<ProgramTransition> offers, added;
+  std::vector<ProgramTransition> offers, restarts, added;
   for (const DataAction &operation : component.operations) {
     ControlEdge edge{ControlEdge::Kind::Work, 0, &operation};
     llvm::append_range(offers, transitions.of({{{&edge}}, std::nullopt}));
   }
+  if (component.restart) {
+    ControlEdge edge{ControlEdge::Kind::Work, 0, &*component.restart};
+    restarts = transitions.of({{{&edge}}, std::nullopt});
+  }
+  bool crashes = component.crash && !component.restart;
   auto crashed = static_cast<Location>(program.locations.size());
   for (Location at = 0; at < crashed; ++at) {
     ProgramLocation &location = program.locations[at];
@@ -156,11 +164,17 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
       offer.from = offer.to = at;
       added.push_back(std::move(offer));
     }
-    if (component.crash && !isOver)
+    for (ProgramTransition restart : isOver ? llvm::ArrayRef<ProgramTransition>() : llvm::ArrayRef(restarts)) {
+      restart.from = at;
+      restart.to = program.initial;
+      restart.isRestart = true;
+      added.push_back(std::move(restart));
+    }
+    if (crashes && !isOver)
       added.emplace_back(ProgramTransition{at, {}, crashed, component.crash->range, {}}).action.label =
           component.crash->labels.front();
   }
-  if (component.crash)
+  if (crashes)
     program.locations.push_back({"End", !component.hasAccept, /*end=*/true, component.crash->range});
   llvm::append_range(program.transitions, added);
   llvm::stable_sort(program.transitions,

@@ -44,6 +44,8 @@ struct ControlEdge {
   bool isIdle = false; ///< It is fine to wait for this for ever. An Entry has this member, too.
   uint32_t order = 0;  ///< It counts the edges of this kind as the source is read.
 
+  bool isUnfair = false; ///< It leads into an `unfair` statement, or stands in one. A Gate and a Choice have this, too.
+
   Point targetOf(Statement::Kind exit) const {
     return exit == Statement::Kind::Return     ? returnTo
            : exit == Statement::Kind::Break    ? breakTo

@@ -186,6 +186,8 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   SmallVector<uint32_t, 2> movers(make_first_range(named.step->movers));
   std::vector<uint32_t> key{own, seen, role.isCrash, named.isEager, static_cast<uint32_t>(role.acts.count())};
   append_range(key, movers);
+  for (auto mover : named.step->movers)
+    key.push_back(role.isUnfair && transitionAt(system, mover).isUnfair);
   auto [entry, isNew] = ruleNumbers.try_emplace(std::move(key), rules.size());
   if (isNew) {
     LabelId rule = rules.emplace_back(numbered(own, ".#", rules.size() + 1));
@@ -196,13 +198,13 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   return entry->second;
 }
 
-/// A run may stay for ever where nothing but crashes can happen.
+/// A run may stay for ever where nothing but crashes and unfair steps can happen.
 void GraphBuilder::addRests() {
   StateGraph &graph = explored->graph;
-  BitVector crashes;
+  BitVector isOptional;
   for (LabelId rule : rules)
-    crashes.push_back(result.threads.byRule[rule].isCrash);
-  if (crashes.none())
+    isOptional.push_back(result.threads.byRule[rule].isCrash || result.threads.byRule[rule].isUnfair);
+  if (isOptional.none())
     return;
   result.rest = rules.emplace_back(system.labels->intern("tau.#" + std::to_string(rules.size() + 1)));
   result.network.seenAs[*result.rest] = LabelTable::Tau;
@@ -210,8 +212,8 @@ void GraphBuilder::addRests() {
   for (size_t s = 0, begin = 0; s < graph.size(); ++s) {
     ArrayRef<Transition> row = ArrayRef(old).slice(begin, graph.rowStart[s + 1] - begin);
     append_range(graph.transitions, row);
-    if (!row.empty() && all_of(row, [&](const Transition &t) { return crashes[t.action]; }))
-      graph.transitions.push_back({crashes.size(), static_cast<StateId>(s)});
+    if (!row.empty() && all_of(row, [&](const Transition &t) { return isOptional[t.action]; }))
+      graph.transitions.push_back({isOptional.size(), static_cast<StateId>(s)});
     begin = std::exchange(graph.rowStart[s + 1], graph.transitions.size());
   }
 }

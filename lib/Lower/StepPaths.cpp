@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -39,13 +40,13 @@ std::optional<RestPlace> StepFinder::stepsFrom(Point point) {
   seen = {};
   walk(point, {});
   if (start.retest)
-    takeWork(*start.retest, {});
+    take(point, *start.retest, {});
   return totalPieces <= MaxPieces ? std::optional(std::move(place)) : std::nullopt;
 }
 
 void StepFinder::add(std::optional<Point> to, bool onlyFails) {
   totalPieces += pieces.size();
-  place.paths.push_back({pieces, to, onlyFails});
+  place.paths.push_back({pieces, to, onlyFails, isUnfair});
 }
 
 bool StepFinder::addsMark(const ControlEdge &entry) const {
@@ -56,9 +57,11 @@ bool StepFinder::addsMark(const ControlEdge &entry) const {
 void StepFinder::walk(Point at, Progress progress) {
   at = skip(at, passedTo, ControlEdge::Kind::Pass);
   // A round of a loop that has no step is a silent step, but it is no first step of a branch.
-  if (onPath.contains(at))
+  if (onPath.contains(at)) {
+    SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);
     return progress.hasChosen ? void() : add(at);
-  if (totalPieces > MaxPieces || !seen.insert({at, progress.path, progress.hasAccessed}).second)
+  }
+  if (totalPieces > MaxPieces || !seen.insert({at, progress.path, progress.hasAccessed + 2 * isUnfair}).second)
     return;
   if (at == graph.end) {
     place.isEnd = !progress.hasBegun;
@@ -76,6 +79,9 @@ void StepFinder::walk(Point at, Progress progress) {
 }
 
 void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
+  bool isPartOfStep =
+      is_contained({ControlEdge::Kind::Gate, ControlEdge::Kind::Choice, ControlEdge::Kind::Work}, edge.kind);
+  SaveAndRestore within(isUnfair, isUnfair || (edge.isUnfair && isPartOfStep));
   switch (edge.kind) {
   case ControlEdge::Kind::Pass:
     break;

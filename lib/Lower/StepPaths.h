@@ -25,6 +25,7 @@ struct StepPath {
   llvm::SmallVector<Piece, 2> pieces;
   std::optional<Point> to; ///< Without one, the last piece ends the step, and says where it goes.
   bool onlyFails = false;  ///< The path is a step only where it fails, as when an argument does not fit.
+  bool isUnfair = false;
 };
 
 /// All that can be done from a point at which control rests.
@@ -72,6 +73,7 @@ private:
   RestPlace place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
+  bool isUnfair = false; ///< Of the path so far.
   llvm::DenseSet<Point> onPath;
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };

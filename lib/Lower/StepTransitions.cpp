@@ -228,6 +228,8 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
     } else {
       transition.text = shown.back().edge->test ? testsText(shown) : quoteOf(range);
       transition.remark = shown.back().edge->action->remark;
+      if (StringRef chosen = shown.back().edge->action->chosen; !chosen.empty())
+        transition.text += " (with " + chosen.str() + ")";
       if (!transition.remark.empty())
         transition.text += " (" + transition.remark.str() + ")";
     }

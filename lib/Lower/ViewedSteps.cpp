@@ -30,7 +30,8 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
                          const GraphView &view)
-    : system(programs), valuations{BitVector(view.conditions.size())}, leaves(source.leaves) {
+    : system(programs), valuations{BitVector(view.conditions.size())}, leaves(source.leaves),
+      isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
   for (const DataExprRef &condition : view.conditions) {
     DefinedTerm term = expressions.lower(*condition);
@@ -97,7 +98,6 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
   }
-  bool isFair = view.threads == GraphView::Threads::Fair;
   // Whether a call has changed its provider shows only in the variables that are kept.
   StepPlan steps =
       planSteps(watched, {.resetDead = view.passes.resetDead,
@@ -107,10 +107,10 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
                           .mergePrivate = view.passes.mergePrivate});
   if (isFair)
     keepOrderAtContestedQueues(system, steps);
-  // An eager component has to move, but it never has to crash.
+  // An eager component has to move, but it never has to crash or to take an unfair step.
   for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
-        (source && source->crash) || (isFair && isAwaited(component)))
+        (source && (source->crash || source->unfair.isValid())) || (isFair && isAwaited(component)))
       for (StepPlan::AtLocation &at : steps.components[component])
         at.safe.clear();
   steps.namesSteps = true;
@@ -137,6 +137,12 @@ ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
   if (role.moves.none())
     role.moves.set(movers.front().first);
   role.due = named.isEager ? BitVector(leaves.size(), true) : role.moves;
+  for (auto mover : movers)
+    if (isFair && transitionAt(system, mover).isUnfair) {
+      role.isUnfair = true;
+      role.due = nobody;
+      role.moves.reset(mover.first);
+    }
   role.acts = acts ? role.moves : nobody;
   if (onlyReads)
     role.acts.reset(movers.front().first);

@@ -16,6 +16,7 @@ WIDTH = 110
 # Spellings that a set of tokens stands for.
 CLASSES = {"Upper": "Name", "Lower": "name", "Integer": "integer", "Decimal": "decimal", "String": "string", "EOF": "end",
            "ControllerSpec": "'controllerSpec'", "LtlProperty": "'ltl_property'", "NamesWord": "name", "LabelsWord": "name",
+           "SetEnd": "'>'", "SizeOf": "'#'",
            "ControlWord": "( 'controller' | 'gr' | 'heuristic' | 'monolithicDirector' | 'checkCompatibility' | 'plant' | 'controlled_det' )"}
 NAME_TOKENS = ("Upper", "Next", "Until", "WeakUntil")
 

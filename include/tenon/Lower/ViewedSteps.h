@@ -39,6 +39,7 @@ private:
   StepPlan plan(const GraphView &view) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;
+  bool isFair;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> tests;
   /// A tree with a level for each condition, and two entries for each node. An entry of the last level is a position in

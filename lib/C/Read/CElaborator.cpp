@@ -1075,6 +1075,8 @@ ExprId CElaborator::unary(const ast::CExpr *expr) {
   if (inner == None)
     return None;
   switch (expr->unaryOp) {
+  case ast::UnaryOperator::Size:
+    llvm_unreachable("C has no sets");
   case ast::UnaryOperator::Plus:
     return promoted(inner);
   case ast::UnaryOperator::Minus:

@@ -96,6 +96,10 @@ void GapFinder::visit(const ast::Statement *statement) {
     visit(atomic->body);
   } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
     visit(guarded->step);
+  } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
+    visit(choice->body);
+  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+    visit(unfair->body);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     visit(idle->marked);
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {

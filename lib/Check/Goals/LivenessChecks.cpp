@@ -278,6 +278,20 @@ static bool isBeyondInterpreter(const LiveSystem &system) {
          (system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
 }
 
+/// Fair choice would make an adversary help. Returns whether that has been reported.
+static bool refusesUnfair(const Question &question, StringRef property, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  for (const SystemLeaf &leaf : data ? ArrayRef(data->leaves) : ArrayRef<SystemLeaf>())
+    if (leaf.component && leaf.component->unfair.isValid()) {
+      lowering.theDiagnostics()
+          .error(leaf.component->unfair,
+                 "'" + property + "' is checked under `fair on`, which would force this `unfair` statement to run")
+          .note("write `check " + question.system + " satisfies " + property + " fair weak;`");
+      return true;
+    }
+  return false;
+}
+
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
@@ -287,7 +301,9 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   std::optional<std::vector<DataExprRef>> conditions =
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
-  if (!conditions)
+  if (!conditions ||
+      (asked.meaning.fair == Choice::Fair && model.hasData(system) &&
+       !FormulaOverSteps(model, *assertion.formula).isSafety() && refusesUnfair(asked, assertion.name.text, lowering)))
     return;
   Lowered<LiveSystem> live;
   if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
@@ -412,6 +428,8 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
   if (!tests.empty() && !isAboutTerminalSets(question))
     return checkFormula(question, assertionOf(tests, question.property), parts);
+  if (!tests.empty() && refusesUnfair(question, question.property, lowering))
+    return;
   auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
   Lowered<LiveSystem> system = takesParts(question, lowering, options)
                                    ? liveSystemOf(parts())
@@ -487,6 +505,8 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
       tests.push_back(&test);
     else
       check(assertionOf(&test, test.name));
+  if (!tests.empty() && refusesUnfair(question, tests.front()->name, lowering))
+    return;
   // It is the purpose of a controller that some actions do not happen.
   if (!tests.empty() || (model.progressTests.empty() && (system || !data) && model.specs.empty())) {
     if (system)

@@ -25,7 +25,7 @@ public:
         builder(occurring.table()) {}
 
   /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With `restsAtCrashes`, a
-  /// run may stay where nothing but crashes can happen.
+  /// run may stay where nothing but crashes and unfair steps can happen.
   SystemGraph build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes);
 
 private:
@@ -36,6 +36,7 @@ private:
 
   std::vector<reference::Expansion> states;
   size_t leaves;
+  bool isWeak = false;
   const Alphabet &occurring;
   LabelTable &labels;
   LtsBuilder builder;
@@ -73,6 +74,8 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
     seen = changeOf(seen, BitVector(after).reset(before), BitVector(before).reset(after));
   std::vector<uint32_t> key{seen, uint32_t{step.isCrash}, static_cast<uint32_t>(step.movers.size())};
   append_range(key, concat<const uint32_t>(step.movers, step.actors));
+  append_range(key, step.unfair);
+  key.push_back(step.unfair.size());
   auto [entry, isNew] = rules.try_emplace(std::move(key));
   if (!isNew)
     return entry->second;
@@ -85,10 +88,16 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   };
   graph.network.seenAs[rule] = seen;
   graph.threads.byRule[rule] = {setOf(step.movers), setOf(step.movers), setOf(step.actors), step.isCrash};
+  if (isWeak && !step.unfair.empty()) {
+    graph.threads.byRule[rule].due.reset();
+    graph.threads.byRule[rule].moves.reset(setOf(step.unfair));
+  }
   return rule;
 }
 
 SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes) {
+  isWeak = restsAtCrashes;
+  auto isOptional = [](const reference::Step &step) { return step.isCrash || !step.unfair.empty(); };
   builder.reserveStates(states.size());
   StateId start = builder.addState(), harmless = builder.addState();
   // A formula takes what is outside of the alphabet for a constant.
@@ -110,7 +119,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
                     to == ErrorState && errorIsHarmless ? harmless : to);
     if (state.steps.empty() && !state.mayBeDeadlock)
       builder.setIdle(from);
-    if (restsAtCrashes && !state.steps.empty() && all_of(state.steps, std::mem_fn(&reference::Step::isCrash)))
+    if (restsAtCrashes && !state.steps.empty() && all_of(state.steps, isOptional))
       builder.add(from, ruleOf({}, nothing, nothing), from);
     resting.push_back(state.resting);
   }

@@ -9,6 +9,8 @@ using namespace llvm;
 namespace tenon::reference {
 
 Condition conditionOf(const Fluent &fluent, const Model &model) {
+  if (fluent.written)
+    return {.unnamed = &fluent};
   auto [name, indices] = StringRef(fluent.name).split('.');
   auto isSought = [name = name](const ast::Definition *definition) {
     return isa<ast::FluentDefinition>(definition) && definition->name.name == name;
@@ -51,7 +53,13 @@ static bool bindIndices(ArrayRef<ast::IndexSpec> indices, StringRef text, Instan
 
 BoundCondition bind(const Condition &condition, Definitions &file) {
   BoundCondition bound{nullptr, Instance(file)};
-  if (const auto *fluent = dyn_cast<ast::FluentDefinition>(condition.definition)) {
+  if (condition.unnamed) {
+    bound.expression = condition.unnamed->written;
+    for (const auto &[name, value] : condition.unnamed->indices) {
+      bound.names.push_back(std::make_unique<ast::Identifier>(ast::Identifier{name, {}}));
+      bound.instance.parameters.push_back({bound.names.back().get(), file.valueOf(value), Variable::Life::Index});
+    }
+  } else if (const auto *fluent = dyn_cast<ast::FluentDefinition>(condition.definition)) {
     bound.expression = fluent->condition;
     bindIndices(fluent->indices, condition.indices, bound.instance);
   } else if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(condition.definition)) {

@@ -11,7 +11,8 @@ namespace tenon::reference {
 
 struct BoundCondition {
   const ast::Expr *expression = nullptr;
-  Instance instance; ///< Its parameters are the indices of a fluent.
+  Instance instance;                                        ///< Its parameters are the indices of a fluent.
+  std::vector<std::unique_ptr<ast::Identifier>> names = {}; ///< Of the indices of a condition in a formula.
 };
 
 BoundCondition bind(const Condition &condition, Definitions &file);

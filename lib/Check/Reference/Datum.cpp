@@ -114,8 +114,8 @@ const Type *commonType(const Type *left, const Type *right) {
 //===----------------------------------------------------------------------===//
 
 Datum apply(ast::UnaryOperator op, const Datum &operand) {
-  if (operand.kind == Datum::Kind::Undefined)
-    return operand;
+  if (operand.has(Datum::Kind::Undefined))
+    return {};
   switch (op) {
   case ast::UnaryOperator::Plus:
     return operand;
@@ -123,6 +123,8 @@ Datum apply(ast::UnaryOperator op, const Datum &operand) {
     return wrap(-operand.number, *operand.type);
   case ast::UnaryOperator::Not:
     return Datum::ofBool(!isTrue(operand.number));
+  case ast::UnaryOperator::Size:
+    return Datum::ofInt(count_if(operand.parts, [](const Datum &flag) { return isTrue(flag.number); }));
   case ast::UnaryOperator::Complement:
     return wrap(-operand.number - Rational(Integer(1)), *operand.type);
   }
@@ -156,10 +158,23 @@ static Datum shift(bool isLeft, const Datum &value, const Integer &distance, con
   return wrap(isLeft ? value.number.numerator * factor : floorDiv(value.number.numerator, factor), type);
 }
 
+/// "`s | t`, `s & t`, `s - t`: union, intersection and difference." "`s <= t`: whether `s` is a subset of `t`."
+static Datum combineSets(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  using Op = ast::BinaryOperator;
+  Datum result = left;
+  for (auto [flag, other] : zip(result.parts, right.parts)) {
+    bool a = isTrue(flag.number), b = isTrue(other.number);
+    flag = Datum::ofBool(op == Op::BitOr ? a || b : op == Op::Subtract ? a && !b : a && b);
+  }
+  return op == Op::LessEqual ? Datum::ofBool(areEqual(result, left)) : result;
+}
+
 std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
     return Datum();
+  if (left.kind == Datum::Kind::Parts && !is_contained({Op::Equal, Op::NotEqual, Op::In}, op))
+    return combineSets(op, left, right);
   const Rational &a = left.number, &b = right.number;
   const Type *type = commonType(left.type, right.type);
   switch (op) {
@@ -204,6 +219,8 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
     return wrap(truncatingRemainder(a.numerator, b.numerator), *type);
   case Op::Power:
     return power(left, b.numerator);
+  case Op::In: // The right side lists the members.
+    return Datum::ofBool(any_of(right.parts, [&](const Datum &member) { return areEqual(left, member); }));
   }
   llvm_unreachable("all operators are covered");
 }

@@ -2,6 +2,8 @@
 
 #include "Definitions.h"
 
+#include "Steps.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -35,6 +37,12 @@ Definitions::Definitions(const Model &model) : model(model), outside(*this) {
         if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->isOperation)
           operations[function->name.name] = function;
   }
+  for (const ast::Definition *definition : model.source.queues)
+    for (const auto *channel = cast<ast::ChannelDefinition>(definition);
+         const ast::LabelElement *label : channel->names) {
+      const ast::LabelPart &root = label->parts.front();
+      queues[root.name] = {{root.name, root.range}, label->parts.drop_front(), channel};
+    }
   for (const auto &set : model.source.sets)
     for (LabelId label : set.second)
       members.insert(model.labels->text(label));
@@ -70,8 +78,8 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<LabelId> set) {
 }
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
-  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts) <
-         std::tie(b.kind, b.size, b.bounds, b.members, b.parts);
+  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf) <
+         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
@@ -86,6 +94,13 @@ const Type &Definitions::arrayType(const Type &element, uint32_t length) {
   return intern({Type::Kind::Array, std::nullopt, length, {}, {&element}});
 }
 
+const Type &Definitions::setType(const Type &member) {
+  std::vector<Datum> &all = candidates[&member];
+  if (bool isPartial = false; all.empty())
+    all = valuesOf(member, member, isPartial);
+  return intern({Type::Kind::Array, std::nullopt, static_cast<uint32_t>(all.size()), {}, {&boolType()}, &member});
+}
+
 const Type &Definitions::enumType(std::vector<StringRef> names) {
   std::pair bounds(Integer(0), Integer(std::ssize(names) - 1));
   return intern({Type::Kind::Enum, bounds, 0, std::move(names)});
@@ -94,6 +109,8 @@ const Type &Definitions::enumType(std::vector<StringRef> names) {
 const Type &Definitions::typeOf(const DataType &type) {
   if (type.isArray())
     return arrayType(typeOf(type.element()), type.size);
+  if (type.isSet())
+    return setType(typeOf(*type.named->setOf));
   switch (type.kind) {
   case DataType::Kind::Int:
     return intType();

@@ -41,6 +41,13 @@ struct Instance {
   bool defines(const ast::FunctionStatement &function) const;
 };
 
+/// A shared channel with a buffer, with all its indices.
+struct SharedChannel {
+  ast::Identifier name;
+  llvm::ArrayRef<ast::LabelPart> indices;
+  const ast::ChannelDefinition *definition;
+};
+
 /// The definitions of a model by their names. It also owns the types and the texts that values refer to.
 class Definitions {
 public:
@@ -73,10 +80,14 @@ public:
   const Type &rangeType(const Integer &low, const Integer &high);
   const Type &bitsType(uint32_t width);
   const Type &arrayType(const Type &element, uint32_t length);
+  const Type &setType(const Type &member);
+  /// The values that a set can hold, in the order of its flags.
+  llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
   const Type &typeOf(const DataType &type);
   llvm::StringRef save(const llvm::Twine &text) { return texts.save(text); }
 
   const Model &model;
+  std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.
   /// The statements that have run for the value of a constant, by their beginnings.
   llvm::DenseMap<const char *, llvm::SMRange> computed;
@@ -91,6 +102,7 @@ private:
   llvm::StringMap<const ast::FunctionStatement *> functions, operations;
   llvm::StringSet<> members, mutexes;
   std::set<Type, TypeOrder> types;
+  std::map<const Type *, std::vector<Datum>> candidates;
   llvm::BumpPtrAllocator memory;
   llvm::UniqueStringSaver texts{memory};
 };

@@ -99,7 +99,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   }
   // Only the variables of the functions that a constant calls have values.
   if (wantsConstant &&
-      (!own || own == outer->find(root.name) || own == outer->find(root.name, Frame::Sight::Component))) {
+      (!own || (!own->isConstant() && !outer->surroundings &&
+                (own == outer->find(root.name) || own == outer->find(root.name, Frame::Sight::Component))))) {
     status = Status::Blocked;
     return;
   }
@@ -112,7 +113,10 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
 /// "`&&` and `||` stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
 void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
-  bool compares = e.op == Op::Equal || e.op == Op::NotEqual;
+  if (e.op == Op::In)
+    return membership(frame, e);
+  // A list or a label takes the type of the other side.
+  bool compares = is_contained({Op::Equal, Op::NotEqual, Op::LessEqual, Op::BitOr, Op::BitAnd, Op::Subtract}, e.op);
   if (frame.values.empty())
     return evaluate(*e.lhs, compares ? typeOf(*e.rhs) : nullptr);
   if (frame.values.size() == 2) {
@@ -128,7 +132,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
       return yield(Datum::ofBool(left));
     frame.values.front() = Datum::ofBool(left);
   }
-  evaluate(*e.rhs, compares ? frame.values.front().type : nullptr);
+  evaluate(*e.rhs, !compares ? nullptr : frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs));
 }
 
 bool Machine::isWithinQuantifier() const {
@@ -159,6 +163,8 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
+  if (frame.expected && frame.expected->setOf)
+    return setLiteral(frame, e);
   size_t next = frame.values.size();
   if (next == e.items.size())
     return yield(Datum::ofParts(frame.values));
@@ -169,11 +175,13 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
 /// "One copy of its condition for each value, in order, [joined] with `&&` or `||`." Each index has a frame, whose
 /// phase is the number of the index, and which counts its values.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
+  if (e.isAggregate() || any_of(e.indices, std::mem_fn(&ast::IndexSpec::setVariable)))
+    return fold(frame, e);
   if (!frame.values.empty()) {
     if (frame.phase + 1 == e.indices.size() && mayMeetMark())
       noteBranch(*e.operand, effectsOf(*e.operand));
-    if (holds(frame.values.front()) != e.universal)
-      return yield(Datum::ofBool(!e.universal));
+    if (holds(frame.values.front()) != e.isUniversal())
+      return yield(Datum::ofBool(!e.isUniversal()));
     frame.values.clear();
     frame.locals.clear();
     ++frame.count;
@@ -181,7 +189,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   std::vector<Datum> values = valuesOf(index);
   if (frame.count == values.size())
-    return yield(Datum::ofBool(e.universal));
+    return yield(Datum::ofBool(e.isUniversal()));
   if (index.variable)
     frame.locals.push_back({&*index.variable, values[frame.count], Variable::Life::Constant});
   if (uint32_t next = frame.phase + 1; next < e.indices.size())

@@ -65,7 +65,7 @@ bool Machine::isPlain(const ast::Expr &e) const {
     const Variable *own = find(name->name);
     return own ? own->life == Variable::Life::Index : isUpper(name->name.front());
   }
-  return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr>(e) && !calleeOf(e, file()) &&
+  return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr>(e) && !calleeOf(e, file()) &&
          all_of(operandsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
 }
 
@@ -96,8 +96,7 @@ public:
       return;
     SaveAndRestore scope(locals);
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e))
-      for (const ast::IndexSpec &index : quantifier->indices)
-        locals.push_back(index.variable->name);
+      declare(quantifier->indices);
     const auto *name = dyn_cast<ast::NameExpr>(e);
     const auto *path = dyn_cast<ast::PathExpr>(e);
     if (StringRef root = name ? name->name : path ? path->root.name : ""; machine.findShared(root))
@@ -111,6 +110,13 @@ public:
   Effects found;
 
 private:
+  void declare(ArrayRef<ast::IndexSpec> indices) {
+    for (const ast::IndexSpec &index : indices) {
+      visit(index.setVariable());
+      locals.push_back(index.variable->name);
+    }
+  }
+
   void visitCall(const ast::LabelElement &callee) {
     StringRef root = callee.parts.front().name;
     bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, sight);
@@ -125,7 +131,7 @@ private:
 
   void visit(const ast::TypeName &type) {
     found.hasRanges |=
-        type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() ||
+        type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member ||
         (type.kind == ast::TypeName::Kind::Named && machine.namedType(type.name.name).kind != Type::Kind::Enum);
   }
 
@@ -219,6 +225,13 @@ private:
     } else if (const auto *when = dyn_cast<ast::WhenStatement>(statement)) {
       visit(when->condition);
       visit(when->step);
+    } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
+      SaveAndRestore scope(locals);
+      declare(chosen->indices);
+      visit(chosen->body);
+    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+      found.acts = true;
+      visitBlock(unfair->body);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
       found.acts = true;
       visit(idle->marked);

@@ -2,6 +2,8 @@
 
 #include "Leaves.h"
 
+#include "Steps.h"
+
 #include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
@@ -60,15 +62,50 @@ public:
            nullptr,
            nullptr,
            false,
-           always({.state = store.numberOf(std::move(crashed)), .ran = {instance.component->crash}})});
+           always({.state = store.numberOf(std::move(crashed)), .ran = {instance.component->crash}, .isCrash = true})});
     }
+    if (instance.component && instance.component->restarts && (isProvider || (!isAtEnd && !ways.hasStopped)))
+      prospect.offers.push_back(
+          {.kind = Offer::Kind::Action, .label = "restart", .finish = [this, state, &scene](const Datum &) {
+             return restarted(store[state], scene);
+           }});
     return prospect;
   }
 
   RestProfile profile(bool isSure, const Scene &scene) override;
 
 private:
-  bool canCrash() const { return instance.component && instance.component->crash.isValid(); }
+  bool canCrash() const {
+    return instance.component && instance.component->crash.isValid() && !instance.component->restarts;
+  }
+
+  /// "The component then begins again. Its variables start anew, except those that are declared `durable`."
+  Outcomes restarted(const Thread &old, const Scene &scene) {
+    std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
+    machines.front().start();
+    machines.front().ran = {instance.component->crash};
+    for (auto [number, variable] : enumerate(old.variables)) {
+      std::vector<Datum> values{isDurable(variable) ? variable.value : machines.front().thread.variables[number].value};
+      if (bool isPartial = false; !isDurable(variable) && values.front().has(Datum::Kind::Unset))
+        values = valuesOf(*variable.value.type, *variable.value.type, isPartial);
+      for (const Machine &machine : std::exchange(machines, {}))
+        for (const Datum &value : values)
+          machines.emplace_back(machine).thread.variables[number].value = value;
+    }
+    Outcomes outcomes;
+    for (Machine &machine : machines)
+      outcomes.all.emplace_back(outcomeOf(std::move(machine))).isCrash = true;
+    return outcomes;
+  }
+
+  bool isDurable(const Variable &variable) const {
+    return any_of(instance.component->items, [&](const ast::Statement *item) {
+      const auto *declared = dyn_cast<ast::DeclareStatement>(item);
+      return declared && declared->declaration.isDurable &&
+             any_of(declared->declaration.items,
+                    [&](const ast::Declarator &one) { return &one.name == variable.name; });
+    });
+  }
 
   Machine machineAt(const Thread &thread, const Scene &scene) const {
     Machine machine(instance, thread, scene.shared);
@@ -85,7 +122,8 @@ private:
             std::move(machine.result),
             machine.hasWrittenShared ? machine.shared : nullptr,
             machine.hasReadShared,
-            std::move(machine.ran)};
+            std::move(machine.ran),
+            machine.isUnfair};
   }
 
   Outcomes outcomesOf(Ways ways) {

@@ -36,6 +36,7 @@ struct Outcome {
   std::shared_ptr<Variables> shared = {}; ///< They are null unless it has written one.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
+  bool isUnfair = false, isCrash = false;
 };
 
 struct Outcomes {

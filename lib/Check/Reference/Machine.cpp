@@ -47,6 +47,7 @@ Ways Machine::step() && {
     thread.mark = ast::LocalProcess::Mark::None;
   for (const Frame &frame : thread.frames)
     note(frame);
+  isUnfair = any_of(thread.frames, [](const Frame &frame) { return frame.asStatement<ast::UnfairStatement>(); });
   Ways ways = Machine(*this).runAll();
   retest(ways);
   return ways;
@@ -104,7 +105,7 @@ Ways Machine::runAll() && {
     machine.found = nullptr;
     machine.others = nullptr;
     machine.guesses = nullptr;
-    if (machine.status != Status::Blocked)
+    if (machine.status != Status::Blocked && !machine.isRuledOut)
       (machine.status == Status::Done ? ways.done : ways.waiting).push_back(std::move(machine));
   }
   markDoubts(ways);

@@ -5,7 +5,8 @@
 //
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
 // (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks (Locks.cpp), labels and sets (Labels.cpp),
-// names and types (Names.cpp), and what can be told without running (Forms.cpp).
+// names and types (Names.cpp), `set<T>`, aggregates and `choose` (Sets.cpp), shared channels (Queues.cpp), and what can
+// be told without running (Forms.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -71,6 +72,8 @@ public:
                     llvm::ArrayRef<const ast::FunctionStatement *> around = {}) const;
   /// A variable as its declaration makes it before the first step.
   Variable initially(const ast::TypeName &type, const ast::Declarator &item) const;
+  /// The empty queues of a shared channel.
+  Variable initially(const SharedChannel &channel) const;
   /// The types of the parameters of a function or an operation, as those of a record.
   const Type &parametersOf(const ast::FunctionStatement &function) const;
   /// Null for `void`.
@@ -91,6 +94,7 @@ public:
   /// partner.
   bool hasGuessed = false, isDoubtful = false;
   bool hasReadShared = false, hasWrittenShared = false;
+  bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
 
 private:
@@ -147,6 +151,7 @@ private:
   void retest(Ways &ways) const;
   void when(Frame &frame, const ast::WhenStatement &statement);
   void idle(Frame &frame, const ast::IdleStatement &statement);
+  void unfair(Frame &frame, const ast::UnfairStatement &statement);
   void assign(Frame &frame, const ast::SimpleStatement &simple);
   void send(Frame &frame, const ast::SimpleStatement &simple);
   void receive(Frame &frame, const ast::SimpleStatement &simple);
@@ -200,6 +205,21 @@ private:
   bool releasesFirst(Exit exit);
   bool returnsUnderLock(const Datum &value);
 
+  // Sets.cpp
+  Datum withMember(Datum set, const Datum &value, bool isMember);
+  void setLiteral(Frame &frame, const ast::ListExpr &e);
+  void membership(Frame &frame, const ast::BinaryExpr &e);
+  const Type &typeGiven(const ast::Expr &initializer, const Type &declared) const;
+  void fold(Frame &frame, const ast::QuantifierExpr &e);
+  void choose(Frame &frame, const ast::ChooseStatement &statement);
+
+  // Queues.cpp
+  const SharedChannel *queueOf(const ast::LabelElement &label) const;
+  Place locateQueue(const SharedChannel &channel, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
+  void useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel);
+  void enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel);
+  void dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel);
+
   // Labels.cpp
   void run(Frame &frame, const ast::LabelElement &label);
   bool standsForSeveral(const ast::IndexSpec &index) const;
@@ -245,15 +265,16 @@ private:
   std::optional<Datum> received;
   size_t floor = 0; ///< The frames of the thread up to this one are not its concern.
 
-  bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
-  bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false;       ///< It has taken a branch of a `select`.
-  bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
-  bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
-  bool isAnswering = false;     ///< It runs an operation.
-  bool isRetest = false;        ///< It tests the condition of an `assume` once more.
-  bool wantsConstant = false;   ///< It gives up at the first variable.
-  bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
+  bool isOver = false;        ///< The step has done its work, and control moves on to where the next one begins.
+  bool hasAccessed = false;   ///< The step has had its one access outside of `atomic`.
+  bool hasChosen = false;     ///< It has taken a branch of a `select`.
+  bool hasBranched = false;   ///< Within an expression, a value has decided whether an operand with steps counts.
+  bool isDeclaring = false;   ///< So far, the component has only declared variables with constant values.
+  bool isRuledOut = false;    ///< It has chosen what is not in the set, and goes on only to find the marks of the step.
+  bool isAnswering = false;   ///< It runs an operation.
+  bool isRetest = false;      ///< It tests the condition of an `assume` once more.
+  bool wantsConstant = false; ///< It gives up at the first variable.
+  bool hasCommunicated = false;                            ///< It is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.
 };
 

@@ -56,7 +56,8 @@ const Variable *Machine::findShared(StringRef name) const {
 /// "A variable at the top of a component starts with its initializer if that is constant, and else with any value."
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
-  std::optional<Datum> value = item.initial ? constant(*item.initial, &declared) : std::nullopt;
+  std::optional<Datum> value =
+      item.initial ? constant(*item.initial, &typeGiven(*item.initial, declared)) : std::nullopt;
   if (value)
     value = convert(*value, declared);
   return {&item.name, value ? std::move(*value) : Datum::filled(declared, Datum::Kind::Unset)};
@@ -91,7 +92,7 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
     return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
-  if (const Variable *own = find(root.name); own && !own->isConstant())
+  if (const Variable *own = find(root.name); own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
   std::string key = root.name.str();
   ArrayRef<Datum> left = indices;
@@ -138,7 +139,7 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
 /// There is no value if the run needs an initial one that has not been chosen yet.
 std::optional<Datum> Machine::load(const Place &place) {
   hasReadShared |= place.cell.leaf == Cell::Shared;
-  if (!place.exists || isBlind)
+  if (!place.exists || (isBlind && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
   const Datum *value = &partAt(place.variable->value, place.cell.path);
   if (!value->has(Datum::Kind::Unset))
@@ -160,7 +161,7 @@ void Machine::store(const Place &place, const Datum &value) {
     return;
   Variable *variable = place.variable;
   if (place.cell.leaf == Cell::Shared) {
-    size_t number = variable - shared->data();
+    size_t number = findShared(place.cell.name->name) - shared->data();
     shared = std::make_shared<Variables>(*shared);
     variable = &(*shared)[number];
     hasWrittenShared = true;
@@ -185,6 +186,7 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
                      : name.kind == Kind::Bool  ? &boolType()
                      : name.kind == Kind::Bits  ? &file().bitsType(size(name.width))
                      : name.kind == Kind::Range ? &file().rangeType(number(name.low), number(name.high))
+                     : name.kind == Kind::Set   ? &file().setType(typeOf(*name.member))
                      : name.kind == Kind::Named ? &namedType(name.name.name)
                                                 : &intType();
   for (ArrayRef<const ast::Expr *> dimensions : {name.sizes, sizes})
@@ -233,9 +235,12 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
-    return unary->op == ast::UnaryOperator::Not ? &boolType() : typeOf(*unary->operand);
+    return unary->op == ast::UnaryOperator::Not    ? &boolType()
+           : unary->op == ast::UnaryOperator::Size ? &intType()
+                                                   : typeOf(*unary->operand);
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
-    return both->op == Op::Or || both->op == Op::And || (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
+    return both->op == Op::Or || both->op == Op::And || both->op == Op::In ||
+                   (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
                ? &boolType()
                : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
@@ -250,10 +255,9 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     const ast::FunctionStatement *function = functionAt(*called->label);
     return resultOf(function ? *function : *file().operation(called->callee.name));
   }
-  return isa<ast::QuantifierExpr>(e)                  ? &boolType()
-         : isa<ast::DecimalExpr>(e)                   ? &realType()
-         : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType()
-                                                      : nullptr;
+  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
+    return quantifier->isAggregate() ? &intType() : &boolType();
+  return isa<ast::DecimalExpr>(e) ? &realType() : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType() : nullptr;
 }
 
 const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {

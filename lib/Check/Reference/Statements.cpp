@@ -52,6 +52,10 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     return sequence(frame, cast<ast::AtomicStatement>(statement).body->items);
   case Kind::When:
     return when(frame, cast<ast::WhenStatement>(statement));
+  case Kind::Choose:
+    return choose(frame, cast<ast::ChooseStatement>(statement));
+  case Kind::Unfair:
+    return unfair(frame, cast<ast::UnfairStatement>(statement));
   case Kind::Idle:
     return idle(frame, cast<ast::IdleStatement>(statement));
   }
@@ -74,21 +78,22 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   Frame &block = *find_if(drop_begin(reverse(thread.frames)),
                           [](const Frame &outer) { return !outer.asStatement<ast::IdleStatement>(); });
   bool isAtTop = block.as<ast::ComponentDefinition>() != nullptr;
+  const Type &type = typeOf(declaration.type, item.sizes);
   auto isDeclared = [&](const Variable &variable) { return variable.name == &item.name; };
 
   // "The constant initializers with which a component begins are no steps."
-  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial));
+  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &typeGiven(*item.initial, type)));
   if (isAtTop && (isDeclaring || !item.initial)) {
     ++thread.declared;
     ++frame.count;
     return;
   }
-  const Type &type = typeOf(declaration.type, item.sizes);
   if (!item.initial) {
     // "A variable that is declared within an operation or an `atomic` block starts with the value nearest to zero."
     Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
     if (!isWithinStep())
-      variable = {&item.name, Datum::filled(type, Datum::Kind::Unset), Variable::Life::Kept};
+      variable = {&item.name, Datum::filled(type, thread.hasRestarted ? Datum::Kind::Number : Datum::Kind::Unset),
+                  Variable::Life::Kept};
     if (auto earlier = find_if(thread.kept, isDeclared); earlier != thread.kept.end() && !isWithinStep()) {
       variable = std::move(*earlier);
       thread.kept.erase(earlier);
@@ -100,7 +105,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 
   // "Any other initializer is an assignment that runs whenever control reaches it."
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*item.initial, &type) : void();
+    return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
   Datum value = isBlind ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
   if (isAtTop)
     thread.variables[thread.declared++].value = std::move(value);
@@ -319,6 +324,14 @@ void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   sequence(frame, statement.marked);
 }
 
+/// "A step is unfair if it enters the statement or begins within it."
+void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
+  if (frame.count == 0 && !leadsToStep())
+    return;
+  isUnfair |= frame.count == 0;
+  sequence(frame, statement.body);
+}
+
 //===----------------------------------------------------------------------===//
 // Simple statements
 //===----------------------------------------------------------------------===//
@@ -334,6 +347,8 @@ void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
   }
   if (simple.kind == Kind::Call)
     return callMutex(frame, *simple.target);
+  if (const SharedChannel *channel = queueOf(*simple.target))
+    return useQueue(frame, simple, *channel);
   if (simple.kind == Kind::Label)
     return act(frame, simple);
   if (simple.kind == Kind::Write)
@@ -358,6 +373,22 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (!hasIndices(frame, steps, 0))
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
+  // "`s += x` and `s -= x` are one write."
+  if (const Type *member = simple.op >= ast::BinaryOperator::Add ? typeOf(root, steps)->setOf : nullptr) {
+    if (operands == 0)
+      return evaluate(*simple.value, member);
+    if (isShared(root) && !beginsAccess())
+      return;
+    Place place = locate(root, steps, frame.values);
+    bool hadRead = hasReadShared;
+    std::optional<Datum> set = load(place);
+    if (!set)
+      return;
+    hasReadShared = hadRead;
+    store(place, withMember(*set, frame.values.back(), simple.op == ast::BinaryOperator::Add));
+    drop();
+    return endStep();
+  }
   if (simple.op && operands == 0) {
     if (isShared(root) && !beginsAccess())
       return;

@@ -162,6 +162,8 @@ Thread Interpreter::sharedVariables() {
           variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
         thread.variables.push_back(std::move(variable));
       }
+  for (const SharedChannel &channel : make_second_range(file.queues))
+    thread.variables.push_back(Machine(file.outside).initially(channel));
   return thread;
 }
 
@@ -323,8 +325,9 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.leaves.push_back(leaf);
     step.isDoubtful |= outcome.isDoubtful;
     const ComponentModel *component = system.leaves[leaf].component;
-    step.isCrash |= component && component->crash && offer->label == "crash" && outcome.state != ErrorState &&
-                    store[outcome.state].hasCrashed;
+    step.isCrash |= outcome.isCrash;
+    if (outcome.isUnfair)
+      step.unfair.push_back(leaf);
     if (offer->kind == Offer::Kind::Answer)
       onlyReads =
           leaf != meeting.parts.front().leaf && (!offer->assigns || (offer->gives && outcome.state == now[leaf]));

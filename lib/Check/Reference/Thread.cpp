@@ -66,6 +66,7 @@ std::string Thread::key() const {
   std::string key;
   appendBytes(key, mark);
   appendBytes(key, hasCrashed);
+  appendBytes(key, hasRestarted);
   appendKey(key, variables);
   appendKey(key, kept);
   for (const Frame &frame : frames) {

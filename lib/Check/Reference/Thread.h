@@ -78,7 +78,7 @@ struct Thread {
   uint32_t declared = 0;          ///< Control has got past the declarations of so many of them.
   Variables kept = {};            ///< Those of blocks that it has left.
   ast::LocalProcess::Mark mark = ast::LocalProcess::Mark::None;
-  bool hasCrashed = false;
+  bool hasCrashed = false, hasRestarted = false;
 
   /// Remembers the variable of a block that ends.
   void keep(Variable variable);

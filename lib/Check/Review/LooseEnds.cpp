@@ -7,6 +7,8 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include "tenon/Lower/SystemGraph.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -55,6 +57,25 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
   return false;
 }
 
+/// An index that is data names more channels than its statement may ever write to, as `net[Me][j]` does if j is never
+/// Me. So where others of its family have readers, a buffer counts as open only if some run is seen to use it.
+static bool isOnlyNamed(const OpenEnd &end, const SystemActions &actions, Lowering &lowering) {
+  constexpr uint64_t FewStates = 4096;
+  const Model &model = lowering.theModel();
+  if (end.isInput || !end.channel->buffer || !whyNotExplicit(*model.findSystem(actions.system)).empty())
+    return false;
+  auto isOfFamily = [&](uint32_t number) { return model.channels[number].range.Start == end.channel->range.Start; };
+  if (none_of(actions.participants, [&](const Participant &who) {
+        return who.leaf.component && !who.leaf.component->isBuffer && any_of(who.leaf.component->reads, isOfFamily);
+      }))
+    return false;
+  auto graph = lowering.graph(*model.findSystem(actions.system),
+                              {.firstPart = FewStates, .isEnough = [](const SystemGraph &) { return true; }});
+  return graph && none_of(graph->threads.byRule, [&](const auto &rule) {
+           return isLabelPrefix(actions.nameOf(end.use.part->label), nameOfRule(model.labels->text(rule.first)));
+         });
+}
+
 static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
   const Model &model = lowering.theModel();
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
@@ -65,7 +86,8 @@ static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &
     auto isSame = [&](const Diagnostic &other) {
       return other.range.Start == end.channel->range.Start && other.name == warningName(Warning::OpenChannel);
     };
-    if ((looksOpen && !end.channel->buffer) || lone.contains(name) || any_of(diagnostics.all(), isSame))
+    if ((looksOpen && !end.channel->buffer) || lone.contains(name) || any_of(diagnostics.all(), isSame) ||
+        isOnlyNamed(end, actions, lowering))
       continue;
     std::string channel = end.channel->buffer ? end.use.who->leaf.name : actions.describe(end.use.part->label);
     diagnostics

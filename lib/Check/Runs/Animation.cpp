@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Runs/Animation.h"
 
+#include "tenon/Support/Numbers.h"
+
 #include "Recorder.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
@@ -264,8 +266,38 @@ std::optional<Rational> parseNumber(StringRef text) {
   return Rational(*numerator, *denominator);
 }
 
+/// Reads the sets of a variable by their members, as printValue() writes them.
+static Expected<DataValue> parseSets(const Sort &sort, StringRef text, const NamedType &set) {
+  size_t size = set.types.front().size;
+  std::vector<std::string> members = memberTexts(set, std::vector(size, truth(true)));
+  std::string dense = text.str();
+  std::erase(dense, ' ');
+  for (std::string &member : members)
+    std::erase(member, ' ');
+  DataValue value{sort, {}};
+  value.elements.resize(sort.length);
+  StringRef rest = dense;
+  bool isGood = sort.length == size || (rest.consume_front("{") && rest.consume_back("}"));
+  for (size_t first = 0; isGood && first < sort.length; first += size) {
+    isGood = rest.consume_front(first == 0 ? "{" : ",{");
+    while (isGood && !rest.consume_front("}")) {
+      auto found = find_if(members, [&](const std::string &member) {
+        return rest.consume_front(member + ",") || (rest.starts_with(member + "}") && rest.consume_front(member));
+      });
+      isGood = found != members.end();
+      if (isGood)
+        value.elements[first + (found - members.begin())] = truth(true);
+    }
+  }
+  if (!isGood || !rest.empty())
+    return createStringError("a " + set.name + " is written by its members, as in {" + members.front() + "}");
+  return value;
+}
+
 Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType *enumeration) {
   text = text.trim();
+  if (enumeration && enumeration->setOf)
+    return parseSets(sort, text, *enumeration);
   DataValue value{sort, {}};
   if (sort.kind == SortKind::Array) {
     StringRef inner = text;

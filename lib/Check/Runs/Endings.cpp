@@ -92,7 +92,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     for (const ProgramTransition &t :
          leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
       // An operation is only offered, and a step that can only fail passes the arguments of a function.
-      if (t.isBystander || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
+      if (t.isBystander || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
       auto same = find_if(drop_begin(leaves, before),

@@ -26,6 +26,8 @@ static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t,
 
 /// `or crash` is the place both of these transitions and of the END that they lead to.
 static bool isCrash(const Program &program, const ProgramTransition &transition) {
+  if (transition.isRestart)
+    return true;
   return transition.action.label != LabelTable::Tau && transition.to != ErrorLocation && transition.range.isValid() &&
          program.locations[transition.to].end && program.locations[transition.to].range.Start == transition.range.Start;
 }

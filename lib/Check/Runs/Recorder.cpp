@@ -2,6 +2,8 @@
 
 #include "Recorder.h"
 
+#include "QueueTexts.h"
+
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -110,6 +112,8 @@ std::vector<Valuation> Recorder::values() const {
   std::vector<Valuation> all;
   for (VariableId id = 0; recorded.programs && id < now.values.size(); ++id)
     all.push_back(valuationOf(id, now));
+  if (recorded.programs)
+    describeQueues(all, recorded.programs->variables, now.values, {});
   return all;
 }
 
@@ -134,6 +138,9 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
           !system.variables[whole->variable()].isShared)
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
+      // Single flags of a set and places of a queue would tell people nothing.
+      if ((variable.enumeration && variable.enumeration->setOf) || belongsToQueue(whole->variable(), system.variables))
+        continue;
       std::string name = variable.name;
       if (whole != part) {
         DataValue index = valueIn(state, {}, part->operand(1));
@@ -175,6 +182,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   }
   for (VariableId id : set)
     described.values.push_back(valuationOf(id, after));
+  describeQueues(described.values, system.variables, after.values, now.values);
   for (auto [program, location] : enumerate(after.place))
     if (location != now.place[program])
       described.arrivals.emplace_back(program, location);

@@ -18,7 +18,9 @@ namespace tenon {
 std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
   std::vector<std::string> parts;
   for (Valuation value : values) {
-    if (value.filled == 0U || value.isScratch || (value.isInner && !withInner))
+    if (value.queues)
+      append_range(parts, *value.queues);
+    if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))
       continue;
     value.value.elements.resize(value.filled.value_or(value.value.elements.size()));
     parts.push_back(value.variable + " = " + value.text());

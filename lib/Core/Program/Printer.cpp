@@ -90,6 +90,11 @@ static std::vector<DataType> partsOfType(const DataType &type) {
                         : std::vector<DataType>();
 }
 
+/// The values that a set can hold, in the order of its flags.
+static std::vector<std::string> candidateTexts(const DataType &set) {
+  return memberTexts(*set.named, std::vector(set.named->types.front().size, Rational(llvm::DynamicAPInt(1))));
+}
+
 namespace {
 
 /// Prints one step as statements. Variables hold numbers, so enumerations and records are converted where they pass.
@@ -150,6 +155,11 @@ private:
 
   /// The next inputs are the single values of this place.
   void receive(const DataType &type, const std::string &place) {
+    if (type.isSet()) {
+      for (const std::string &member : candidateTexts(type))
+        inputs.push_back(llvm::join_items("", "(", member, " in ", place, ")"));
+      return;
+    }
     std::vector<DataType> parts = partsOfType(type);
     for (auto [i, part] : llvm::enumerate(parts))
       receive(part, place + (type.isArray() ? "[" + std::to_string(i) + "]" : "." + type.named->members[i]));
@@ -169,6 +179,13 @@ private:
   }
 
   std::string nextSent(const DataType &type) {
+    if (type.isSet()) {
+      std::string name = names.unique("members");
+      add(toString(type) + " " + name + " = {}");
+      for (const std::string &member : candidateTexts(type))
+        add(llvm::join_items("", "if (", print(action.sent[sent++]), ") ", name, " += ", member));
+      return name;
+    }
     if (std::vector<DataType> parts = partsOfType(type); !parts.empty())
       return "{" + nextSent(parts) + "}";
     Term value = action.sent[sent++];

@@ -163,8 +163,15 @@ void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId
 }
 
 std::string tenon::printValue(const DataValue &value, const NamedType *enumeration) {
-  if (!enumeration)
+  if (!enumeration || (enumeration->setOf && value.sort.kind != SortKind::Array))
     return printValue(value);
+  if (enumeration->setOf) {
+    std::vector<std::string> sets;
+    size_t size = enumeration->types.front().size;
+    for (llvm::ArrayRef<Rational> flags = value.elements; flags.size() >= size; flags = flags.drop_front(size))
+      sets.push_back("{" + llvm::join(memberTexts(*enumeration, flags.take_front(size)), ", ") + "}");
+    return sets.size() == 1 ? sets.front() : "{" + llvm::join(sets, ", ") + "}";
+  }
   std::vector<llvm::StringRef> names;
   for (const Rational &number : value.elements)
     names.emplace_back(enumeration->members[static_cast<size_t>(static_cast<int64_t>(number.numerator))]);

@@ -482,6 +482,12 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
 static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
   if (!type.isArray() && type.kind != DataType::Kind::Record)
     return printValue(std::exchange(rest, rest.drop_front()).front(), type.named.get());
+  if (type.isSet()) {
+    std::vector<Rational> flags;
+    while (flags.size() < type.named->types.front().size)
+      flags.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
+    return "{" + llvm::join(memberTexts(*type.named, flags), ", ") + "}";
+  }
   std::vector<std::string> parts;
   for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
     parts.push_back(takeValue(part, rest));

@@ -41,6 +41,7 @@ inline bool isReserved(llvm::StringRef name) {
 class Analyzer {
   friend class AutomatonElaborator;
   friend class ComponentElaborator;
+  friend class ConditionNames;
   friend class ConstantNames;
   friend class ObserverElaborator;
   friend class SystemFlattener;
@@ -53,6 +54,10 @@ public:
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
                       std::vector<LabelId> &labels);
+
+  /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
+  /// its result is of no use then.
+  llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
 
 private:
   /// A constant, range, set or record. It is visible to definitions of a higher order only.
@@ -123,6 +128,8 @@ private:
   void defineProgress(const ast::ProgressDefinition &definition);
   /// Notes what the names of a condition stand for in the present scope, and reports unknown ones.
   UnboundConstraint unboundConstraint(const ast::Expr &e);
+  void resolveCondition(const ast::Expr &condition, FormulaPattern &pattern);
+  void defineCondition(const FormulaPattern &pattern, Fluent fluent);
   void defineFluent(const ast::FluentDefinition &definition);
   void defineFormula(const ast::FormulaDefinition &definition);
   const FormulaDeclaration *declarationOf(const ast::FormulaDefinition &definition);
@@ -158,6 +165,8 @@ private:
   bool hasComponents(const CompositeBodyModel &body);
   std::optional<DataType> resolveType(const ast::TypeName &type, DataTyper &typer);
   std::optional<DataType> resolveRange(const ast::TypeName &type, DataTyper &typer);
+  std::optional<DataType> resolveSet(const ast::TypeName &type, DataTyper &typer);
+  bool checkScalars(size_t count, llvm::SMRange where);
   std::optional<DataType> resolveNamedType(const ast::TypeName &type);
   /// As DataNames::domain().
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
@@ -181,10 +190,25 @@ private:
     return shared->contains(name) && !scope.find(name, slot);
   }
 
+  // SharedChannels.cpp
+  bool hasQueues(const ast::ChannelDefinition &definition) const {
+    return definition.capacity && (definition.isShared || sharedByUse.contains(definition.range.Start.getPointer()));
+  }
+  void collectQueues(const ast::ChannelDefinition &definition);
+  void defineQueues(const ast::ChannelDefinition &definition, const DataType &message, uint32_t capacity);
+  std::optional<DataType> indexOfQueue(const ast::LabelPart &part);
+  /// Reports a label that takes a shared channel for an action.
+  void refuseQueue(const ast::LabelElement &label);
+  void findSharedByUse(const DataAction &action);
+  void findSharedByUse(const Statement &statement);
+  void checkSharedByUse();
+
   // ResolveSpecs.cpp
 
   void defineMacro(const ast::MacroDefinition &definition);
   const Expression *resolveCall(const ast::CallExpr &call);
+  /// The body of the `def` that is called, or null after an error.
+  const Expression *macroOf(const ast::CallExpr &call);
   void defineSpec(const ast::SpecDefinition &definition);
   void checkSpecCondition(const Name &name);
   void resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite);
@@ -260,6 +284,7 @@ private:
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
+  llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< Of the formulas that they stand in.
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
 

@@ -23,9 +23,7 @@ public:
       return;
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e)) {
       Block region(owner);
-      for (const ast::IndexSpec &index : quantifier->indices)
-        if (index.variable)
-          declare(*index.variable);
+      declare(quantifier->indices);
       return visit(quantifier->operand);
     }
     if (const auto *name = dyn_cast<ast::NameExpr>(e))
@@ -54,12 +52,26 @@ private:
     owner.addSymbol({name.name, name.range, 0, nullptr, {}, /*isValue=*/true});
   }
 
+  void declare(ArrayRef<ast::IndexSpec> indices) {
+    for (const ast::IndexSpec &index : indices) {
+      visit(index.setVariable());
+      if (index.variable)
+        declare(*index.variable);
+    }
+  }
+
+  void visit(const ast::ChooseStatement &choice) {
+    Block region(owner);
+    declare(choice.indices);
+    visit(choice.body);
+  }
+
   /// A value that leaves a range is something that happens, and only statements can say that.
   void visit(const ast::TypeName &type) {
     const Analyzer &analyzer = owner.analyzer;
     bool isEnumeration = analyzer.sets.contains(type.name.name) && !analyzer.ranges.contains(type.name.name);
     found.hasSteps |= type.kind == ast::TypeName::Kind::Void;
-    found.needsVariables |= type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() ||
+    found.needsVariables |= type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member ||
                             (type.kind == ast::TypeName::Kind::Named && !isEnumeration);
   }
 
@@ -157,6 +169,13 @@ private:
     case Kind::When:
       visit(cast<ast::WhenStatement>(statement)->condition);
       visit(cast<ast::WhenStatement>(statement)->step);
+      break;
+    case Kind::Choose:
+      visit(*cast<ast::ChooseStatement>(statement));
+      break;
+    case Kind::Unfair:
+      found.acts = true;
+      visitInRegion(cast<ast::UnfairStatement>(statement)->body);
       break;
     case Kind::Idle:
       found.acts = true;

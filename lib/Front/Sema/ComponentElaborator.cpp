@@ -37,9 +37,13 @@ void ComponentElaborator::run() {
   if (definition.crash.isValid()) {
     extend(definition.crash);
     component.crash.emplace().range = definition.crash;
-    component.crash->labels = {analyzer.model->labels->intern("crash")};
+    component.crash->labels = {analyzer.model->labels->intern(definition.restarts ? "restart" : "crash")};
     checkLabel(component.crash->labels.front(), {definition.crash, {}});
   }
+  if (definition.restarts && !diagnostics.hasErrors())
+    addRestart();
+  for (uint32_t position = 1; joinsAllShared && position < component.shared.size(); ++position)
+    component.sharedTogether.emplace_back(0, position);
   finishAlphabet();
   // A variable of the component itself is meant to start with any value.
   for (const Symbol &symbol : symbols)
@@ -157,6 +161,10 @@ DataTarget ComponentElaborator::addVariable(const void *declaration, const ast::
   if (place.variable == component.variables.size())
     for (VariableModel &variable : variablesFor(freshName(name.name), type, name.range))
       component.variables.emplace_back(std::move(variable)).isLocal = isLocal;
+  if (choices > 1 && declared && component.variable(place.variable).declared != type) {
+    diagnostics.error(name.range, "the type of '" + name.name + "' cannot depend on the variable of a `choose`");
+    place = addTemporary(name.name.str(), type, name.range);
+  }
   declareSymbol({name.name, name.range, place.variable, nullptr, type, false, !declared});
   return place;
 }
@@ -175,6 +183,7 @@ std::optional<DataType> ComponentElaborator::declaredType(const ast::Declaration
 void ComponentElaborator::declareGlobal(const ast::Declaration &declaration, const ast::Declarator &item) {
   StringRef name = item.name.name;
   std::optional<DataType> type = declaredType(declaration, item);
+  noteDurable(declaration, item, /*isAtBeginning=*/true);
   DataTarget place = addVariable(&item, item.name, type, false);
   DataExprRef value = type && item.initial ? typer.initializer(*item.initial, *type, name) : nullptr;
   outermostSymbols = symbols.size();
@@ -305,6 +314,8 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
   }
   if (symbol->isBroken)
     return nullptr;
+  if (symbol->isValue)
+    return typer.partOf(symbol->value, path);
   DataTarget place = wholeOf(symbol->variable, symbol->type, path.range);
   for (const ast::PathStep &step : path.steps)
     if (!typer.descend(place, step, path.root.name))
@@ -322,7 +333,7 @@ void ComponentElaborator::refuseOthers(const ast::LabelElement &label) {
       .note("declare it `shared`, outside of the components, or send the value over a channel");
 }
 
-std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &label, const DataType *wanted) {
+std::optional<DataTarget> ComponentElaborator::locate(const ast::LabelElement &label, const DataType *wanted) {
   const ast::LabelPart &first = label.parts.front();
   if (first.kind != ast::LabelPart::Kind::Name) {
     bool isNamed = first.kind == ast::LabelPart::Kind::Set && first.set->kind == ast::LabelSet::Kind::Named;
@@ -351,6 +362,14 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
   }
   if (symbol->isBroken)
     return std::nullopt;
+  if (symbol->isChosen || isQueue(label)) {
+    diagnostics
+        .error(first.range, "'" + first.name +
+                                (symbol->isChosen ? "' is the variable of a `choose`" : "' is a channel") +
+                                ", and cannot be assigned")
+        .note(symbol->isChosen ? "copy it into a variable" : "it changes by `!`, `?` and `.clear`");
+    return std::nullopt;
+  }
   assigned.insert(symbol->range.Start.getPointer());
   DataTarget target = wholeOf(symbol->variable, symbol->type, label.range);
   for (const ast::LabelPart &part : label.parts.drop_front()) {
@@ -359,7 +378,12 @@ std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &la
     if (!typer.descend(target, {part.range, {part.name, part.range}, isElement ? part.index.low : nullptr}, first.name))
       return std::nullopt;
   }
-  return withParts(target);
+  return target;
+}
+
+std::optional<DataTarget> ComponentElaborator::place(const ast::LabelElement &label, const DataType *wanted) {
+  std::optional<DataTarget> target = locate(label, wanted);
+  return target ? withParts(*target) : target;
 }
 
 std::string ComponentElaborator::nameOfPlace(const DataTarget &target) const {

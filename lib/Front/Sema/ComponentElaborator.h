@@ -6,7 +6,7 @@
 #include "AutomatonElaborator.h"
 #include "DataTyper.h"
 
-#include "DataPlaces.h"
+#include "DataValues.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -46,6 +46,7 @@ private:
     DataType type;     ///< As declared.
     bool isValue = false;
     bool isBroken = false; ///< Its declaration has an error; what is said of it is not.
+    bool isChosen = false; ///< It is the variable of a `choose`.
   };
   /// Restores what is in scope when it ends.
   class Block {
@@ -150,6 +151,8 @@ private:
   void refuseOthers(const ast::LabelElement &label);
   /// What is changed; `wanted`: of what type it has to be, if that is known before.
   std::optional<DataTarget> place(const ast::LabelElement &label, const DataType *wanted = nullptr);
+  /// The same without its `parts`, of which a set has thousands.
+  std::optional<DataTarget> locate(const ast::LabelElement &label, const DataType *wanted = nullptr);
 
   std::string nameOfPlace(const DataTarget &target) const;
   std::optional<uint32_t> channel(LabelId label, llvm::SMRange range);
@@ -238,6 +241,28 @@ private:
   LockSteps providerSteps(const ast::SynchronizedStatement &statement);
   Flow lockedBody(const ast::SynchronizedStatement &statement, StatementRef &handOver);
   Flow synchronize(const ast::SynchronizedStatement &statement);
+
+  // ComponentChoices.cpp: `choose`, `unfair` and the statements of sets.
+  Flow choose(const ast::ChooseStatement &statement);
+  Flow chooseFrom(const ast::ChooseStatement &statement, llvm::ArrayRef<ast::IndexSpec> indices);
+  /// `before` gets what has to be done before the tests of membership. There are no values after an error.
+  std::optional<std::vector<IndexValue>> choicesOf(const ast::IndexSpec &index, std::vector<StatementRef> &before);
+  llvm::StringRef chosenValues();
+  Flow unfair(const ast::UnfairStatement &statement);
+  /// Whether it is `s += x` or `s -= x`.
+  bool changesMember(const ast::SimpleStatement &step);
+  StatementRef changeMember(const ast::SimpleStatement &step, const DataTarget &set);
+
+  // ComponentQueues.cpp: shared channels with buffers.
+  bool isQueue(const ast::LabelElement &label) const {
+    return isShared(label.parts.front().name) && analyzer.shared->at(label.parts.front().name).channel;
+  }
+  std::optional<DataTarget> queueAt(const ast::LabelElement &label, std::vector<StatementRef> &parts);
+  Flow useQueue(const ast::SimpleStatement &step);
+
+  // ComponentRestart.cpp
+  void noteDurable(const ast::Declaration &declaration, const ast::Declarator &item, bool isAtBeginning);
+  void addRestart();
 
   // ComponentOrder.cpp: expressions that take steps.
   static Operands indicesOf(const ast::LabelElement *label);
@@ -365,6 +390,10 @@ private:
   bool followsAccess = false; ///< The step of the statement at work may have had an access before it.
   bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.
   bool isDeclaring = true;    ///< So far, the component has only declared variables with constant values.
+  size_t choices = 1;         ///< The product of the numbers of values of the `choose` statements at work.
+  size_t instancesBeforeChoice = 0;
+  bool joinsAllShared = false;      ///< It is not known which shared variables some step uses together.
+  std::vector<llvm::SMLoc> durable; ///< The names in their declarations.
   size_t blockDepth = 0;
   bool isAtomic = false, isOffering = false;                ///< Within one step; within an operation.
   std::vector<LabelCase> prefixes;                          ///< Within `m.f()`: of all actions of the function.

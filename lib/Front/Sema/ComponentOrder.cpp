@@ -47,7 +47,8 @@ ComponentElaborator::Operands ComponentElaborator::operandsOf(const ast::Expr &e
   } else if (const auto *paren = dyn_cast<ast::ParenExpr>(&e)) {
     operands = {paren->inner};
   } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
-    operands = {quantifier->operand};
+    append_range(operands, map_range(quantifier->indices, std::mem_fn(&ast::IndexSpec::setVariable)));
+    operands.push_back(quantifier->operand);
   }
   return operands;
 }
@@ -61,11 +62,15 @@ size_t ComponentElaborator::ownAccesses(const ast::Expr &e) {
   return form == CallForm::Operation ? 1 : form == CallForm::Reads || form == CallForm::Steps ? 2 : 0;
 }
 
+/// All operands of a quantifier but its first set are evaluated several times.
 size_t ComponentElaborator::accessCount(ArrayRef<const ast::Expr *> operands) {
   size_t count = 0;
   for (const ast::Expr *e : operands)
-    if (e)
-      count += ownAccesses(*e) + accessCount(operandsOf(*e)) * (isa<ast::QuantifierExpr>(e) ? 2 : 1);
+    if (e) {
+      Operands inner = operandsOf(*e);
+      count += isa<ast::QuantifierExpr>(e) ? accessCount(inner.front()) + 2 * accessCount(ArrayRef(inner).drop_front())
+                                           : ownAccesses(*e) + accessCount(inner);
+    }
   return std::min<size_t>(count, 2);
 }
 
@@ -73,7 +78,7 @@ size_t ComponentElaborator::accessCount(ArrayRef<const ast::Expr *> operands) {
 const ast::Expr *ComponentElaborator::lastAccess(ArrayRef<const ast::Expr *> operands) {
   for (const ast::Expr *e : reverse(operands))
     if (const ast::Expr *found = !e || ownAccesses(*e) != 0 ? e : lastAccess(operandsOf(*e)))
-      return isa<ast::QuantifierExpr>(e) ? e : found;
+      return isa<ast::QuantifierExpr>(e) && accessCount(e) > 1 ? e : found;
   return nullptr;
 }
 
@@ -228,7 +233,9 @@ DataExprRef ComponentElaborator::keep(const DataExprRef &value, const DataType &
 }
 
 DataExprRef ComponentElaborator::load(const DataTarget &place) {
-  DataExprRef value = valueAt(place);
+  bool mayBeCopied = prelude && (prelude->isSplit || prelude->marksAccesses ||
+                                 (isSharedPlace(place) && !isAtomic && place.range.Start != prelude->last));
+  DataExprRef value = mayBeCopied ? valueAt(place) : typer.read(place);
   if (!prelude || !isSharedPlace(place))
     return keep(value, place.type);
   if (isAtomic) {
@@ -252,6 +259,10 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
   if (call.label && callsMutex(*call.label)) {
     refuseMutex(call.label->parts.front().name, call.range, "its calls have no value");
     return nullptr;
+  }
+  if (analyzer.macroNames.contains(call.callee.name)) {
+    const Expression *body = analyzer.macroOf(call);
+    return body ? typer.macro(call, *body) : nullptr;
   }
   CallForm form = formOf(call);
   return form == CallForm::Formula ? formula(call) : valueOfCall(call, form);

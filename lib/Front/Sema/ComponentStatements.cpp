@@ -3,6 +3,7 @@
 #include "ComponentElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -75,6 +76,10 @@ ComponentElaborator::Flow ComponentElaborator::statement(const ast::Statement &s
     return guarded(cast<ast::WhenStatement>(statement));
   case Kind::Idle:
     return idle(cast<ast::IdleStatement>(statement));
+  case Kind::Choose:
+    return choose(cast<ast::ChooseStatement>(statement));
+  case Kind::Unfair:
+    return unfair(cast<ast::UnfairStatement>(statement));
   case Kind::Empty:
     return {makeStatement(Statement::Kind::Block, statement.range), true};
   }
@@ -127,6 +132,7 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
       declareGlobal(declaration, item);
       continue;
     }
+    noteDurable(declaration, item, /*isAtBeginning=*/false);
     std::optional<DataType> type = declaredType(declaration, item);
     DataTarget target = addVariable(&item, item.name, type, !isAtTop);
     if (!item.initial)
@@ -225,8 +231,9 @@ static bool mayBeIdle(const Statement &statement) {
   case Statement::Kind::Accept:
   case Statement::Kind::Continue:
     return true;
-  case Statement::Kind::Select:
-    return any_of(statement.children, [](const StatementRef &child) { return mayBeIdle(*child); });
+  case Statement::Kind::Select: // A `choose` may do nothing for some of its values.
+    return statement.callee.empty() &&
+           any_of(statement.children, [](const StatementRef &child) { return mayBeIdle(*child); });
   case Statement::Kind::Idle:
   case Statement::Kind::Call:
     return statement.children.empty() || mayBeIdle(*statement.children.front());
@@ -373,8 +380,10 @@ ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement
   append_range(operands, indicesOf(step.place));
   append_range(operands, call ? operandsOf(*call) : Operands{step.value});
   append_range(operands, step.arguments);
+  if (!assigns && step.kind != Kind::Call && isQueue(*step.target))
+    return inOrder(step.range, operands, Use::Access, [&] { return useQueue(step); });
   Use use = Use::Access;
-  if (changesShared && (step.op || step.place))
+  if (changesShared && (step.op || step.place) && !changesMember(step))
     use = Use::Accesses;
   else if (assigns && !changesShared)
     use = useOf(call);
@@ -416,7 +425,11 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
   auto isDeclared = [&](const LabelCase &one) {
     return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
   };
-  if (any_of(cases, isDeclared) || typer.defersFailures)
+  auto hasItsName = [&](const ChannelModel &channel) {
+    return is_contained(split(analyzer.model->labels->text(channel.label), '.'), step.target->parts.front().name);
+  };
+  if (any_of(cases, isDeclared) || (typer.defersFailures && (step.target->parts.front().name.empty() ||
+                                                             any_of(analyzer.model->channels, hasItsName))))
     for (LabelCase &one : cases)
       if (!isDeclared(one))
         one = {{}, one.condition ? one.condition : DataTyper::constantBool(true, step.range)};
@@ -443,7 +456,7 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
 }
 
 ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleStatement &step, const ast::CallExpr *call) {
-  std::optional<DataTarget> target = place(*step.target);
+  std::optional<DataTarget> target = changesMember(step) ? locate(*step.target) : place(*step.target);
   if (!target) {
     if (step.value && !isa<ast::ListExpr>(step.value) && formOf(*step.value) == CallForm::Formula)
       typer.type(*step.value);
@@ -452,10 +465,13 @@ ComponentElaborator::Flow ComponentElaborator::assignment(const ast::SimpleState
   DataType type = target->type;
   if (call)
     return invoke({*call->label, call->arguments, step.range, &*target, formOf(*call)});
+  if (changesMember(step))
+    return {changeMember(step, *target)};
   DataExprRef value;
   if (step.op) {
     DataExprRef old = load(*target);
-    value = step.value ? typer.type(*step.value) : DataTyper::constantInt(DynamicAPInt(1), step.opRange);
+    value = step.value ? typer.type(*step.value, type.isSet() ? &type : nullptr)
+                       : DataTyper::constantInt(DynamicAPInt(1), step.opRange);
     value = value ? typer.binary(*step.op, step.opRange, old, value) : nullptr;
   } else {
     value = typer.type(*step.value, &type);

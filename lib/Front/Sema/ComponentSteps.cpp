@@ -21,17 +21,20 @@ ComponentElaborator::Flow ComponentElaborator::atomically(SMRange range, functio
     sharedInStep.reset();
   SaveAndRestore within(isAtomic, true);
   Flow flow = body();
-  return {makeAction(makeAtomic(range, {flow.statement})), flow.completes};
+  DataAction action = makeAtomic(range, {flow.statement});
+  action.chosen = chosenValues();
+  return {makeAction(std::move(action)), flow.completes};
 }
 
 ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement &statement) {
-  // A `synchronized` within a step has an error of its own.
+  // An `unfair` or `synchronized` within a step has an error of its own.
   if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
-           ast::EmptyStatement, ast::SynchronizedStatement>(statement.step)) {
+           ast::EmptyStatement, ast::UnfairStatement, ast::SynchronizedStatement>(statement.step)) {
     diagnostics
         .error({statement.range.Start, statement.step->range.Start},
                "'when' guards one communication, call, action, assignment or `atomic` block")
         .note(isa<ast::IdleStatement>(statement.step)      ? "`idle` comes first: `idle when (…) …`"
+              : isa<ast::ChooseStatement>(statement.step)  ? "`choose` comes first: `choose […] when (…) …`"
               : isa<ast::DeclareStatement>(statement.step) ? "declare the variable before it"
                                                            : "`when (…) atomic { … }` makes one step of several");
   }
@@ -57,7 +60,7 @@ bool ComponentElaborator::compound(const ast::Action &action, DataAction &result
   bool assigns = action.kind == ast::Action::Kind::Assign;
   Operands operands = indicesOf(action.label);
   operands.push_back(action.value);
-  if (!action.statement &&
+  if (!action.statement && !isQueue(*action.label) &&
       !(assigns ? needsPrelude(operands) || isShared(action.label->parts.front().name)
                 : any_of(action.label->parts, [&](const ast::LabelPart &part) { return isDataIndex(part); })))
     return false;

@@ -77,9 +77,9 @@ StatementRef ComponentElaborator::junctionTest(const ast::BinaryExpr &e, const T
 
 StatementRef ComponentElaborator::quantifierTest(const ast::QuantifierExpr &e, const Twine &what) {
   std::vector<StatementRef> parts;
-  bool good = typer.forEachInstance(e, [&] {
+  bool good = typer.forEachInstance(e, e.indices, [&] {
     StatementRef part = test(*e.operand, what);
-    if (part && outcomeOf(*part) == e.universal)
+    if (part && outcomeOf(*part) == e.isUniversal())
       return true;
     parts.push_back(part);
     return part && !outcomeOf(*part);
@@ -87,8 +87,8 @@ StatementRef ComponentElaborator::quantifierTest(const ast::QuantifierExpr &e, c
   if (!good || (!parts.empty() && !parts.back()))
     return nullptr;
   if (parts.empty() || (parts.size() == 1 && outcomeOf(*parts.front())))
-    return constantTest(parts.empty() == e.universal, e.range);
-  return makeStatement(e.universal ? Statement::Kind::All : Statement::Kind::Any, e.range, std::move(parts));
+    return constantTest(parts.empty() == e.isUniversal(), e.range);
+  return makeStatement(e.isUniversal() ? Statement::Kind::All : Statement::Kind::Any, e.range, std::move(parts));
 }
 
 StatementRef ComponentElaborator::test(const ast::Expr &e, const Twine &what) {
@@ -101,7 +101,10 @@ StatementRef ComponentElaborator::test(const ast::Expr &e, const Twine &what) {
   }
   const auto *binary = dyn_cast<ast::BinaryExpr>(inner);
   bool isJunction = binary && (binary->op == ast::BinaryOperator::And || binary->op == ast::BinaryOperator::Or);
-  if (isAtomic || (!isJunction && !isa<ast::QuantifierExpr>(inner)) || accessCount(inner) <= (followsAccess ? 0 : 1))
+  const auto *quantifier = dyn_cast<ast::QuantifierExpr>(inner);
+  bool isChain = quantifier && !quantifier->isAggregate() &&
+                 none_of(quantifier->indices, std::mem_fn(&ast::IndexSpec::setVariable));
+  if (isAtomic || (!isJunction && !isChain) || accessCount(inner) <= (followsAccess ? 0 : 1))
     return singleTest(e, what);
   SaveAndRestore several(followsAccess, true);
   StatementRef parts =

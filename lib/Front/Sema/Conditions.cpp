@@ -11,6 +11,7 @@
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -53,18 +54,11 @@ static bool fits(const ObserverModel &invariant, const SystemModel &system, Diag
     if (leaf.component)
       for (const VariableModel &variable : leaf.component->shared)
         used.insert(declaredNameOf(variable));
-  const ast::Expr *unused = nullptr;
-  bool usesOne = anyPart(*condition.expression, [&](const ast::Expr &part) {
-    const auto *path = dyn_cast<ast::PathExpr>(&part);
-    const auto *plain = dyn_cast<ast::NameExpr>(&part);
-    StringRef name = path ? path->root.name : plain ? plain->name : "";
-    if (!unused && condition.shared->contains(name))
-      unused = &part;
-    return used.contains(name);
-  });
-  if (!bound || usesOne || !unused || readsVariable(*bound))
+  bool usesOne = any_of(condition.sharedUses, [&](const ast::Identifier &use) { return used.contains(use.name); });
+  if (!bound || usesOne || condition.sharedUses.empty() || readsVariable(*bound))
     return bound != nullptr;
-  diagnostics.error(unused->range, "no component of '" + system.name + "' uses this shared variable");
+  diagnostics.error(condition.sharedUses.front().range,
+                    "no component of '" + system.name + "' uses this shared variable");
   return false;
 }
 
@@ -164,6 +158,37 @@ static std::string targetName(SMRange range, bool isCondition) {
   for (StringRef line : split(text, '\n'))
     SplitString(line.split("//").first, words);
   return (TargetPrefix + (isCondition ? "[" : "") + join(words, " ") + (isCondition ? "]" : "")).str();
+}
+
+void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &pattern) {
+  std::string text = targetName(condition.range, /*isCondition=*/true).substr(TargetPrefix.size());
+  pattern.kind = FormulaPattern::Kind::Condition;
+  pattern.condition = &condition;
+  pattern.name = {{model->copy(ArrayRef(text.data(), text.size())).data(), text.size()}, condition.range};
+  std::vector<IndexPattern> used;
+  anyPart(condition, [&](const ast::Expr &part) {
+    const auto *name = dyn_cast<ast::NameExpr>(&part);
+    if (Slot slot;
+        name && scope.find(name->name, slot) && !is_contained(map_range(used, std::mem_fn(&IndexPattern::slot)), slot))
+      used.push_back({IndexPattern::Kind::Expression, name->range, slot, name->name});
+    return false;
+  });
+  pattern.indices = model->copy(ArrayRef(used));
+  conditionOrders[&condition] = order;
+}
+
+void Analyzer::defineCondition(const FormulaPattern &pattern, Fluent fluent) {
+  SaveAndRestore ownScope(scope, Scope());
+  SaveAndRestore ownValues(environment, Environment());
+  SaveAndRestore ownOrder(order, conditionOrders.lookup(pattern.condition));
+  for (const auto &[name, value] : fluent.indices) {
+    scope.declare({name, pattern.range});
+    environment.push_back(value);
+  }
+  unsigned errors = diagnostics.errorCount();
+  fluent.condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*pattern.condition));
+  if (diagnostics.errorCount() == errors)
+    model->addFluent(std::move(fluent));
 }
 
 static void collectAtoms(const TemporalFormula &formula, SetVector<uint32_t> &fluents, std::vector<LabelId> &labels) {
@@ -275,6 +300,10 @@ void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
   const ast::FluentDefinition *fluent = fluents.lookup(name.text);
   if (const AssertionModel *formula = model->findAssertion(name.text)) {
     std::vector<const Fluent *> found = fluentsOverVariables(*formula->formula, *model);
+    if (!found.empty() && found.front()->written)
+      diagnostics
+          .error(found.front()->written->range, what + " sees only actions, but this condition is about variables")
+          .note(name.range, "only an `assert` that is checked by itself can have one");
     fluent = found.empty() ? nullptr : fluents.lookup(StringRef(found.front()->name).split('.').first);
   }
   if (fluent && fluent->condition)

@@ -14,6 +14,11 @@ namespace tenon {
 static void addVariables(std::vector<VariableModel> &all, const std::string &name, DataType type, uint32_t length) {
   for (; type.isArray(); type = type.element())
     length = std::max(length, 1U) * type.size;
+  if (type.isSet()) {
+    addVariables(all, name, type.named->types.front(), length);
+    all.back().type.named = type.named;
+    return;
+  }
   if (type.kind == DataType::Kind::Record) {
     for (auto [member, part] : zip(type.named->members, type.named->types))
       addVariables(all, (Twine(name) + "." + member).str(), part, length);

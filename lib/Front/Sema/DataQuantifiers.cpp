@@ -1,6 +1,6 @@
 //===- DataQuantifiers.cpp - Quantifiers over data, written out -----------===//
 
-#include "DataTyper.h"
+#include "DataValues.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -35,6 +35,8 @@ std::optional<StringRef> DataTyper::labelOf(const ast::Expr &index) {
 }
 
 std::optional<IndexDomain> DataTyper::domainOf(const ast::IndexSpec &index) {
+  if (index.setVariable())
+    return membersOf(*index.low);
   if (!index.variable || (index.kind != ast::IndexSpec::Kind::Range && !hasNamedDomain(index))) {
     diagnostics.error(index.range, "a quantifier needs a variable and a range or a set")
         .note("write `[i:0..3]`, or `[i:R]` with the name of a range or set");
@@ -71,6 +73,7 @@ bool DataTyper::bindFrom(ArrayRef<ast::IndexSpec> indices, function_ref<bool()> 
     return false;
   }
   instances += static_cast<size_t>(static_cast<int64_t>(count));
+  allInstances += static_cast<size_t>(static_cast<int64_t>(count));
   for (DynamicAPInt value = domain->low; value <= domain->high; ++value)
     domain->listed.push_back({constantInt(value, {})});
   return all_of(domain->listed, [&](const IndexValue &value) {
@@ -81,12 +84,13 @@ bool DataTyper::bindFrom(ArrayRef<ast::IndexSpec> indices, function_ref<bool()> 
   });
 }
 
-bool DataTyper::forEachInstance(const ast::QuantifierExpr &e, function_ref<bool()> visit) {
+bool DataTyper::forEachInstance(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices,
+                                function_ref<bool()> visit) {
   if (!outermost)
     instances = 0;
   SaveAndRestore within(outermost, outermost ? outermost : &e);
   bool isStopped = false;
-  return bindFrom(e.indices, [&] { return !(isStopped = !visit()); }) || isStopped;
+  return bindFrom(indices, [&] { return !(isStopped = !visit()); }) || isStopped;
 }
 
 /// The tree is balanced, and evaluated from the left.
@@ -97,19 +101,76 @@ static DataExprRef joinInstances(DataOp op, ArrayRef<DataExprRef> parts) {
                                      joinInstances(op, parts.drop_front(half)));
 }
 
-DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e) {
-  DataOp op = e.universal ? DataOp::And : DataOp::Or;
-  DataExprRef neutral = constantBool(e.universal, e.range);
+/// Types an operand that counts only if the innermost variable is in its set, which may never hold some of its values.
+DataExprRef DataTyper::ifMember(DataExprRef &isMember, function_ref<DataExprRef()> operand) {
+  isMember = quantified.back().second.isMember;
+  if (!isMember) {
+    isMember = truthValue(true);
+    return operand();
+  }
+  SaveAndRestore deferred(defersFailures, true);
+  return names.onlyIf(isMember, true, operand);
+}
+
+DataTyper::Tally DataTyper::combine(ast::QuantifierExpr::Word word, ArrayRef<Tally> parts) {
+  using Word = ast::QuantifierExpr::Word;
+  if (parts.size() < 2)
+    return parts.empty() ? Tally{truthValue(word < Word::Min), numberValue(0)} : parts.front();
+  Tally a = combine(word, parts.take_front(parts.size() / 2)), b = combine(word, parts.drop_front(parts.size() / 2));
+  if (word < Word::Min)
+    return {a.exists, compute(DataOp::Add, a.value, b.value)};
+  DataExprRef wins = compute(word == Word::Min ? DataOp::LessEqual : DataOp::GreaterEqual, a.value, b.value);
+  return {compute(DataOp::BitOr, a.exists, b.exists),
+          choiceOf(bothOf(a.exists, eitherOf(negation(b.exists), wins)), a.value, b.value)};
+}
+
+DataTyper::Tally DataTyper::tally(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
+  using Word = ast::QuantifierExpr::Word;
+  if (indices.empty()) {
+    DataExprRef value = convert(type(*e.operand), e.word == Word::Count ? truthValue(true)->type : DataType(),
+                                "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
+    return {truthValue(true), value ? ordinalOf(value) : nullptr};
+  }
+  std::vector<Tally> parts;
+  bool failed = false;
+  bool good = forEachInstance(e, indices.take_front(), [&] {
+    Tally inner;
+    DataExprRef isMember;
+    failed = !ifMember(isMember, [&] { return (inner = tally(e, indices.drop_front())).value; });
+    if (failed)
+      return false;
+    if (e.word >= Word::Min)
+      parts.push_back({bothOf(isMember, inner.exists), inner.value});
+    else if (parts.empty() || !inner.value->isConstant() || inner.value->constant.numerator != 0)
+      parts.push_back({inner.exists, choiceOf(isMember, inner.value, numberValue(0))});
+    return true;
+  });
+  return good && !failed ? combine(e.word, parts) : Tally();
+}
+
+DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
+  if (e.isAggregate()) {
+    Tally whole = tally(e, indices);
+    return whole.value ? finish(providedThat(whole.exists, whole.value), e.range) : nullptr;
+  }
+  if (indices.empty())
+    return condition(*e.operand, "what '" + e.spelling() + "' is given (put a comparison in parentheses)");
+  // A set is read only if the values before it have not decided the whole.
+  size_t taken = any_of(indices, std::mem_fn(&ast::IndexSpec::setVariable)) ? 1 : indices.size();
+  DataOp op = e.isUniversal() ? DataOp::And : DataOp::Or;
+  DataExprRef neutral = constantBool(e.isUniversal(), e.range);
   // Each part of the stack joins a power of two of instances, as the bits of a counter do. So what the earlier
   // instances have found is at hand for each later one, and the tree stays flat.
   std::vector<DataExprRef> stack;
   size_t count = 0;
   bool failed = false;
-  bool good = forEachInstance(e, [&] {
+  bool good = forEachInstance(e, indices.take_front(taken), [&] {
     DataExprRef earlier = stack.empty() ? neutral : joinInstances(op, stack), kept = earlier;
-    DataExprRef part = names.onlyIf(kept, e.universal, [&] {
-      return condition(*e.operand, e.universal ? "what 'forall' is given (put a comparison in parentheses)"
-                                               : "what 'exists' is given (put a comparison in parentheses)");
+    DataExprRef part = names.onlyIf(kept, e.isUniversal(), [&] {
+      DataExprRef isMember, inner = ifMember(isMember, [&] { return quantifier(e, indices.drop_front(taken)); });
+      if (!inner || (!stack.empty() && isSurely(e.isUniversal(), inner)))
+        return inner;
+      return e.isUniversal() ? eitherOf(negation(isMember), inner) : bothOf(isMember, inner);
     });
     failed = !part;
     if (kept != earlier) {

@@ -54,9 +54,9 @@ bool isDataOnly(const ast::Expr &e) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e))
     return name->name == "true" || name->name == "false";
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
-    return unary->op == ast::UnaryOperator::Complement;
+    return unary->op == ast::UnaryOperator::Complement || unary->op == ast::UnaryOperator::Size;
   if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
-    return binary->op == ast::BinaryOperator::Power;
+    return binary->op == ast::BinaryOperator::Power || binary->op == ast::BinaryOperator::In;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     return !llvm::isUpper(call->callee.name.front()); // The others are calls of a `def`.
   return isa<ast::PathExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr>(e);

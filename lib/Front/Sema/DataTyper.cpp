@@ -235,7 +235,17 @@ DataExprRef DataTyper::condition(const ast::Expr &e, const Twine &what) {
 
 /// How many braces are open at the first value.
 static size_t depthOf(const DataType &type) {
+  if (type.isSet())
+    return 1 + depthOf(*type.named->setOf);
   return type.isArray() ? 1 + depthOf(type.element()) : type.isCompound() ? 1 + depthOf(type.named->types.front()) : 0;
+}
+
+/// The same for the `{}` that a value of the type begins with.
+static size_t depthOfEmptySet(const DataType &type) {
+  return type.isSet()        ? depthOf(type)
+         : type.isArray()    ? depthOfEmptySet(type.element())
+         : type.isCompound() ? depthOfEmptySet(type.named->types.front())
+                             : 0;
 }
 
 DataExprRef DataTyper::initializer(const ast::Expr &e, const DataType &wanted, StringRef name) {
@@ -243,6 +253,8 @@ DataExprRef DataTyper::initializer(const ast::Expr &e, const DataType &wanted, S
   const ast::Expr *first = &e;
   for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
     first = cast<ast::ListExpr>(first)->items.front();
+  if (isa<ast::ListExpr>(first))
+    depth += depthOfEmptySet(wanted);
   if (wanted.isArray() && isa<ast::NameExpr, ast::PathExpr>(first) && !lacksType(*first)) {
     DataExprRef value = names.withoutSteps([&] { return type(*first); });
     if (!value)
@@ -305,7 +317,7 @@ bool DataTyper::descend(DataTarget &place, const ast::PathStep &step, StringRef 
       place = elementOf(place, position);
     return position != nullptr;
   }
-  if (step.index || type.isArray() || type.kind != Kind::Record) {
+  if (step.index || type.isArray() || type.kind != Kind::Record || type.isSet()) {
     const char *start = place.range.Start.getPointer();
     StringRef written = StringRef(start, step.range.Start.getPointer() - start).rtrim(". ");
     diagnostics.error(step.range, "'" + written + "' is of type " + toString(type) +
@@ -420,6 +432,8 @@ DataExprRef DataTyper::member(StringRef name, SMRange range, const DataType *exp
 }
 
 DataExprRef DataTyper::list(const ast::ListExpr &e, const DataType *expected) {
+  if (expected && expected->isSet())
+    return setLiteral(e, *expected);
   if (!expected || (!expected->isArray() && !expected->isCompound()))
     return reject(e.range, "values in braces are a record or an array, and " +
                                (expected ? "a value of type " + toString(*expected) : "none") + " is expected here");
@@ -486,6 +500,9 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
   case ast::Expr::Kind::Name:
     return named(cast<ast::NameExpr>(expr), expected);
   case ast::Expr::Kind::Path:
+    if (const IndexValue *value = findQuantified(cast<ast::PathExpr>(expr).root.name);
+        value && value->constant && (value->constant->type.isArray() || value->constant->type.isCompound()))
+      return partOf(value->constant, cast<ast::PathExpr>(expr));
     return names.path(cast<ast::PathExpr>(expr), *this);
   case ast::Expr::Kind::Call: {
     const auto &call = cast<ast::CallExpr>(expr);
@@ -499,6 +516,8 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
     const auto &e = cast<ast::BinaryExpr>(expr);
     if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
       return junction(e);
+    if (e.op == ast::BinaryOperator::In)
+      return membership(e);
     auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, nullptr);
     DataExprRef value = lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
     if (value && (value->op == DataOp::Divide || value->op == DataOp::Remainder))
@@ -508,7 +527,7 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
   case ast::Expr::Kind::Conditional:
     return choice(cast<ast::ConditionalExpr>(expr), expected);
   case ast::Expr::Kind::Quantifier:
-    return quantifier(cast<ast::QuantifierExpr>(expr));
+    return quantifier(cast<ast::QuantifierExpr>(expr), cast<ast::QuantifierExpr>(expr).indices);
   case ast::Expr::Kind::List:
     return list(cast<ast::ListExpr>(expr), expected);
   case ast::Expr::Kind::LabelConstant: {
@@ -566,7 +585,7 @@ DataExprRef DataTyper::choice(const ast::ConditionalExpr &e, const DataType *exp
 }
 
 DataExprRef DataTyper::unary(const ast::UnaryExpr &e) {
-  DataExprRef operand = type(*e.operand);
+  DataExprRef operand = e.op == ast::UnaryOperator::Size ? sizeOfSet(e) : type(*e.operand);
   if (!operand)
     return nullptr;
   SMRange sign(e.range.Start, SMLoc::getFromPointer(e.range.Start.getPointer() + 1));
@@ -591,6 +610,8 @@ DataExprRef DataTyper::unary(const ast::UnaryExpr &e) {
     negated->range = e.range;
     return negated;
   }
+  case ast::UnaryOperator::Size:
+    return operand;
   case ast::UnaryOperator::Complement:
     if (isArray || kind != Kind::Bits)
       return reject(sign, "'~' needs bits, and this is of type " + toString(operand->type));
@@ -663,6 +684,8 @@ static SMRange spanOf(const DataExpr &lhs, const DataExpr &rhs) {
 
 DataExprRef DataTyper::binary(ast::BinaryOperator op, SMRange opRange, DataExprRef lhs, DataExprRef rhs) {
   using Ast = ast::BinaryOperator;
+  if ((lhs->type.isSet() || rhs->type.isSet()) && op != Ast::Equal && op != Ast::NotEqual)
+    return setOperation(op, opRange, lhs, rhs);
   if (const DataType &type = lhs->type.named ? lhs->type : rhs->type;
       type.named && op != Ast::Equal && op != Ast::NotEqual)
     return reject(opRange, "values of type " + toString(type) + " can only be compared, with `==` and `!=`");
@@ -705,6 +728,8 @@ DataExprRef DataTyper::binary(ast::BinaryOperator op, SMRange opRange, DataExprR
     return arithmetic(DataOp::Remainder, opRange, lhs, rhs);
   case Ast::Power:
     return power(opRange, lhs, rhs);
+  case Ast::In: // membership() types the operands itself.
+    break;
   }
   llvm_unreachable("all operators are covered");
 }
@@ -760,10 +785,10 @@ DataExprRef DataTyper::comparison(DataOp op, SMRange opRange, DataExprRef lhs, D
   if (lhs->op == DataOp::Aggregate || rhs->op == DataOp::Aggregate) {
     std::vector<DataExprRef> parts;
     for (auto [left, right] : zip(scalarsOf(lhs), scalarsOf(rhs)))
-      parts.push_back(test(op, left, right));
+      parts.push_back(compute(op, left, right));
     for (size_t i = 0; i + 1 < parts.size(); i += 2) // The tree is balanced.
-      parts.push_back(test(op == DataOp::Equal ? DataOp::BitAnd : DataOp::BitOr, parts[i], parts[i + 1]));
-    return make(parts.back()->op, boolType(), spanOf(*lhs, *rhs), parts.back()->operands);
+      parts.push_back(compute(op == DataOp::Equal ? DataOp::BitAnd : DataOp::BitOr, parts[i], parts[i + 1]));
+    return placed(parts.back(), spanOf(*lhs, *rhs));
   }
   return fold(make(op, boolType(), spanOf(*lhs, *rhs), {lhs, rhs}), opRange);
 }
@@ -940,7 +965,7 @@ std::optional<DataTyper::Interval> DataTyper::bounds(const DataExpr &e) const {
     return Interval{a && a->low >= 0 ? DynamicAPInt(0) : -most, a ? std::min(most, largest(*a)) : most};
   }
   case DataOp::Conditional: {
-    std::optional<Interval> a = bounds(e.operand(1)), b = bounds(e.operand(2));
+    std::optional<Interval> a = bounds(e.operand(1)), b = e.operands[1] == e.operands[2] ? a : bounds(e.operand(2));
     if (!a || !b)
       return std::nullopt;
     return Interval{a->low < b->low ? a->low : b->low, a->high < b->high ? b->high : a->high};

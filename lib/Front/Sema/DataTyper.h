@@ -12,11 +12,13 @@
 namespace tenon {
 
 class DataTyper;
+struct Expression;
 
 /// A value that the variable of a quantifier takes: a constant, a label, or both for the member of an enumeration.
 struct IndexValue {
   DataExprRef constant;
   llvm::StringRef label = {};
+  DataExprRef isMember = {}; ///< Over a `set<T>`, the value counts only where this holds.
 };
 /// What a quantifier ranges over: the numbers from `low` to `high`, or else what is `listed`.
 struct IndexDomain {
@@ -83,9 +85,38 @@ public:
   /// `lhs op rhs` of typed operands, as an operator of the source at `opRange`.
   DataExprRef binary(ast::BinaryOperator op, llvm::SMRange opRange, DataExprRef lhs, DataExprRef rhs);
 
+  /// A call of the `def` with this body.
+  DataExprRef macro(const ast::CallExpr &call, const Expression &body);
+
+  // DataValues.cpp
+  /// A comparison, or an operator on ints or bools that cannot fail.
+  DataExprRef compute(DataOp op, const DataExprRef &a, const DataExprRef &b);
+  /// A single value as a number.
+  DataExprRef ordinalOf(const DataExprRef &scalar);
+  /// The condition that a value fits the ranges of a type.
+  DataExprRef isWithin(const DataExprRef &value, const DataType &type);
+  /// Where the condition holds, a path leads to the single values from this offset on.
+  struct Part {
+    DataExprRef condition;
+    size_t offset;
+  };
+  /// `type` becomes that of the parts. There are none after an error.
+  std::vector<Part> partsAt(DataType &type, llvm::ArrayRef<ast::PathStep> steps, const ast::Identifier &root);
+  /// A path whose root stands for a value, and not for a variable.
+  DataExprRef partOf(const DataExprRef &whole, const ast::PathExpr &path);
+
+  // DataSets.cpp
+  /// As valueAt(). But if only single flags of a set are wanted, its first one stands for it, with the type of the set.
+  DataExprRef read(const DataTarget &place, uint32_t component = 0) const;
+  /// The number of the flag for a value that fits the set.
+  DataExprRef positionOf(const DataExprRef &member, const DataType &set);
+
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  size_t allInstances = 0; ///< Of all quantifiers so far.
   /// Calls `visit` with the variables bound to each combination of their values, until it returns false. Returns false
   /// after an error in the indices, or if the outermost quantifier has too many instances.
-  bool forEachInstance(const ast::QuantifierExpr &e, llvm::function_ref<bool()> visit);
+  bool forEachInstance(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices,
+                       llvm::function_ref<bool()> visit);
   /// The variables of the quantifiers at work, the innermost last. They hide all other names.
   std::vector<std::pair<llvm::StringRef, IndexValue>> quantified;
   /// A constant index outside of its array and a constant divisor of zero are no errors, but fail when they are run.
@@ -124,8 +155,27 @@ private:
   DataExprRef named(const ast::NameExpr &e, const DataType *expected);
   DataExprRef junction(const ast::BinaryExpr &e);
   DataExprRef choice(const ast::ConditionalExpr &e, const DataType *expected);
-  DataExprRef quantifier(const ast::QuantifierExpr &e);
-  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  DataExprRef quantifier(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices);
+  /// What an aggregate has found. The value of `min` and `max` means something only where it `exists`.
+  struct Tally {
+    DataExprRef exists, value;
+  };
+  Tally combine(ast::QuantifierExpr::Word word, llvm::ArrayRef<Tally> parts);
+  Tally tally(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices);
+  DataExprRef ifMember(DataExprRef &isMember, llvm::function_ref<DataExprRef()> operand);
+  DataExprRef viewOfSet(const ast::Expr &e, llvm::StringRef user);
+  DataExprRef flagAt(const DataExprRef &set, const DataExprRef &position);
+  std::optional<IndexDomain> membersOf(const ast::Expr &e);
+  DataExprRef setLiteral(const ast::ListExpr &e, const DataType &type);
+  DataExprRef sizeOfSet(const ast::UnaryExpr &e);
+  DataExprRef isListed(const ast::BinaryExpr &e);
+  DataExprRef membership(const ast::BinaryExpr &e);
+  DataExprRef setOperation(ast::BinaryOperator op, llvm::SMRange opRange, const DataExprRef &lhs,
+                           const DataExprRef &rhs);
+  DataExprRef callMacro(const Expression &body, llvm::ArrayRef<DataExprRef> arguments);
+  DataExprRef expand(const Expression &e, llvm::ArrayRef<DataExprRef> arguments);
+  /// Gives its place to a value that may fail, which it then does before the steps that follow.
+  DataExprRef finish(const DataExprRef &value, llvm::SMRange range);
   bool bindFrom(llvm::ArrayRef<ast::IndexSpec> indices, llvm::function_ref<bool()> visit);
   DataExprRef conversion(const ast::CallExpr &e);
   DataExprRef arithmetic(DataOp op, llvm::SMRange opRange, DataExprRef lhs, DataExprRef rhs);
@@ -146,6 +196,7 @@ private:
 
   DataNames &names;
   DiagnosticEngine &diagnostics;
+  const ast::Expr *viewed = nullptr;              ///< See read().
   size_t instances = 0;                           ///< Of the outermost quantifier at work,
   const ast::QuantifierExpr *outermost = nullptr; ///< which is this one.
 };

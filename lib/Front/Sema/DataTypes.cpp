@@ -1,14 +1,17 @@
 //===- DataTypes.cpp - Types and values of data ---------------------------===//
 
 #include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/raw_ostream.h"
 
 namespace tenon {
 
 bool operator==(const DataType &a, const DataType &b) {
-  return a.kind == b.kind && a.size == b.size && a.innerSizes == b.innerSizes && a.named == b.named &&
+  bool areEqualSets = a.named && b.named && a.named->setOf && a.named->setOf == b.named->setOf;
+  return a.kind == b.kind && a.size == b.size && a.innerSizes == b.innerSizes && (a.named == b.named || areEqualSets) &&
          (a.kind != DataType::Kind::Bits || a.width == b.width) &&
          (a.kind != DataType::Kind::Range || (a.low == b.low && a.high == b.high));
 }
@@ -67,6 +70,10 @@ DataType DataType::element() const {
   if (!innerSizes.empty())
     result.innerSizes.erase(result.innerSizes.begin());
   return result;
+}
+
+bool DataType::isSet() const {
+  return kind == Kind::Record && !isArray() && named->setOf;
 }
 
 DataType DataType::arrayOf(uint32_t length) const {
@@ -184,6 +191,42 @@ std::string toString(const Rational &value, const DataType &type) {
   if (type.kind == DataType::Kind::Bool)
     return value.numerator != 0 ? "true" : "false";
   return type.kind == DataType::Kind::Real ? realToString(value) : toString(value.numerator);
+}
+
+std::string takeText(const DataType &type, llvm::ArrayRef<Rational> &scalars) {
+  if (!type.isArray() && !type.isCompound())
+    return toString(std::exchange(scalars, scalars.drop_front()).front(), type);
+  std::vector<std::string> parts;
+  if (size_t size = type.isSet() ? type.named->types.front().size : 0)
+    parts = memberTexts(*type.named, std::exchange(scalars, scalars.drop_front(size)).take_front(size));
+  else
+    for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
+      parts.push_back(takeText(part, scalars));
+  return "{" + llvm::join(parts, ", ") + "}";
+}
+
+llvm::DynamicAPInt valueCountOf(const DataType &scalar) {
+  return scalar.hasBounds() ? scalar.high - scalar.low + 1 : powerOfTwo(std::max(scalar.width, 1U));
+}
+
+std::vector<Rational> memberAt(const NamedType &set, uint32_t flag) {
+  std::vector<DataType> types = set.setOf->scalars();
+  std::vector<Rational> scalars(types.size());
+  llvm::DynamicAPInt rest(flag);
+  for (size_t i = types.size(); i-- > 0; rest /= valueCountOf(types[i]))
+    scalars[i] = types[i].low + rest % valueCountOf(types[i]);
+  return scalars;
+}
+
+std::vector<std::string> memberTexts(const NamedType &set, llvm::ArrayRef<Rational> flags) {
+  std::vector<std::string> texts;
+  for (auto [flag, value] : llvm::enumerate(flags))
+    if (isTrue(value)) {
+      std::vector<Rational> scalars = memberAt(set, flag);
+      llvm::ArrayRef<Rational> rest = scalars;
+      texts.push_back(takeText(*set.setOf, rest));
+    }
+  return texts;
 }
 
 } // namespace tenon

@@ -84,6 +84,8 @@ TemporalFormulaRef FormulaExpander::expand(const FormulaPattern &pattern, Enviro
   }
   case FormulaPattern::Kind::Fluent:
     return expandFluent(pattern, env);
+  case FormulaPattern::Kind::Condition:
+    return expandCondition(pattern, env);
   case FormulaPattern::Kind::Reference:
     return expandReference(pattern, env);
   }
@@ -118,6 +120,26 @@ TemporalFormulaRef FormulaExpander::expandQuantifier(const FormulaPattern &patte
     return instance != nullptr;
   });
   return complete ? joinFormulas(pattern.op, std::move(formulas)) : nullptr;
+}
+
+/// The fluent of a condition is named by its text and the values of its indices.
+TemporalFormulaRef FormulaExpander::expandCondition(const FormulaPattern &pattern, const Environment &env) {
+  Fluent fluent;
+  SmallString<64> name(pattern.name.text);
+  for (const IndexPattern &index : pattern.indices) {
+    name.append({fluent.indices.empty() ? " for " : ", ", index.variable, "="});
+    appendValue(env[index.slot], *model.labels, name);
+    fluent.indices.emplace_back(index.variable, env[index.slot]);
+  }
+  fluent.name = name.str();
+  fluent.written = pattern.condition;
+  if (!model.findFluent(name) && defineCondition)
+    defineCondition(pattern, std::move(fluent));
+  std::optional<uint32_t> number = model.findFluent(name);
+  if (!number && !defineCondition)
+    evaluator.diagnosticEngine().error(pattern.range, "a condition on variables cannot be used here");
+  return number ? std::make_shared<TemporalFormula>(TemporalFormula{Op::Fluent, {}, *number, nullptr, nullptr})
+                : nullptr;
 }
 
 /// Several index values stand for the disjunction of their fluents.

@@ -60,55 +60,6 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
   });
 }
 
-UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
-  UnboundConstraint constraint;
-  constraint.expression = &e;
-  constraint.shared = shared;
-  std::vector<std::pair<StringRef, SMRange>> bound; // The variables of quantifiers, and where they count.
-  DenseSet<const ast::Expr *> domainNames;
-  auto noteIndices = [&](const ast::QuantifierExpr &quantifier) {
-    for (const ast::IndexSpec &index : quantifier.indices) {
-      if (index.variable)
-        bound.emplace_back(index.variable->name, SMRange(index.range.End, quantifier.range.End));
-      if (!hasNamedDomain(index))
-        continue;
-      domainNames.insert(index.low);
-      constraint.domains[&index] = domainOf(index).value_or(IndexDomain());
-    }
-  };
-  anyPart(e, [&](const ast::Expr &part) {
-    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&part))
-      noteIndices(*quantifier);
-    const auto *name = dyn_cast<ast::NameExpr>(&part);
-    const auto *size = dyn_cast<ast::SetSizeExpr>(&part);
-    auto binds = [&, at = part.range.Start.getPointer()](const auto &variable) {
-      return variable.first == name->name && variable.second.Start.getPointer() <= at &&
-             at < variable.second.End.getPointer();
-    };
-    if ((!name && !size) || isDataOnly(part) || domainNames.contains(&part) || (name && any_of(bound, binds)))
-      return false;
-    if (std::optional<StringRef> member = name ? memberNamed(name->name) : std::nullopt;
-        member && (*member != name->name || isInSomeSet(*member))) {
-      constraint.members[name->name] = *member;
-      return false;
-    }
-    if (name && isShared(name->name))
-      return false;
-    bool found = false;
-    std::string text = name ? name->name.str() : "#" + size->set->name.name.str();
-    DataExprRef value = constantNamed({text, part.range}, found);
-    if (value)
-      constraint.values.push_back({text, int32_t(int64fromDynamicAPInt(value->constant.numerator))});
-    else if (!found)
-      diagnostics
-          .error(name->range, "variable '" + name->name + "' is not defined here" +
-                                  suggestion(diagnostics, name->name, shared->keys()))
-          .note("a variable of a component is written with the component's name: `Client." + name->name + "`");
-    return false;
-  });
-  return constraint;
-}
-
 size_t ObserverElaborator::constraint(const ast::Expr &e) {
   result->constraints.push_back(analyzer.unboundConstraint(e));
   return result->constraints.size() - 1;
@@ -123,16 +74,18 @@ namespace {
 /// The names of a constraint: those of the system's components.
 class SystemNames final : public DataNames {
 public:
-  SystemNames(const SystemModel &system, DiagnosticEngine &diagnostics) : system(system), diagnostics(diagnostics) {}
+  SystemNames(const SystemModel &system, DiagnosticEngine &diagnostics)
+      : ownTyper(*this, diagnostics), system(system), diagnostics(diagnostics) {}
 
   const UnboundConstraint *constraint = nullptr;
+  DataTyper ownTyper;
 
   DataExprRef name(const ast::Identifier &name) override {
     for (const auto &[known, value] : constraint->values)
       if (known == name.name)
         return DataTyper::constantInt(DynamicAPInt(value), name.range);
     if (constraint->shared->contains(name.name))
-      return sharedValue(name, {}, name.range, nullptr);
+      return sharedValue(name, {}, name.range, &ownTyper);
     diagnostics.error(name.range, "'" + name.name + "' is a member of a set, and none is expected here");
     return nullptr;
   }
@@ -141,9 +94,8 @@ public:
   }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return constraint->domains.lookup(&index); }
   DataExprRef path(const ast::PathExpr &path, DataTyper &typer) override;
-  DataExprRef call(const ast::CallExpr &call, DataTyper &) override {
-    diagnostics.error(call.callee.range, "functions belong to components and cannot be called here");
-    return nullptr;
+  DataExprRef call(const ast::CallExpr &call, DataTyper &typer) override {
+    return callInCondition(call, constraint, typer, statements, diagnostics);
   }
   const DataType &declaredType(const VariableRef &variable) const override {
     return system.leaves[variable.component].component->variables[variable.variable].type;
@@ -157,6 +109,7 @@ private:
 
   const SystemModel &system;
   DiagnosticEngine &diagnostics;
+  size_t statements = 0;
 };
 
 } // namespace
@@ -212,7 +165,7 @@ DataExprRef SystemNames::sharedValue(const ast::Identifier &name, ArrayRef<ast::
     for (uint32_t v = 0; leaf.component && leaf.component->isShared && v < leaf.component->variables.size(); ++v)
       if (declaredNameOf(leaf.component->variables[v]) == name.name) {
         place.variable += v;
-        return valueAt(place, static_cast<uint32_t>(number));
+        return typer->read(place, static_cast<uint32_t>(number));
       }
   DataExprRef initial = initialValueAt(place, declared.variables);
   if (!initial)
@@ -259,7 +212,7 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         for (const ast::PathStep &next : path.steps.drop_front(i + 1))
           if (!typer.descend(place, next, step.name.name))
             return nullptr;
-        return valueAt(place, component);
+        return typer.read(place, component);
       }
       key += ".";
       key += step.name.name;
@@ -324,7 +277,7 @@ DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel 
   unsigned errors = diagnostics.errorCount();
   SystemNames names(system, diagnostics);
   names.constraint = &condition;
-  DataExprRef bound = DataTyper(names, diagnostics).condition(*condition.expression, "a condition");
+  DataExprRef bound = names.ownTyper.condition(*condition.expression, "a condition");
   return diagnostics.errorCount() == errors ? bound : nullptr;
 }
 
@@ -334,11 +287,10 @@ std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer,
     return bindConditions(observer, system, diagnostics);
   unsigned errors = diagnostics.errorCount();
   SystemNames names(system, diagnostics);
-  DataTyper typer(names, diagnostics);
   std::vector<DataExprRef> constraints;
   for (const UnboundConstraint &constraint : observer.unbound->constraints) {
     names.constraint = &constraint;
-    constraints.push_back(typer.condition(*constraint.expression, "a constraint"));
+    constraints.push_back(names.ownTyper.condition(*constraint.expression, "a constraint"));
   }
   if (diagnostics.errorCount() != errors)
     return nullptr;

@@ -15,7 +15,18 @@ struct UnboundConstraint {
   llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
   llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
   std::shared_ptr<const SharedDeclarations> shared;
+  llvm::DenseMap<const ast::CallExpr *, const Expression *> macros; ///< The bodies of the `def`s that it calls.
+  llvm::StringMap<std::shared_ptr<const UnboundConstraint>> callees;
+  /// For a callee, which has no expression: its text, and the types of its result, parameters and variables.
+  const ast::FunctionStatement *function = nullptr;
+  llvm::DenseMap<const ast::Identifier *, DataType> types;
+  std::vector<ast::Identifier> sharedUses; ///< The shared variables that it names, with those of its callees.
 };
+
+/// The value of a call in a condition, or null after an error. The names of `typer` are those of `current`, which is
+/// the callee while its body is read. `statements` counts the work.
+DataExprRef callInCondition(const ast::CallExpr &call, const UnboundConstraint *&current, DataTyper &typer,
+                            size_t &statements, DiagnosticEngine &diagnostics);
 
 struct UnboundObserver {
   std::vector<RawState> states;

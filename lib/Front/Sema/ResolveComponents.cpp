@@ -71,6 +71,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   if (!diagnostics.hasErrors()) {
     flattenSystems();
     warnUnusedChannels();
+    checkSharedByUse();
   }
   model->indexNames();
 }
@@ -145,6 +146,35 @@ static bool isMemberName(StringRef label) {
   return !label.contains('.') && label != "undefined" && (isLower(label[0]) || label[0] == '_');
 }
 
+/// The type `set<member>`, unless the members are too many for the `user`.
+static std::optional<DataType> setTypeOf(const DataType &member, SMRange where, StringRef user,
+                                         DiagnosticEngine &diagnostics) {
+  DynamicAPInt count(1);
+  for (const DataType &scalar : member.scalars())
+    if (!scalar.isFinite() || (count *= valueCountOf(scalar)) > int64_t(MaxScalars)) {
+      diagnostics
+          .error(where, "the type '" + toString(member) + "' has too many values for " + user + "; the limit is " +
+                            Twine(MaxScalars))
+          .note(scalar.isFinite() ? "use smaller ranges, or a record and a set for each kind of message"
+                                  : "use a range, such as `0..3`");
+      return std::nullopt;
+    }
+  DataType set, flags = truthValue(true)->type.arrayOf(static_cast<uint32_t>(static_cast<int64_t>(count)));
+  set.kind = DataType::Kind::Record;
+  set.named = std::make_shared<const NamedType>(NamedType{"set<" + toString(member) + ">", {"has"}, {flags}, member});
+  return set;
+}
+
+static std::optional<IndexDomain> allValuesOf(const DataType &record, SMRange where, DiagnosticEngine &diagnostics) {
+  std::optional<DataType> set = setTypeOf(record, where, "an index", diagnostics);
+  if (!set)
+    return std::nullopt;
+  IndexDomain domain;
+  for (uint32_t flag = 0; flag < set->named->types.front().size; ++flag)
+    domain.listed.push_back({constantFrom(record, memberAt(*set->named, flag))});
+  return domain;
+}
+
 std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   IndexDomain domain;
   std::vector<LabelId> labels;
@@ -163,6 +193,8 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
     labels = set->labels;
     if (!labels.empty() && all_of(labels, [&](LabelId label) { return isMemberName(model->labels->text(label)); }))
       enumeration = resolveNamedType(type);
+  } else if (lookup(records, type.name.name)) {
+    return allValuesOf(*resolveNamedType(type), index.low->range, diagnostics);
   } else if (Slot slot; lookup(constants, type.name.name) || scope.find(type.name.name, slot)) {
     diagnostics.error(index.low->range, "'" + type.name.name + "' is one value, not a range or a set")
         .note("a range is written `0.." + type.name.name + "-1`");
@@ -243,6 +275,11 @@ std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, DataTy
   return result;
 }
 
+std::optional<DataType> Analyzer::resolveSet(const ast::TypeName &type, DataTyper &typer) {
+  std::optional<DataType> member = resolveType(*type.member, typer);
+  return member ? setTypeOf(*member, type.member->range, "a set", diagnostics) : std::nullopt;
+}
+
 std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, DataTyper &typer) {
   std::optional<DataType> result = DataType();
   switch (type.kind) {
@@ -267,6 +304,9 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, DataTyp
     result->width = static_cast<unsigned>(int64fromDynamicAPInt(*width));
     break;
   }
+  case ast::TypeName::Kind::Set:
+    result = resolveSet(type, typer);
+    break;
   case ast::TypeName::Kind::Named:
     result = resolveNamedType(type);
     break;
@@ -277,7 +317,7 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, DataTyp
   return arrayOf(result, type.sizes, typer);
 }
 
-static bool checkScalars(size_t count, SMRange where, DiagnosticEngine &diagnostics) {
+bool Analyzer::checkScalars(size_t count, SMRange where) {
   if (count > MaxScalars)
     diagnostics.error(where, "this makes " + Twine(count) +
                                  " single values; a record, an array of records or arrays, or a buffer can have " +
@@ -289,8 +329,8 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
                                           DataTyper &typer) {
   for (const ast::Expr *written : reverse(sizes)) {
     std::optional<uint32_t> size = element ? arraySize(*written, typer) : std::nullopt;
-    if (!size || (element->arrayOf(*size).isCompound() &&
-                  !checkScalars(element->scalars().size() * *size, written->range, diagnostics)))
+    if (!size ||
+        (element->arrayOf(*size).isCompound() && !checkScalars(element->scalars().size() * *size, written->range)))
       return std::nullopt;
     element = element->arrayOf(*size);
   }
@@ -312,7 +352,12 @@ public:
     return value;
   }
   DataExprRef path(const ast::PathExpr &path, DataTyper &) override { return refuse(path); }
-  DataExprRef call(const ast::CallExpr &call, DataTyper &) override { return refuse(call); }
+  DataExprRef call(const ast::CallExpr &call, DataTyper &typer) override {
+    if (!analyzer.macroNames.contains(call.callee.name))
+      return refuse(call);
+    const Expression *body = analyzer.macroOf(call);
+    return body ? typer.macro(call, *body) : nullptr;
+  }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
   std::optional<StringRef> member(StringRef name) override { return analyzer.memberNamed(name); }
   const DataType &declaredType(const VariableRef &) const override { return type; }
@@ -359,7 +404,7 @@ void Analyzer::defineRecord(const ast::StructDefinition &definition) {
         count += record.types.back().scalars().size();
       }
   });
-  entry.valid = checkScalars(count, definition.name.range, diagnostics) && diagnostics.errorCount() == errors;
+  entry.valid = checkScalars(count, definition.name.range) && diagnostics.errorCount() == errors;
   entry.type = std::make_shared<const NamedType>(std::move(record));
 }
 
@@ -373,7 +418,7 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
   withConstants([&](DataTyper &typer) {
     auto resolved = [&](const ast::TypeName &name) {
       std::optional<DataType> type = resolveType(name, typer);
-      isGood &= type && checkScalars(type->scalars().size(), name.range, diagnostics);
+      isGood &= type && checkScalars(type->scalars().size(), name.range);
       return type.value_or(DataType());
     };
     for (const ast::Formal &formal : operation.formals)
@@ -433,10 +478,11 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
     if (size && (*size < 1 || *size > MaxCapacity))
       diagnostics.error(definition.capacity->range, "the size of a buffer is a number from 1 to " + Twine(MaxCapacity))
           .note("without `buffer`, the writer and the reader meet");
-    else if (size &&
-             checkScalars(type.scalars().size() * static_cast<int64_t>(*size), definition.capacity->range, diagnostics))
+    else if (size && checkScalars(type.scalars().size() * static_cast<int64_t>(*size), definition.capacity->range))
       capacity = static_cast<uint32_t>(static_cast<int64_t>(*size));
   });
+  if (hasQueues(definition))
+    return defineQueues(definition, type, capacity);
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
     if (!expandLabels(*name, "a channel has no variables but its own indices", labels))
@@ -444,6 +490,8 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
     for (LabelId label : labels) {
       auto input = static_cast<uint32_t>(model->channels.size());
       addChannel(label, type, name->range);
+      if (definition.isShared)
+        model->unprefixed.push_back(label);
       if (capacity == 0)
         continue;
       addChannel(model->labels->intern(model->labels->text(label).str() + ".out"), type, name->range);

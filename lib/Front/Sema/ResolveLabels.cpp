@@ -73,6 +73,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     const auto &unary = cast<ast::UnaryExpr>(expr);
     if (unary.op == ast::UnaryOperator::Complement)
       return refuseData(expr, "'~'");
+    if (unary.op == ast::UnaryOperator::Size)
+      return refuseData(expr, "the size of a variable");
     e->op = unary.op == ast::UnaryOperator::Plus    ? ExprOp::Plus
             : unary.op == ast::UnaryOperator::Minus ? ExprOp::Minus
                                                     : ExprOp::Not;
@@ -83,6 +85,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     const auto &binary = cast<ast::BinaryExpr>(expr);
     if (binary.op == ast::BinaryOperator::Power)
       return refuseData(expr, "'**'", binary.opRange);
+    if (binary.op == ast::BinaryOperator::In)
+      return refuseData(expr, "'in'", binary.opRange);
     e->op = exprOpOf(binary.op);
     e->lhs = resolve(*binary.lhs);
     e->rhs = resolve(*binary.rhs);
@@ -170,6 +174,9 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
       if (later->second.order > order)
         diagnostics.error(range, "'" + name + "' is used before it is defined")
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
+      else if (table == &records && later->second.valid)
+        diagnostics.error(range, "'" + name + "' is a record, which cannot stand here")
+            .note("it can be a type, or what a quantifier over data or a `choose` ranges over");
       return; // Otherwise it was defined with an error, which is reported.
     }
   }
@@ -274,6 +281,7 @@ static constexpr size_t MaxLabelParts = 1000;
 /// Variables that the label declares stay in scope, settled, when this returns.
 const LabelPattern *Analyzer::resolve(const ast::LabelElement &label) {
   std::vector<LabelPattern::Part> parts;
+  refuseQueue(label);
   if (label.parts.size() > MaxLabelParts)
     diagnostics.error(label.range, "this label has more than " + Twine(MaxLabelParts) + " parts");
   size_t mark = scope.size();

@@ -128,6 +128,7 @@ void Analyzer::defineFormula(const ast::FormulaDefinition &definition) {
   size_t mark = diagnostics.all().size();
   assertion.declaration = declarationOf(definition);
   FormulaExpander expander(*model, evaluator);
+  expander.defineCondition = std::bind_front(&Analyzer::defineCondition, this);
   assertion.formula = expander.expand(*assertion.declaration, {});
   if (!expander.expandExtension(*assertion.declaration, {}, assertion.extension) || !assertion.formula) {
     if (specNames.empty())
@@ -166,12 +167,13 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
 }
 
 /// Whether an index is a path or compares a name that is no index variable, which no label can.
-static bool mentionsVariables(const ast::Expr &index, const Scope &scope) {
+static bool mentionsVariables(const ast::Expr &index, const Scope &scope, const SharedDeclarations &shared) {
   return anyPart(index, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
-    return isa<ast::PathExpr, ast::QuantifierExpr>(part) ||
-           (name && &part != &index && !llvm::isUpper(name->name.front()) && !scope.find(name->name, slot));
+    return isa<ast::PathExpr, ast::QuantifierExpr>(part) || (isa<ast::CallExpr>(part) && isDataOnly(part)) ||
+           (name && (&part != &index || shared.contains(name->name)) && !llvm::isUpper(name->name.front()) &&
+            !scope.find(name->name, slot));
   });
 }
 
@@ -205,10 +207,10 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
     pattern->kind = FormulaPattern::Kind::Rigid;
     pattern->value = resolve(*rigid->value);
   } else if (const ast::LabelPart &head = cast<ast::ActionFormula>(formula).label->parts.front();
-             head.kind == ast::LabelPart::Kind::Index && head.index.low && mentionsVariables(*head.index.low, scope)) {
-    diagnostics.error(head.range, "a formula has no conditions on variables, but it can have a fluent for one")
-        .note("write `fluent F = […]` beside it, and `F` here");
-    return nullptr;
+             head.kind == ast::LabelPart::Kind::Index && head.index.kind == ast::IndexSpec::Kind::Expression &&
+             !head.index.variable && head.range.End == formula.range.End &&
+             mentionsVariables(*head.index.low, scope, *shared)) {
+    resolveCondition(*head.index.low, *pattern);
   } else {
     Scope::Region region(scope);
     pattern->kind = FormulaPattern::Kind::Action;

@@ -24,7 +24,7 @@ void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
   macros.try_emplace(definition.name.name, Macro{body, definition.formals.size(), scope.slotCount(), callCost});
 }
 
-const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
+const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
   const auto &[name, where] = call.callee;
   auto macro = macros.find(name);
   if (!macroNames.contains(name)) {
@@ -38,16 +38,23 @@ const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
                           " and is given " + Twine(call.arguments.size()))
         .note(macroNames.lookup(name), "it is defined here");
   } else {
-    auto *e = model->create<Expression>();
-    e->op = ExprOp::Call;
-    e->range = call.range;
-    e->lhs = macro->second.body;
-    e->slot = macro->second.slots;
-    e->arguments = resolveArguments(call.callee, call.arguments, count, {});
-    callCost += macro->second.cost;
-    return e;
+    return macro->second.body;
   }
-  return constantExpression(0, call.range);
+  return nullptr;
+}
+
+const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
+  if (!macroOf(call))
+    return constantExpression(0, call.range);
+  const Macro &macro = macros.at(call.callee.name);
+  auto *e = model->create<Expression>();
+  e->op = ExprOp::Call;
+  e->range = call.range;
+  e->lhs = macro.body;
+  e->slot = macro.slots;
+  e->arguments = resolveArguments(call.callee, call.arguments, macro.formals, {});
+  callCost += macro.cost;
+  return e;
 }
 
 void Analyzer::checkSpecCondition(const Name &name) {

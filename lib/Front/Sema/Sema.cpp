@@ -14,7 +14,14 @@ namespace tenon {
 
 std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                DiagnosticEngine &diagnostics) {
-  return Analyzer(options, diagnostics).run(files);
+  size_t mark = diagnostics.all().size();
+  Analyzer first(options, diagnostics);
+  if (std::unique_ptr<Model> model = first.run(files); first.sharedByUse.empty())
+    return model;
+  diagnostics.takeSince(mark);
+  Analyzer second(options, diagnostics);
+  second.sharedByUse = first.sharedByUse;
+  return second.run(files);
 }
 
 static bool isValue(const ast::Definition *definition) {
@@ -42,6 +49,8 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   for (const ast::Definition *definition : definitions)
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       collectShared(*variables);
+    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition); channel && hasQueues(*channel))
+      collectQueues(*channel);
   for (const ast::Definition *definition : definitions) {
     ++order;
     collect(*definition);

@@ -4,15 +4,18 @@
 #define TENON_LIB_FRONT_SEMA_SHAREDVARIABLES_H
 
 #include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Front/Syntax/Ast.h"
 
 #include "llvm/ADT/StringMap.h"
 
 namespace tenon {
 
 struct SharedDeclaration {
-  llvm::SMRange range;                       ///< Of its name.
-  std::vector<VariableModel> variables = {}; ///< There are none before it is defined, and after an error.
-  bool isMutex = false;                      ///< Its variable is a bool that is true while it is held.
+  llvm::SMRange range;                             ///< Of its name.
+  std::vector<VariableModel> variables = {};       ///< There are none before it is defined, and after an error.
+  bool isMutex = false;                            ///< Its variable is a bool that is true while it is held.
+  const ast::ChannelDefinition *channel = nullptr; ///< Its variables are the queues of this shared channel,
+  std::vector<DataType> indices = {};              ///< whose indices have these types.
 };
 using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
 

@@ -178,6 +178,55 @@ void SystemFlattener::nameLeaves() {
   }
   addBuffers();
   addProviders(system);
+  if (system.isFlat)
+    hideWholeChannels();
+}
+
+/// A hiding that lists every value of a channel lists the channel.
+void SystemFlattener::hideWholeChannels() {
+  LabelTable &labels = *model.labels;
+  auto widen = [&](const SystemLeaf &leaf, const ChannelModel &channel) {
+    std::vector<LongerLabel> listed = longerLabels(channel.label, leaf, labels);
+    if (listed.empty())
+      return;
+    std::vector<DataType> types = channel.message ? channel.message->scalars : channel.type.scalars();
+    DynamicAPInt count(1);
+    for (const DataType &type : types)
+      count *= type.isFinite() ? valueCountOf(type) : DynamicAPInt(0);
+    auto fits = [](int64_t value, const DataType &type) {
+      return type.low <= value && type.low + valueCountOf(type) > value;
+    };
+    std::map<std::pair<const LabelOperation *, StringRef>, std::set<LabelId>> named;
+    for (const LongerLabel &longer : listed) {
+      std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.rest);
+      StringRef name = labels.text(longer.label).drop_back(longer.rest.size() + 1);
+      std::set<LabelId> &all = named[{longer.operation, name}];
+      if (longer.operation->scope == 0 || !values || !std::ranges::equal(*values, types, fits) ||
+          !all.insert(longer.label).second || count != std::ssize(all))
+        continue;
+      LabelOperation &hiding = *find_if(*store, [&](const LabelOperation &one) { return &one == longer.operation; });
+      erase_if(hiding.labels, [&](LabelId label) { return all.contains(label); });
+      hiding.labels.push_back(labels.intern(name));
+      hiding.listed = LabelMatcher(model.labels, hiding.labels);
+    }
+  };
+  for (const SystemLeaf &leaf : system.leaves)
+    if (leaf.component && system.scopes != 0)
+      for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+        widen(leaf, model.channels[number]);
+}
+
+/// Takes the prefixes off the shared channels again.
+void SystemFlattener::keepSharedNames(size_t first, ArrayRef<LabelId> prefixes) {
+  if (model.unprefixed.empty())
+    return;
+  LabelTable &labels = *model.labels;
+  LabelOperation operation{LabelOperation::Kind::Relabel};
+  for (LabelId prefix : prefixes)
+    for (LabelId channel : model.unprefixed)
+      operation.oldToNew.emplace_back(labels.intern((labels.text(prefix) + "." + labels.text(channel)).str()), channel);
+  operation.relabelling = Relabelling(model.labels, operation.oldToNew);
+  apply(first, std::move(operation));
 }
 
 /// The leaf once for each prefix that a visible label is shared under.
@@ -357,6 +406,7 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
       LabelOperation operation;
       operation.labels.push_back(label);
       apply(begin, operation);
+      keepSharedNames(begin, label);
       for (size_t i = begin; i < system.leaves.size(); ++i) {
         std::string &prefix = system.leaves[i].prefix;
         prefix = labels.text(label).str() + (prefix.empty() ? "" : "." + prefix);
@@ -373,7 +423,8 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
     operation.kind = LabelOperation::Kind::Share;
     if (!evaluator.expandAll(*content.share, env, operation.labels))
       return false;
-    apply(first, std::move(operation));
+    apply(first, operation);
+    keepSharedNames(first, operation.labels);
   }
   if (!content.relabels.empty()) {
     LabelOperation operation;
@@ -522,15 +573,17 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
       onlyComponents = false;
       continue;
     }
+    StringRef word = leaf.component->restart ? "restart" : "crash";
     if (leaf.component->crash)
       for (LabelId label : labelsInSystem(leaf.component->crash->labels.front(), leaf, *model.labels))
         if (const SystemLeaf *other = crashes.emplace(label, &leaf).first->second;
-            other != &leaf && model.labels->text(label) == "crash")
+            other != &leaf && model.labels->text(label) == word)
           diagnostics
               .warning(Warning::SharedCrash, leaf.component->crash->range,
-                       "in '" + system.name + "' " + other->name + " and " + leaf.name +
-                           " can only crash together, since both have the action 'crash'")
-              .note("a prefix or a relabelling, `" + leaf.definition + "/{failure/crash}`, lets them crash one by one");
+                       "in '" + system.name + "' " + other->name + " and " + leaf.name + " can only " + word +
+                           " together, since both have the action '" + word + "'")
+              .note("a prefix or a relabelling, `" + leaf.definition + "/{failure/" + word + "}`, lets them " + word +
+                    " one by one");
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
       if (system.isFlat)

@@ -34,6 +34,8 @@ private:
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
   std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label);
+  void keepSharedNames(size_t first, llvm::ArrayRef<LabelId> prefixes);
+  void hideWholeChannels();
   void addBuffers();
   bool isCalled(const ComponentModel &provider) const;
 

@@ -293,6 +293,8 @@ static std::pair<BinaryOperator, unsigned> binaryOperator(size_t type) {
     return {BinaryOperator::Greater, 7};
   case TokenType::GreaterEqual:
     return {BinaryOperator::GreaterEqual, 7};
+  case TokenType::In:
+    return {BinaryOperator::In, 7};
   case TokenType::ShiftLeft:
     return {BinaryOperator::ShiftLeft, 8};
   case TokenType::ShiftRight:
@@ -357,10 +359,13 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
       result = path(rule, where);
     } else if (rule->quantifier) {
       refuseOutsideData(range(rule->quantifier), "a quantifier");
-      llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices);
-      result = context.create<QuantifierExpr>(where, token(rule->quantifier).type == TokenType::Forall, indices,
+      llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices, /*isOverData=*/true);
+      auto word = llvm::find(QuantifierExpr::Spellings, identifier(rule->quantifier).name) - QuantifierExpr::Spellings;
+      result = context.create<QuantifierExpr>(where, static_cast<QuantifierExpr::Word>(word), indices,
                                               operand(rule->quantified));
-    } else if (!rule->items.empty()) {
+    } else if (rule->counted) {
+      result = context.create<UnaryExpr>(where, UnaryOperator::Size, operand(rule->counted));
+    } else if (rule->list) {
       result = context.create<ListExpr>(where, exprs(rule->items));
     }
   } else if (rule->name) {
@@ -612,7 +617,7 @@ static bool isUpperName(const Expr *e) {
   return name && name->name.front() >= 'A' && name->name.front() <= 'Z';
 }
 
-IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule) {
+IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
   IndexSpec spec;
   spec.range = range(rule);
   if (rule->variable)
@@ -644,18 +649,20 @@ IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule) {
     spec.kind = IndexSpec::Kind::Set;
     spec.set = difference(context.create<LabelSet>(name->range, Identifier{name->name, name->range}), rule->minus);
     spec.low = nullptr;
-  } else if (spec.variable && !isUpperName(spec.low)) {
+  } else if (spec.variable && !isUpperName(spec.low) && !(isOverData && spec.setVariable())) {
     diagnostics.error(spec.low->range, "expected a range or a set for the variable `" + spec.variable->name + "`")
-        .note("a range is written `" + spec.variable->name + ":0..3`; a single value needs no variable");
+        .note("a range is written `" + spec.variable->name + ":0..3`; " +
+              (isOverData ? "of sets, it takes one variable, as in `[i:s]`, and `i in t` can narrow that"
+                          : "a single value needs no variable"));
   }
   return spec;
 }
 
-llvm::ArrayRef<IndexSpec> AstBuilder::indexSpecs(const std::vector<P::IndexSpecContext *> &rules) {
+llvm::ArrayRef<IndexSpec> AstBuilder::indexSpecs(const std::vector<P::IndexSpecContext *> &rules, bool isOverData) {
   std::vector<IndexSpec> result;
   result.reserve(rules.size());
   for (P::IndexSpecContext *rule : rules)
-    result.push_back(indexSpec(rule));
+    result.push_back(indexSpec(rule, isOverData));
   return context.copy(result);
 }
 
@@ -977,6 +984,7 @@ Definition *AstBuilder::channelDefinition(P::ChannelDefinitionContext *rule) {
     if (trait->capacity)
       definition->capacity = expr(trait->capacity);
   }
+  definition->isShared = rule->shared != nullptr;
   definition->lossy = seen.contains("lossy");
   definition->duplicating = seen.contains("duplicating");
   definition->reordering = seen.contains("reordering");
@@ -1021,6 +1029,7 @@ Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext *rule)
   definition->parameters = parameters(rule->params);
   definition->braces = span(rule->open, rule->close);
   definition->items = statements(rule->items);
+  definition->restarts = rule->crash && token(rule->crash).type == TokenType::Restart;
   if (rule->crash)
     definition->crash = span(&tokens.at(token(rule->crash).index - 1), rule->crash);
   if (!rule->content)
@@ -1120,6 +1129,9 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
   if (base->name) {
     type.kind = TypeName::Kind::Named;
     type.name = identifier(base->name);
+  } else if (base->member) {
+    type.kind = TypeName::Kind::Set;
+    type.member = context.create<TypeName>(dataType(base->member));
   } else if (base->low) {
     type.kind = TypeName::Kind::Range;
     detachSizes(rule);
@@ -1183,9 +1195,11 @@ const Statement *AstBuilder::statement(P::StatementContext *rule) {
     return context.create<StepStatement>(range(rule), simpleStatement(rule->simple));
   if (rule->kind)
     return keywordStatement(rule);
-  if (rule->declares)
-    return context.create<DeclareStatement>(range(rule), declaration(rule->declares));
-  return ifStatement(rule);
+  if (!rule->declares)
+    return ifStatement(rule);
+  auto *declared = context.create<DeclareStatement>(range(rule), declaration(rule->declares));
+  declared->declaration.isDurable = rule->durable != nullptr;
+  return declared;
 }
 
 Formal AstBuilder::formal(P::FormalContext *rule) {
@@ -1263,6 +1277,12 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
     return context.create<AtomicStatement>(range(rule), block(rule->atomic));
   case TokenType::Idle:
     return context.create<IdleStatement>(range(rule), statement(rule->content));
+  case TokenType::Unfair:
+    return context.create<UnfairStatement>(range(rule), statement(rule->content));
+  case TokenType::Choose: {
+    llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices, /*isOverData=*/true);
+    return context.create<ChooseStatement>(range(rule), indices, statement(rule->content));
+  }
   case TokenType::Synchronized:
     return synchronizedStatement(rule);
   case TokenType::When: {

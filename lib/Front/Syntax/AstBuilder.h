@@ -101,8 +101,8 @@ private:
   ast::LabelPart namePart(antlr4::Token *name, bool dotBefore);
   const ast::LabelSet *set(P::SetContext *rule);
   const ast::LabelSet *difference(const ast::LabelSet *left, llvm::ArrayRef<P::SetContext *> subtracted);
-  ast::IndexSpec indexSpec(P::IndexSpecContext *rule);
-  llvm::ArrayRef<ast::IndexSpec> indexSpecs(const std::vector<P::IndexSpecContext *> &rules);
+  ast::IndexSpec indexSpec(P::IndexSpecContext *rule, bool isOverData = false);
+  llvm::ArrayRef<ast::IndexSpec> indexSpecs(const std::vector<P::IndexSpecContext *> &rules, bool isOverData = false);
   const ast::RelabelClause *relabelClause(P::RelabelClauseContext *rule);
   llvm::ArrayRef<const ast::RelabelClause *> relabelClauses(P::RelabelClausesContext *rule);
 

@@ -10,7 +10,7 @@ namespace tenon {
 bool SyntaxErrorReporter::component() {
   if (inside(P::RuleChannelDefinition))
     return channelDefinition();
-  if (foreignWord() || bareGuard() || misplacedConstruct())
+  if (foreignWord() || bareGuard() || protocolWord() || misplacedConstruct())
     return true;
   if (type(at - 1) == T::Question && inside(P::RuleOperation)) {
     error(at, "expected a variable after `?`, found " + quoted(at));
@@ -52,6 +52,27 @@ bool SyntaxErrorReporter::foreignWord() {
   return true;
 }
 
+bool SyntaxErrorReporter::protocolWord() {
+  bool isInStatement = inside(P::RuleStatement);
+  if (isInStatement && text(at - 1) == "choose" && type(at) == T::LeftBracket)
+    error(at - 1, "`choose` is a statement, and has no value").note("write `choose [i:R] when (…) x = i;`");
+  else if (isInStatement && type(at) == T::Colon && type(at - 2) == T::LeftParen &&
+           llvm::is_contained({"choose", "count", "sum", "min", "max"}, text(at - 3)))
+    error(at - 2, "the index of " + quoted(at - 3) + " stands in brackets")
+        .note("write `" + text(at - 3) + " [i:R] …`");
+  else if (isInStatement && type(at) == T::DotDot && type(at - 3) == T::ListMark)
+    error(at, "values in braces are listed one by one")
+        .note("write `{0, 1, 2}`, or add the members of a set in a loop");
+  else if (type(at) == T::Or && is(at - 1, {T::Crash, T::Restart}) && is(at + 1, {T::Crash, T::Restart}))
+    error(at, "a component can have only one of `or crash` and `or restart`");
+  else if (type(first) == T::Component && !isInStatement && text(at - 1) == "unfair" && type(at) == T::Lower)
+    error(at - 1, "`unfair` begins a statement, and the automaton form has none")
+        .note("write the component with statements");
+  else
+    return false;
+  return true;
+}
+
 bool SyntaxErrorReporter::misplacedConstruct() {
   if (at == first && llvm::is_contained({"int", "bool", "real", "byte"}, text(at)) && type(at + 1) == T::Lower &&
       type(at + 2) != T::LeftParen) {
@@ -66,8 +87,9 @@ bool SyntaxErrorReporter::misplacedConstruct() {
              (isUpper(at) || is(at, {T::Lower, T::Integer})) && !beginsLine(at)) {
     error(at, "expected `(` or `{` after `synchronized`, found " + quoted(at))
         .note("it begins a statement: `synchronized (m) { … }`");
-  } else if (type(at) == T::Or && type(at + 1) == T::Crash && type(first) != T::Component) {
-    error(at, "`or crash` can stand only at the end of a `component`");
+  } else if (type(at) == T::Or && is(at + 1, {T::Crash, T::Restart}) && type(first) != T::Component) {
+    error(at, std::string(type(at + 1) == T::Crash ? "`or crash`" : "`or restart`") +
+                  " can stand only at the end of a `component`");
   } else if (inside(P::RuleStatement) && text(at - 1) == "struct" && isUpper(at)) {
     error(at - 1, "a `struct` is defined outside of components, and its name alone is the type");
   } else if (inside(P::RuleStatement) && text(at - 1) == "atomic" && type(at) == T::Lower && !beginsLine(at)) {

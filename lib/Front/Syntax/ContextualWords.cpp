@@ -20,6 +20,7 @@ public:
   explicit WordMarker(TokenBuffer &buffer) : tokens(buffer) {}
 
   void run() {
+    markSetTypes();
     markDefinitions();
     markOperationLabels();
     for (size_t i = 0; i < tokens.last(); ++i)
@@ -28,17 +29,19 @@ public:
         i = markValues(i + 1) - 1;
       else if (hasBareValues(i))
         i = markValues(i + 1, /*isValue=*/true) - 1;
+      else if (own == T::Assert || own == T::Constraint || own == T::LtlProperty)
+        i = markConditions(i + 2) - 1;
   }
 
 private:
   llvm::StringRef text(size_t i) const { return tokens.spelling(tokens.at(i)); }
   bool opens(size_t i) const {
     size_t own = type(i);
-    return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace;
+    return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace || own == T::SetType;
   }
   bool closes(size_t i) const {
     size_t own = type(i);
-    return own == T::RightBracket || own == T::RightParen || own == T::RightBrace;
+    return own == T::RightBracket || own == T::RightParen || own == T::RightBrace || own == T::SetEnd;
   }
   bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
   size_t type(size_t i) const { return tokens.at(i).type; }
@@ -90,7 +93,7 @@ private:
 
   /// Whether the rest of a definition, behind token `i`, is about values.
   bool hasBareValues(size_t i) const {
-    return is(i, {T::Shared, T::Invariant}) ||
+    return (is(i, {T::Shared, T::Invariant}) && type(i + 1) != T::Channel) ||
            (type(i) == T::Fluent && type(behindIndices(i + 2) + 1) == T::LeftBracket) ||
            (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
   }
@@ -104,7 +107,9 @@ private:
   /// Where the name is if a type and a name begin at token `i`, and 0 otherwise.
   size_t nameAfterType(size_t i) const {
     size_t name = behindIndices(i + 1);
-    if (type(i) == T::Lower) {
+    if (type(i) == T::SetType) {
+      name = behindIndices(closing(i));
+    } else if (type(i) == T::Lower) {
       if (typeWord(text(i)) == T::Lower)
         return 0;
     } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
@@ -139,6 +144,28 @@ private:
       return isReservedWord(own) || (own == T::Upper && type(i + 1) == T::Equal);
     size_t next = type(i + 1);
     return next <= T::Lower || next == T::LeftBrace;
+  }
+
+  /// The word of `set<T>` and its `>` become a pair of brackets.
+  void markSetTypes() {
+    size_t open = 0;
+    for (size_t i = 0; i < tokens.last(); ++i)
+      if (type(i) == T::Set && type(i + 1) == T::Less && (type(i - 1) != T::Dot || !touchesPrevious(i))) {
+        tokens.retype(i, T::SetType);
+        if (type(i + 2) == T::Lower)
+          tokens.retype(i + 2, typeWord(text(i + 2)));
+        ++open;
+      } else if (open > 0 && opens(i)) {
+        i = closing(i) - 1;
+      } else if (open > 0 && type(i) == T::Greater) {
+        tokens.retype(i, T::SetEnd);
+        --open;
+      } else if (open > 1 && type(i) == T::ShiftRight) {
+        tokens.split(i++, T::SetEnd);
+        open -= 2;
+      } else if (is(i, {T::Semicolon, T::Equal})) {
+        open = 0;
+      }
   }
 
   void markDefinitions() {
@@ -178,10 +205,9 @@ private:
 
   /// Whether the token before `i`, which is outside of brackets, can be the last of a definition.
   bool followsDefinition(size_t i) const {
-    return i == 0 ||
-           (mayStart(i) &&
-            (isUpper(i - 1) || closes(i - 1) ||
-             is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater, T::Crash, T::Given})));
+    return i == 0 || (mayStart(i) && (isUpper(i - 1) || closes(i - 1) ||
+                                      is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater,
+                                                 T::Crash, T::Restart, T::Given})));
   }
 
   static bool isFormulaWord(size_t kind) {
@@ -207,7 +233,8 @@ private:
       tokens.retype(i, T::Struct);
     else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
       tokens.retype(i, T::Invariant);
-    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower || isMutexType(i + 1)))
+    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower || isMutexType(i + 1) ||
+                                     type(i + 1) == T::SetType || text(i + 1) == "channel"))
       markShared(i);
     else if (text(i) == "idle" && isLocalHeader(i + 1))
       tokens.retype(i, T::Idle);
@@ -235,11 +262,12 @@ private:
       bool isLocal = is(i - 1, {T::Comma, T::Accept, T::Reject, T::Deterministic, T::Minimal, T::Compose, T::Property,
                                 T::Observer}) &&
                      isLocalHeader(i + 1 + isVerdict(i + 1));
-      if (isLocal || (type(i - 1) == T::Equal && is(i - 2, {T::RightBrace, T::Crash}) && type(i + 1) == T::LeftParen))
+      if (isLocal ||
+          (type(i - 1) == T::Equal && is(i - 2, {T::RightBrace, T::Crash, T::Restart}) && type(i + 1) == T::LeftParen))
         tokens.retype(i, T::Idle);
-    } else if (word == "or" && text(i + 1) == "crash") {
+    } else if (word == "or" && (text(i + 1) == "crash" || (text(i + 1) == "restart" && type(i + 2) != T::Arrow))) {
       tokens.retype(i, T::Or);
-      tokens.retype(i + 1, T::Crash);
+      tokens.retype(i + 1, text(i + 1) == "crash" ? T::Crash : T::Restart);
     } else if (word == "atomic" && type(i + 1) == T::LeftBrace &&
                (isUpper(i - 1) || is(i - 1, {T::LeftParen, T::Bar, T::Arrow, T::RightParen, T::Integer, T::Lower}))) {
       tokens.retype(i, T::Atomic);
@@ -316,20 +344,56 @@ private:
     if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
       return around == Content::Values;
     if (is(i - 1, {T::LeftBracket, T::AmpAmp, T::BarBar}))
-      return is(closing(i), {T::EqualEqual, T::NotEqual});
+      return is(closing(i), {T::EqualEqual, T::NotEqual}) || text(closing(i)) == "in";
+    if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual}))
+      return around != Content::Actions;
     if (type(i - 1) == T::Colon)
       return type(i - 3) != T::LeftBracket;
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
 
+  /// Whether an index that binds a variable begins at token `i`.
+  bool binds(size_t i) const { return type(i) == T::LeftBracket && type(i + 1) == T::Lower && type(i + 2) == T::Colon; }
+
+  /// Marks `#s`, `x in s` and the aggregates, where no name or label could stand.
+  void markOperator(size_t i, Content around) {
+    if (type(i) == T::Hash &&
+        (is(i + 1, {T::Lower, T::LeftParen}) ||
+         (isUpper(i + 1) && type(i + 2) == T::Dot && touchesPrevious(i + 3) && around != Content::Actions)))
+      tokens.retype(i, T::SizeOf);
+    if (type(i) != T::Lower || type(i - 1) == T::Dot)
+      return;
+    if (text(i) == "in" && around != Content::Actions &&
+        (isUpper(i - 1) || closes(i - 1) || is(i - 1, {T::Lower, T::Integer})) &&
+        (isUpper(i + 1) || is(i + 1, {T::Lower, T::LeftBrace}) ||
+         (type(i + 1) == T::LeftParen && (around == Content::Values || type(i - 1) == T::Lower))))
+      tokens.retype(i, T::In);
+    else if (binds(i + 1) &&
+             is(behindIndices(i + 1), {T::LeftParen, T::Lower, T::Integer, T::Hash, T::Forall, T::Exists}))
+      tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
+                           .Case("count", T::Count)
+                           .Case("sum", T::Sum)
+                           .Case("min", T::Min)
+                           .Case("max", T::Max)
+                           .Default(T::Lower));
+  }
+
+  /// Marks the conditions in brackets of the formula that goes on at token `i`, and returns where that ends.
+  size_t markConditions(size_t i) {
+    while (i < tokens.last() && !isDefinitionStart(tokens, i))
+      i = type(i) == T::LeftBracket ? markValues(i, /*isValue=*/true, /*isOneBracket=*/true) : i + 1;
+    return i;
+  }
+
   /// Marks the lists and calls of the definition with data whose second token is `i`, and returns where it ends. One
   /// that `isValue` has no actions.
-  size_t markValues(size_t i, bool isValue = false) {
+  size_t markValues(size_t i, bool isValue = false, bool isOneBracket = false) {
     llvm::SmallVector<Content, 16> levels{isValue ? Content::Values : Content::Actions};
     for (size_t name = i; i < tokens.last() && levels.size() <= MaxNesting; ++i) {
       Content &around = levels.back();
-      if (levels.size() == 1 && i != name && isDefinitionStart(tokens, i))
+      if (levels.size() == 1 && i != name && (isOneBracket || isDefinitionStart(tokens, i)))
         break;
+      markOperator(i, around);
       if (type(i) == T::LeftBrace && (isValue || levels.size() > 1) && opensList(i, around)) {
         tokens.insertMark(i++, T::ListMark);
         levels.push_back(Content::Values);
@@ -394,7 +458,8 @@ private:
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
-    bool mayFollowType = !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle});
+    bool mayFollowType =
+        !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle, T::Unfair, T::Durable});
     if (mayFollowType && (type(i + 2) != T::Lower || typeWord(text(i + 2)) != T::Lower))
       return false;
     size_t next = closing(i + 1);
@@ -402,12 +467,17 @@ private:
            is(next, {T::Lower, T::Integer, T::LeftBrace, T::LeftBracket});
   }
 
+  bool beginsStatement(size_t i) const {
+    return isUpper(i) || isReservedWord(type(i)) || is(i, {T::Lower, T::LeftBrace});
+  }
+
   void markWord(size_t i) {
     llvm::StringRef word = tokens.spelling(tokens.at(i));
     // A line may begin a statement where the `;` before it is missing.
     bool onNewLine = tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
-    bool starts = onNewLine ||
-                  is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle});
+    bool starts = onNewLine || i == behindChoose ||
+                  is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
+                             T::Unfair, T::Durable});
     if (size_t marked = typeWord(word); marked != T::Lower) {
       size_t next = behindIndices(i + 1);
       if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
@@ -416,6 +486,11 @@ private:
     }
     if (starts && word == "return" && type(i + 1) == T::Bang && !touchesPrevious(i + 1) && !hasReturnChannel())
       return tokens.retype(i, T::Return);
+    if (starts && word == "choose" && type(i + 1) == T::LeftBracket &&
+        (binds(i + 1) || beginsStatement(behindIndices(i + 1)))) {
+      behindChoose = behindIndices(i + 1);
+      return tokens.retype(i, T::Choose);
+    }
     if (!starts || is(i + 1, {T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
       return;
     if (isOperation(i)) {
@@ -426,9 +501,11 @@ private:
       return;
     if (word == "synchronized" && governsStatement(i))
       return tokens.retype(i, T::Synchronized);
-    bool beforeStatement = isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::LeftBrace});
+    bool beforeStatement = beginsStatement(i + 1);
     tokens.retype(i, llvm::StringSwitch<size_t>(word)
                          .Case("idle", beforeStatement ? T::Idle : T::Lower)
+                         .Case("unfair", beforeStatement ? T::Unfair : T::Lower)
+                         .Case("durable", nameAfterType(i + 1) ? T::Durable : T::Lower)
                          .Case("atomic", type(i + 1) == T::LeftBrace ? T::Atomic : T::Lower)
                          .Case("while", T::While)
                          .Case("for", T::For)
@@ -445,6 +522,7 @@ private:
 
   TokenBuffer &tokens;
   llvm::StringSet<> operationWords;
+  size_t behindChoose = 0; ///< Where the statement of the last `choose` begins.
 };
 
 } // namespace

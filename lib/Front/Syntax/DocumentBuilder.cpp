@@ -516,6 +516,8 @@ static OperatorStyle styleOf(BinaryOperator op) {
     return {"%", 9};
   case BinaryOperator::Power:
     return {"**", 10};
+  case BinaryOperator::In:
+    return {"in", 6};
   }
   llvm_unreachable("an operator");
 }
@@ -530,6 +532,8 @@ static StringRef spellingOf(UnaryOperator op) {
     return "!";
   case UnaryOperator::Complement:
     return "~";
+  case UnaryOperator::Size:
+    return "#";
   }
   llvm_unreachable("an operator");
 }
@@ -601,7 +605,7 @@ void DocumentBuilder::expr(const Expr &expr) {
     return list("{", cast<ListExpr>(expr).items, "}");
   case Expr::Kind::Quantifier: {
     const auto &quantifier = cast<QuantifierExpr>(expr);
-    word(quantifier.universal ? "forall" : "exists");
+    word(quantifier.spelling());
     indices(quantifier.indices);
     out.space();
     return this->expr(*quantifier.operand);
@@ -1105,6 +1109,8 @@ void DocumentBuilder::parallel(const CompositeParallel &body, bool withGroup) {
 
 void DocumentBuilder::channel(const ChannelDefinition &channel) {
   auto group = out.group();
+  if (channel.isShared)
+    word("shared");
   word("channel");
   {
     auto align = out.align();
@@ -1184,10 +1190,10 @@ void DocumentBuilder::record(const StructDefinition &record) {
 void DocumentBuilder::crash(const ComponentDefinition &component) {
   if (!component.crash.isValid())
     return;
-  out.loose.append({"or", "crash", ".", ";"});
+  out.loose.append({"or", "crash", "restart", ".", ";"});
   out.space();
   word("or");
-  out.text("crash");
+  out.text(component.restarts ? "restart" : "crash");
   if (!component.isAutomaton)
     out.terminator(";");
 }
@@ -1280,6 +1286,12 @@ void DocumentBuilder::type(const TypeName &type) {
     expr(*type.width);
     out.text("]");
     break;
+  case TypeName::Kind::Set:
+    out.text("set");
+    out.text("<");
+    this->type(*type.member);
+    out.text(">");
+    break;
   case TypeName::Kind::Named:
     out.text(type.name.name);
     break;
@@ -1302,6 +1314,8 @@ void DocumentBuilder::sizes(ArrayRef<const Expr *> sizes) {
 
 void DocumentBuilder::declaration(const Declaration &declaration) {
   auto group = out.group();
+  if (declaration.isDurable)
+    word("durable");
   type(declaration.type);
   out.space();
   declarators(declaration.items);
@@ -1568,6 +1582,17 @@ void DocumentBuilder::select(const SelectStatement &select) {
   out.text("}");
 }
 
+void DocumentBuilder::choose(const ChooseStatement &choice) {
+  auto group = out.group();
+  word("choose");
+  indices(choice.indices);
+  substatement(*choice.body);
+}
+
+static StringRef spellingOf(JumpStatement::Word word) {
+  return word == JumpStatement::Word::Break ? "break" : word == JumpStatement::Word::Continue ? "continue" : "accept";
+}
+
 void DocumentBuilder::statement(const Statement &statement) {
   switch (statement.kind()) {
   case Statement::Kind::Block:
@@ -1583,13 +1608,9 @@ void DocumentBuilder::statement(const Statement &statement) {
     return loop(cast<LoopStatement>(statement));
   case Statement::Kind::Select:
     return select(cast<SelectStatement>(statement));
-  case Statement::Kind::Jump: {
-    JumpStatement::Word word = cast<JumpStatement>(statement).word;
-    out.text(word == JumpStatement::Word::Break      ? "break"
-             : word == JumpStatement::Word::Continue ? "continue"
-                                                     : "accept");
+  case Statement::Kind::Jump:
+    out.text(spellingOf(cast<JumpStatement>(statement).word));
     return out.terminator(";");
-  }
   case Statement::Kind::Return:
     out.text("return");
     if (const Expr *value = cast<ReturnStatement>(statement).value) {
@@ -1621,6 +1642,11 @@ void DocumentBuilder::statement(const Statement &statement) {
     keyword("when", cast<WhenStatement>(statement).condition);
     return substatement(*cast<WhenStatement>(statement).step);
   }
+  case Statement::Kind::Choose:
+    return choose(cast<ChooseStatement>(statement));
+  case Statement::Kind::Unfair:
+    word("unfair");
+    return this->statement(*cast<UnfairStatement>(statement).body);
   case Statement::Kind::Idle:
     word("idle");
     return this->statement(*cast<IdleStatement>(statement).marked);

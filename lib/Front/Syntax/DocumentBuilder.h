@@ -56,6 +56,7 @@ private:
 
   void channel(const ast::ChannelDefinition &channel);
   void component(const ast::ComponentDefinition &component);
+  void choose(const ast::ChooseStatement &choice);
   void crash(const ast::ComponentDefinition &component);
   void record(const ast::StructDefinition &record);
   void include(const ast::IncludeDefinition &include);

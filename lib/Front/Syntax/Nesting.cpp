@@ -29,6 +29,7 @@ public:
     case TokenType::LeftParen:
     case TokenType::LeftBrace:
     case TokenType::LeftBracket:
+    case TokenType::SetType:
       add(level, 0);
       levels.emplace_back();
       ++depth;
@@ -36,6 +37,7 @@ public:
     case TokenType::RightParen:
     case TokenType::RightBrace:
     case TokenType::RightBracket:
+    case TokenType::SetEnd:
       close(type);
       return depth;
     case TokenType::Bang:
@@ -44,6 +46,11 @@ public:
     case TokenType::Eventually:
     case TokenType::Forall:
     case TokenType::Exists:
+    case TokenType::Count:
+    case TokenType::Sum:
+    case TokenType::Min:
+    case TokenType::Max:
+    case TokenType::SizeOf:
       ++level.prefixes;
       ++depth;
       return depth;
@@ -84,7 +91,8 @@ private:
   /// `if`s and loops without braces nest up to the semicolon; with braces, up to their end (see close).
   size_t countStatement(size_t type, Level &level) {
     if (type == TokenType::If || type == TokenType::While || type == TokenType::For || type == TokenType::Do ||
-        type == TokenType::When || type == TokenType::Idle || type == TokenType::Synchronized)
+        type == TokenType::When || type == TokenType::Idle || type == TokenType::Synchronized ||
+        type == TokenType::Choose || type == TokenType::Unfair)
       add(level, 1);
     else if (type == TokenType::Semicolon)
       depth -= std::exchange(level.ifs, 0);

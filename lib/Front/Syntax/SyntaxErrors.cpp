@@ -99,6 +99,7 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
            next == TokenType::Minimal || next == TokenType::Compose || next == TokenType::Property ||
            next == TokenType::ControlWord || tokens.spelling(tokens.at(i + 1)) == "idle";
   case TokenType::Channel:
+    return before != TokenType::Shared;
   case TokenType::Component:
   case TokenType::Struct:
   case TokenType::FunctionMark:

@@ -151,6 +151,7 @@ private:
   static llvm::StringRef foreignAdvice(llvm::StringRef word);
   bool foreignWord();
   bool misplacedConstruct();
+  bool protocolWord();
   bool reservedVariable();
   bool bareGuard();
   bool channelDefinition();

@@ -232,6 +232,12 @@ void TokenBuffer::insertMark(size_t i, size_t type) {
   tokens.insert(tokens.begin() + static_cast<ptrdiff_t>(i), &storage.emplace_back(type, at(i).begin, at(i).end));
 }
 
+void TokenBuffer::split(size_t i, size_t type) {
+  size_t begin = at(i).begin, end = at(i).end;
+  tokens[i] = &storage.emplace_back(type, begin + 1, end);
+  tokens.insert(tokens.begin() + static_cast<ptrdiff_t>(i), &storage.emplace_back(type, begin, begin + 1));
+}
+
 void TokenBuffer::erase(size_t i, size_t count) {
   auto begin = tokens.begin() + static_cast<ptrdiff_t>(i);
   tokens.erase(begin, begin + static_cast<ptrdiff_t>(std::min(count, last() - std::min(i, last()))));

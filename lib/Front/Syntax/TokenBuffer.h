@@ -81,6 +81,8 @@ public:
 
   /// Puts a mark of the grammar before token `i`. It has the place of that token, so that messages can name it.
   void insertMark(size_t i, size_t type);
+  /// Makes two tokens of this type of the one at `i`, which has two characters.
+  void split(size_t i, size_t type);
 
   /// Edits for error recovery. `insert` puts a token that has no text before token `i`.
   void insert(size_t i, size_t type);

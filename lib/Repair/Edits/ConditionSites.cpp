@@ -65,7 +65,7 @@ private:
   }
   void declare(const ast::IndexSpec &index, Scope &scope) const {
     if (index.variable)
-      scope.variables.push_back({index.variable->name, ResolvedType::of(index, words.system)});
+      scope.variables.push_back({index.variable->name, ResolvedType::of(index, own, words.system)});
   }
 
   /// Begins a site, with its terms.
@@ -318,6 +318,13 @@ private:
     } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
       open(Form::Written, conditionOf(*claim->condition), scope, /*hasOtherWay=*/false);
       probeGuarded(text, ";");
+    } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
+      Scope inner = scope;
+      for (const ast::IndexSpec &index : choice->indices)
+        declare(index, inner);
+      visit(*choice->body, inner, mayWait);
+    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
+      visit(*unfair->body, scope, mayWait);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {
       visit(*idle->marked, scope, mayWait);
     } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {

@@ -58,6 +58,8 @@ bool SiteTermFinder::standsForTruth(const ResolvedType &type) const {
 
 /// `isDefined` is the condition under which the term has a value, if there is one.
 void SiteTermFinder::addTerm(StringRef text, const ResolvedType &type, Role role, StringRef isDefined) {
+  if (type.member)
+    return addTerm(cat("#", text), {}, role, isDefined);
   if (type.record) {
     for (const ast::Declaration &member : type.record->members)
       for (const ast::Declarator &item : member.items)

@@ -56,8 +56,8 @@ bool isComparisonOperator(ast::BinaryOperator op) {
 
 StringRef signOf(ast::BinaryOperator op) {
   static constexpr StringLiteral Signs[] = {"||", "&&", "|",  "^", "&", "==", "!=", "<", "<=", ">",
-                                            ">=", "<<", ">>", "+", "-", "*",  "/",  "%", "**"};
-  static_assert(std::size(Signs) == static_cast<size_t>(ast::BinaryOperator::Power) + 1);
+                                            ">=", "<<", ">>", "+", "-", "*",  "/",  "%", "**", "in"};
+  static_assert(std::size(Signs) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
   return Signs[static_cast<size_t>(op)];
 }
 
@@ -254,6 +254,12 @@ void Contents::add(const ast::Statement *statement) {
     add(guarded->step);
   } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
     add(atomic->body);
+  } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
+    for (const ast::IndexSpec &index : choice->indices)
+      add(&index);
+    add(choice->body);
+  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+    add(unfair->body);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     add(idle->marked);
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {

@@ -54,8 +54,19 @@ static void changeInitialValue(DefinitionEditor &editor, const ast::Declarator &
   }
 }
 
+static void makeDurable(DefinitionEditor &editor, const ast::ComponentDefinition &component) {
+  for (const ast::Statement *item : component.items.take_while(IsaPred<ast::DeclareStatement, ast::FunctionStatement>))
+    if (const auto *declared = dyn_cast<ast::DeclareStatement>(item); declared && !declared->declaration.isDurable) {
+      StringRef text = spellingOf(declared->declaration.range);
+      editor.replace(EditKind::Sibling, text, cat("durable ", text));
+    }
+}
+
 void addDeclarationEdits(DefinitionEditor editor) {
   widenRanges(editor);
+  if (const auto *component = dyn_cast<ast::ComponentDefinition>(&editor.own.definition);
+      component && component->restarts)
+    makeDurable(editor, *component);
   if (const auto *shared = dyn_cast<ast::SharedDefinition>(&editor.own.definition))
     for (const ast::Declarator &item : shared->declaration.items)
       if (item.initial)

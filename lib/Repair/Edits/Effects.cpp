@@ -44,6 +44,8 @@ public:
     } else if (const auto *list = dyn_cast<ast::ListExpr>(expression)) {
       visitAll(list->items);
     } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(expression)) {
+      for (const ast::IndexSpec &index : quantifier->indices)
+        visit(index.setVariable());
       visit(quantifier->operand);
     } else if (const auto *called = dyn_cast<ast::CallExpr>(expression)) {
       visitAll(called->arguments);
@@ -89,6 +91,12 @@ public:
       visit(guarded->step);
     } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
       visit(atomic->body);
+    } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
+      for (const ast::IndexSpec &index : choice->indices)
+        found.waits |= visitsShared(index.setVariable());
+      visit(choice->body);
+    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+      visit(unfair->body);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
       found.waits = true;
       visit(idle->marked);

@@ -184,6 +184,10 @@ void Fillings::addSteps(unsigned size) {
       texts[size].push_back({step.name, step.form == HoleStep::Form::Jump});
     } else if (step.form == HoleStep::Form::Call) {
       addCalls(step.name + "(", step.operands, size - 1, size);
+    } else if (step.form == HoleStep::Form::Member && size > 2) {
+      for (const Expression &value : expressions(step.operands.front(), size - 2))
+        for (const char *op : {" += ", " -= "})
+          texts[size].push_back({step.name + op + value.text});
     } else if (step.form == HoleStep::Form::Channel && size > 2) {
       for (const Expression &value : expressions(step.operands.front(), size - 2)) {
         texts[size].push_back({step.name + "!" + value.within(Tightness::Word)});

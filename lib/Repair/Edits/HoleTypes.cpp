@@ -45,12 +45,18 @@ HoleType HoleTypes::of(const ast::TypeName &name, ArrayRef<const ast::Expr *> si
   type.isReal = name.kind == Kind::Real;
   if (name.kind == Kind::Named)
     type = named(name.name.name);
+  else if (name.kind == Kind::Set)
+    type = of(*name.member, {}, scope);
   else if (name.kind == Kind::Range)
     type = {HoleType::Number, valueOf(*name.low, scope), valueOf(*name.high, scope)};
+  std::vector<StringRef> indicesOfMember = std::exchange(type.indices, {});
   for (const ast::Expr *size : concat<const ast::Expr *const>(sizes, name.sizes)) {
     const auto *word = dyn_cast<ast::NameExpr>(size);
     type.indices.push_back(word ? named(word->name).sort : StringRef(HoleType::Number));
   }
+  if (name.kind == Kind::Set)
+    type.indices.push_back(MemberIndex);
+  append_range(type.indices, indicesOfMember);
   return type;
 }
 
@@ -89,8 +95,10 @@ HoleType HoleTypes::of(const ast::Expr &expression, ArrayRef<HoleTerm> scope, co
     return {};
   const auto *unary = dyn_cast<ast::UnaryExpr>(&expression);
   const auto *binary = dyn_cast<ast::BinaryExpr>(&expression);
-  bool isTruth = isa<ast::QuantifierExpr>(expression) || (unary && unary->op == ast::UnaryOperator::Not) ||
-                 (binary && (binary->op <= And || (binary->op >= Equal && binary->op <= GreaterEqual)));
+  const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&expression);
+  bool isTruth =
+      (quantifier && !quantifier->isAggregate()) || (unary && unary->op == ast::UnaryOperator::Not) ||
+      (binary && (binary->op <= And || binary->op == In || (binary->op >= Equal && binary->op <= GreaterEqual)));
   return {isTruth ? HoleType::Truth : HoleType::Number};
 }
 

@@ -7,6 +7,12 @@
 
 namespace tenon {
 
+/// A `set<T>` has the type of an array of T whose index is of this sort.
+constexpr llvm::StringLiteral MemberIndex = "set";
+inline bool isSetType(const HoleType &type) {
+  return !type.indices.empty() && type.indices.front() == MemberIndex;
+}
+
 /// Reads types off declarations. What it cannot tell has an empty sort. A scope has its innermost names last.
 class HoleTypes {
 public:

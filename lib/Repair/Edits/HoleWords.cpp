@@ -84,10 +84,23 @@ private:
     }
   }
 
+  void addUsesOfSet(const HoleTerm &set) {
+    add({"#" + set.text, {HoleType::Number, 0}, Role::Reading, set.size + 1});
+    if (set.type.indices.size() > 1)
+      return;
+    if (hole.role == Hole::Role::Statement && set.role == Role::Variable)
+      addStep({Form::Member, set.text, {set.type.sort}});
+    for (const HoleTerm &value : std::vector(hole.terms))
+      if (value.size == 1 && value.type.indices.empty() && value.type.sort == set.type.sort)
+        add({"(" + value.text + " in " + set.text + ")", {HoleType::Truth}, Role::Reading, set.size + 2});
+  }
+
   void addPartsOf(const HoleTerm &whole) {
     addMembers(whole.type.sort);
+    if (isSetType(whole.type))
+      return addUsesOfSet(whole);
     if (whole.type.indices.empty()) {
-      if (whole.role == Role::Variable)
+      if (!whole.text.ends_with(")")) // The result of a call has no path.
         for (const HoleTerm &field : types.fieldsOf(whole.type.sort))
           add({whole.text + "." + field.text, field.type, whole.role, whole.size});
       return;

@@ -86,8 +86,11 @@ private:
 
   void declare(ArrayRef<ast::IndexSpec> indices) {
     for (const ast::IndexSpec &index : indices)
-      if (index.variable)
-        scope.push_back({index.variable->name.str(), types.of(index, scope), HoleTerm::Role::Reading});
+      if (index.variable) {
+        HoleType type =
+            index.setVariable() ? types.ofPart(types.of(*index.low, scope, own), "") : types.of(index, scope);
+        scope.push_back({index.variable->name.str(), type, HoleTerm::Role::Reading});
+      }
   }
 
   //===--------------------------------------------------------------------===//
@@ -125,7 +128,8 @@ private:
     } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(expression)) {
       auto inner = openScope();
       declare(quantifier->indices);
-      visit(quantifier->operand, value({HoleType::Truth}, Tightness::Word));
+      bool takesNumbers = quantifier->word > ast::QuantifierExpr::Word::Count;
+      visit(quantifier->operand, value({takesNumbers ? HoleType::Number : HoleType::Truth}, Tightness::Word));
     }
   }
 
@@ -134,6 +138,8 @@ private:
     for (auto [operand, other] : {std::pair(binary.lhs, binary.rhs), std::pair(binary.rhs, binary.lhs)}) {
       if (binary.op == Or || binary.op == And)
         visit(operand, value({HoleType::Truth}, binary.op == Or ? Tightness::Or : Tightness::And));
+      else if (binary.op == In)
+        visit(operand, value(types.ofPart(types.of(*other, scope, own), ""), Tightness::Sum));
       else if (binary.op >= Equal && binary.op <= GreaterEqual)
         visit(operand, value(types.of(*other, scope, own), Tightness::Sum));
       else
@@ -176,6 +182,9 @@ private:
       noteIfHole(step.target->range, {Role::Statement});
     } else if (step.kind == Kind::Call) {
       visitCall(step.target, step.arguments);
+    } else if (HoleType place = types.ofPlace(*step.target, scope);
+               step.op >= ast::BinaryOperator::Add && isSetType(place)) {
+      visit(step.value, value(types.ofPart(place, "")));
     } else {
       visitTransfer(*step.target, step.value, /*isChannel=*/step.kind == Kind::Read || step.kind == Kind::Write);
     }
@@ -247,6 +256,12 @@ private:
       visit(claim->condition, condition(/*hasOtherWay=*/false));
     } else if (const auto *returning = dyn_cast<ast::ReturnStatement>(statement)) {
       visit(returning->value, value(result));
+    } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
+      auto inner = openScope();
+      declare(choice->indices);
+      visit(choice->body);
+    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+      visit(unfair->body);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
       visit(idle->marked);
     } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {

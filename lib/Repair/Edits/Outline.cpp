@@ -107,14 +107,15 @@ void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondit
 }
 
 void Outline::add(const ast::IndexSpec &index, Scope &scope) {
-  add(index.low, scope);
+  if (!index.setVariable())
+    add(index.low, scope);
   add(index.high, scope);
   if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
     expressions.back().isSize = expressions.end()[-2].isSize = true;
   if (!index.variable)
     return;
   StringRef type = spellingOf({index.set ? index.set->range.Start : index.low->range.Start, index.range.End});
-  scope.variables.push_back({index.variable->name, type, ResolvedType::of(index, system)});
+  scope.variables.push_back({index.variable->name, type, ResolvedType::of(index, definition, system)});
 }
 
 void Outline::add(const ast::LabelElement *label, Scope &scope) {
@@ -345,6 +346,15 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
     add(guarded->condition, scope, /*isCondition=*/true);
     branches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
     add(*guarded->step, scope, step);
+  } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
+    Scope inner = scope;
+    for (const ast::IndexSpec &index : choice->indices) {
+      subject = index.range;
+      add(index, inner);
+    }
+    addBody(choice->body, inner);
+  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
+    addBody(unfair->body, scope);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {
     step.isIdle = true;
     add(*idle->marked, scope, step);

@@ -19,8 +19,8 @@ static ResolvedType resolveTypeName(StringRef name, ArrayRef<const ast::Definiti
 }
 
 ResolvedType ResolvedType::of(const ast::TypeName &type, ArrayRef<const ast::Definition *> system) {
-  if (!type.sizes.empty())
-    return {Kind::Array};
+  if (!type.sizes.empty() || type.member)
+    return {.kind = Kind::Array, .member = type.sizes.empty() ? type.member : nullptr};
   switch (type.kind) {
   case ast::TypeName::Kind::Bool:
     return {Kind::Truth};
@@ -39,6 +39,31 @@ ResolvedType ResolvedType::of(const ast::IndexSpec &index, ArrayRef<const ast::D
   if (index.low && !index.high)
     return namedBy(*index.low, system);
   return {.low = index.low, .high = index.high};
+}
+
+ResolvedType ResolvedType::of(const ast::IndexSpec &index, const ast::Definition &user,
+                              ArrayRef<const ast::Definition *> system) {
+  if (!index.setVariable())
+    return of(index, system);
+  const auto *path = dyn_cast<ast::PathExpr>(index.low);
+  StringRef root = path ? path->root.name : cast<ast::NameExpr>(index.low)->name;
+  ResolvedType type;
+  auto lookUp = [&](StringRef name, const ast::Declaration &declaration) {
+    if (any_of(declaration.items, [&](const ast::Declarator &item) { return item.name.name == name; }))
+      type = of(declaration.type, system);
+  };
+  for (const ast::Definition *definition : system)
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
+      lookUp(root, shared->declaration);
+  if (const auto *component = dyn_cast<ast::ComponentDefinition>(&user))
+    for (const ast::Statement *item : component->items)
+      if (const auto *declared = dyn_cast<ast::DeclareStatement>(item))
+        lookUp(root, declared->declaration);
+  for (const ast::PathStep &step : path ? path->steps : ArrayRef<ast::PathStep>())
+    if (const ast::StructDefinition *whole = type.record)
+      for (const ast::Declaration &field : whole->members)
+        lookUp(step.name.name, field);
+  return type.member ? of(*type.member, system) : ResolvedType{Kind::Array};
 }
 
 ResolvedType ResolvedType::namedBy(const ast::Expr &expression, ArrayRef<const ast::Definition *> system) {

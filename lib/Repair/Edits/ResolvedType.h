@@ -23,9 +23,13 @@ struct ResolvedType {
   const ast::Expr *low = nullptr, *high = nullptr; ///< Of a range.
   const ast::LabelSet *set = nullptr;
   const ast::StructDefinition *record = nullptr;
+  const ast::TypeName *member = nullptr; ///< A `set<T>` counts as an array, and has its T here.
 
   static ResolvedType of(const ast::TypeName &type, llvm::ArrayRef<const ast::Definition *> system);
   static ResolvedType of(const ast::IndexSpec &index, llvm::ArrayRef<const ast::Definition *> system);
+  /// The same for an index within `user`, which may also range over a `set<T>` at the top of that or of the file.
+  static ResolvedType of(const ast::IndexSpec &index, const ast::Definition &user,
+                         llvm::ArrayRef<const ast::Definition *> system);
   /// Returns the range or set that an expression names, or the default if it names none.
   static ResolvedType namedBy(const ast::Expr &expression, llvm::ArrayRef<const ast::Definition *> system);
 

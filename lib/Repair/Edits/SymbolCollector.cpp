@@ -13,6 +13,11 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
+/// A set counts as its members do, just as an array counts as its elements.
+static StringRef innermostName(const ast::TypeName &type) {
+  return type.member ? innermostName(*type.member) : type.name.name;
+}
+
 class SymbolCollector {
 public:
   SymbolTable run(const std::deque<ast::SourceFile> &files);
@@ -249,7 +254,7 @@ void SymbolCollector::declare(const ast::Definition &definition) {
     const ast::Declaration &declaration = cast<ast::SharedDefinition>(definition).declaration;
     for (const ast::Declarator &item : declaration.items) {
       SymbolId variable = define(shared, SymbolKind::SharedVariable, item.name, definition.range);
-      typeNames[variable] = declaration.type.name.name;
+      typeNames[variable] = innermostName(declaration.type);
       if (cast<ast::SharedDefinition>(definition).isMutex)
         mutexes.insert(variable);
     }
@@ -629,8 +634,11 @@ void SymbolCollector::visit(const ast::IndexSpec &index) {
     visit(index.low);
   visit(index.high);
   visit(index.set);
+  SymbolId lastUsed = table.uses.empty() ? 0 : table.uses.back().symbol;
   if (index.variable)
     bind(SymbolKind::Variable, *index.variable, index.range);
+  if (index.setVariable() && typeNames.contains(lastUsed))
+    typeNames[scope.back().symbol] = StringRef(typeNames[lastUsed]);
 }
 
 void SymbolCollector::indices(ArrayRef<ast::IndexSpec> items) {
@@ -723,7 +731,7 @@ void SymbolCollector::declareVariables(SymbolId component, ArrayRef<const ast::S
 void SymbolCollector::declareVariables(SymbolId component, const ast::Declaration &declaration) {
   SymbolKind kind = table.all[component].kind == SymbolKind::Record ? SymbolKind::Member : SymbolKind::DataVariable;
   for (const ast::Declarator &item : declaration.items)
-    typeNames[define(members[component], kind, item.name, declaration.range)] = declaration.type.name.name;
+    typeNames[define(members[component], kind, item.name, declaration.range)] = innermostName(declaration.type);
 }
 
 void SymbolCollector::noteInstances(const ast::CompositeBody *body, ArrayRef<StringRef> prefixes) {
@@ -865,6 +873,8 @@ void SymbolCollector::place(const ast::LabelElement *label) {
 
 void SymbolCollector::visit(const ast::TypeName &type) {
   visit(type.width);
+  if (type.member)
+    visit(*type.member);
   if (type.kind == ast::TypeName::Kind::Named)
     useFirst(type.name, {&records, &ranges, &sets, &constants});
   // Only a set that is used as a type defines its members.
@@ -890,7 +900,7 @@ void SymbolCollector::declaration(const ast::Declaration &declaration) {
       scope.push_back({item.name.name, *member});
     else
       bind(SymbolKind::DataVariable, item.name, declaration.range);
-    typeNames[scope.back().symbol] = declaration.type.name.name;
+    typeNames[scope.back().symbol] = innermostName(declaration.type);
   }
 }
 
@@ -912,7 +922,7 @@ void SymbolCollector::visitFunction(const ast::FunctionStatement &function) {
     if (formal.name.name.empty())
       continue;
     bind(SymbolKind::DataVariable, formal.name, {formal.type.range.Start, formal.name.range.End});
-    typeNames[scope.back().symbol] = formal.type.name.name;
+    typeNames[scope.back().symbol] = innermostName(formal.type);
   }
   visit(function.guard);
   visit(function.body);
@@ -972,6 +982,12 @@ void SymbolCollector::visit(const ast::Statement *statement) {
   } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
     visit(guarded->condition);
     visit(guarded->step);
+  } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
+    Region region(*this);
+    indices(choice->indices);
+    visit(choice->body);
+  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+    visit(unfair->body);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     visit(idle->marked);
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {

@@ -35,12 +35,13 @@ Mentions::Mentions(const LoadedModel &loaded) {
                                           : component ? component->locals
                                                       : ArrayRef<ast::LocalProcess>())
       own.erase(local.name.name);
-    // An observer or fluent that looks at the variables of a component is not made of it.
+    // An observer, fluent, formula or function that looks at the variables of a component is not made of it.
     const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);
-    for (const ast::Definition *other :
-         (fluent && fluent->condition) || loaded.theModel().findObserver(definition->name.name)
-             ? loaded.definitions()
-             : std::vector<const ast::Definition *>())
+    for (const ast::Definition *other : (fluent && fluent->condition) ||
+                                                isa<ast::FormulaDefinition, ast::FunctionDefinition>(definition) ||
+                                                loaded.theModel().findObserver(definition->name.name)
+                                            ? loaded.definitions()
+                                            : std::vector<const ast::Definition *>())
       if (isa<ast::ComponentDefinition>(other))
         own.erase(other->name.name);
     if (process || component)
@@ -196,11 +197,28 @@ static StringSet<> clausesOfContracts(const Model &model) {
   return names;
 }
 
+/// A function that a condition calls says what the goal is, even if components call it too.
+static StringSet<> givenOrInConditions(const LoadedModel &loaded) {
+  StringSet<> names = loaded.theModel().given;
+  for (const ast::Definition *definition : loaded.definitions()) {
+    if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+      continue;
+    StringRef before;
+    for (const TextToken &token : tokenize(spellingOf(definition->range))) {
+      if (token.text == "(" && isa_and_present<ast::FunctionDefinition>(loaded.definitionOf(before)))
+        names.insert(before);
+      if (token.kind != TextToken::Kind::Comment)
+        before = token.text;
+    }
+  }
+  return names;
+}
+
 Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
                              ArrayRef<RepairQuestion> others) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
-              fixed = model.given;
+              fixed = givenOrInConditions(loaded);
   std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
   std::set<LabelId> actions;
   StringRef named = question.component;

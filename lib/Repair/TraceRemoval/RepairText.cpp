@@ -116,6 +116,8 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
   if (!edits) {
     if (hasParameters(definition))
       return problem("'" + target.definition + "' has parameters, which it would not have if it were written anew");
+    if (model && (model->restart || model->unfair.isValid()))
+      return problem("'" + target.definition + "' has steps that fairness would force if it were written anew");
     Expected<std::string> anew =
         model ? componentText(target, copy, repair) : processText(target, copy, repair, loaded.lowering().theBudget());
     if (!anew)

@@ -514,9 +514,10 @@ void Completer::offer(Place place) {
     addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
     addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
-    return addWords({"int",  "real",   "bool", "bits",      "void",     "if",     "else",        "while",  "for",
-                     "do",   "select", "or",   "break",     "continue", "return", "accept",      "assume", "assert",
-                     "when", "atomic", "idle", "operation", "forall",   "exists", "synchronized"});
+    return addWords({"int",          "real",   "bool",   "bits",    "void",  "if",        "else",   "while",
+                     "for",          "do",     "select", "or",      "break", "continue",  "return", "accept",
+                     "assume",       "assert", "when",   "atomic",  "idle",  "operation", "forall", "exists",
+                     "synchronized", "choose", "unfair", "durable", "count", "sum",       "min",    "max"});
   case Place::Formula:
     addKinds({SymbolKind::Fluent, SymbolKind::Assertion}, '1');
     addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');

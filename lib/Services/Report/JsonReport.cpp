@@ -63,6 +63,8 @@ static json::Value scalarOf(const Sort &sort, const Rational &value, const Named
 static json::Value valueOf(const DataValue &value, const NamedType *enumeration) {
   if (value.sort.kind != SortKind::Array)
     return scalarOf(value.sort, value.scalar(), enumeration);
+  if (enumeration && enumeration->setOf)
+    return printValue(value, enumeration);
   json::Array elements;
   for (const Rational &element : value.elements)
     elements.push_back(scalarOf(value.sort.elementSort(), element, enumeration));

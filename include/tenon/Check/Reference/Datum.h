@@ -24,6 +24,7 @@ struct Type {
   uint32_t size = 0;                         ///< The width of Bits, or the length of an Array.
   std::vector<llvm::StringRef> members = {}; ///< The names in an Enum or a Record.
   std::vector<const Type *> parts = {};      ///< The types of the members of a Record, or the one of an Array.
+  const Type *setOf = nullptr; ///< A `set<T>` is an Array with a bool for each value of this T, in ascending order.
 
   bool isCompound() const { return kind == Kind::Record || kind == Kind::Array; }
   size_t partCount() const { return kind == Kind::Array ? size : parts.size(); }

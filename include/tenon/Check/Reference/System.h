@@ -34,7 +34,8 @@ struct Slot {
 /// An invariant, a target or a fluent in brackets.
 struct Condition {
   const ast::Definition *definition = nullptr;
-  llvm::StringRef indices = {}; ///< Those of a fluent, as in its name: `1.red`.
+  llvm::StringRef indices = {};    ///< Those of a fluent, as in its name: `1.red`.
+  const Fluent *unnamed = nullptr; ///< It stands in a formula, and has no definition.
 };
 Condition conditionOf(const Fluent &fluent, const Model &model);
 /// Those of an invariant or a target. It has none if it is a property or an observer.
@@ -76,6 +77,7 @@ struct Step {
   /// The threads that it is a move of, and those of them that do more than compute and read (docs/liveness.md).
   llvm::SmallVector<uint32_t, 2> movers, actors;
   bool isCrash = false;
+  llvm::SmallVector<uint32_t, 2> unfair; ///< The leaves for which it belongs to an `unfair` statement.
   /// With `notesStatements`, these say which statements and actions of components have run, and what processes did.
   std::vector<llvm::SMRange> ran;
   std::vector<ProcessMove> processMoves;

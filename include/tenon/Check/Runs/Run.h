@@ -29,6 +29,8 @@ struct Valuation {
   bool isInner = false;                              ///< It belongs to a component of the library.
   std::optional<size_t> filled = {};                 ///< In a buffer, only so many of its elements are in use.
   bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
+  /// For the variables of a shared channel, people are shown these texts instead, one for each queue that matters.
+  std::optional<std::vector<std::string>> queues = {};
 
   std::string text() const { return printValue(value, enumeration.get()); }
 };

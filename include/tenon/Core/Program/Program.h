@@ -29,10 +29,11 @@ struct ProgramVariable {
   Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
-  std::shared_ptr<const NamedType> enumeration; ///< Its values have names.
+  std::shared_ptr<const NamedType> enumeration; ///< Its values have names, or are the flags of sets.
   /// It is declared `shared`. A component by itself has these behind its own; in a system only their providers do.
   bool isShared = false;
   bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
+  std::shared_ptr<const DataType> queues; ///< The first variable of a shared channel has the type of all of them.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
@@ -147,6 +148,8 @@ struct ProgramTransition {
   std::string text;
   llvm::StringRef remark = {}; ///< What a trace says beside the step: `lost`.
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
+  bool isUnfair = false;       ///< It belongs to an `unfair` statement.
+  bool isRestart = false;      ///< It is the step of `or restart`.
 };
 
 struct ProgramLocation {
@@ -186,7 +189,7 @@ DataValue leastValue(const ProgramVariable &variable);
 /// A value as a term.
 Term constantOf(TermContext &terms, const DataValue &value);
 
-/// As printValue(), with the names of an enumeration unless that is null.
+/// As printValue(), with the names of an enumeration or the members of a set, unless that is null.
 std::string printValue(const DataValue &value, const NamedType *enumeration);
 
 /// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty

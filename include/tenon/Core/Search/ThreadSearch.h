@@ -21,6 +21,7 @@ struct ThreadRoles {
     llvm::BitVector due;   ///< Where it is enabled, these are able to move.
     llvm::BitVector acts;  ///< With it, these do more than compute and read.
     bool isCrash = false;
+    bool isUnfair = false; ///< Nobody has to take it, so a run may rest before it.
   };
   std::vector<std::string> names;
   llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is not here is nobody's.

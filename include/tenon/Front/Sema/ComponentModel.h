@@ -108,6 +108,7 @@ struct DataAction {
   bool cutsLoops = false; ///< Atomic: a way on which a loop has too many rounds is left out, and is no error.
   StatementRef body;
   llvm::StringRef remark; ///< What a trace says beside the step.
+  llvm::StringRef chosen; ///< The values that `choose` has taken for it, as in `i = 1`.
 };
 
 //===----------------------------------------------------------------------===//
@@ -175,6 +176,7 @@ struct Statement {
   bool passesVariables = false;
   bool onlyComputes = false; ///< Call: its statements are part of the Prelude around it.
   bool takesIdle = false;    ///< Call: an Idle at its beginning covers all of it.
+  bool isUnfair = false;     ///< Block: the steps that enter it or begin within it are never due.
   /// If, Loop, Assume: a condition that takes several steps. Then `condition` is only the last part of it.
   StatementRef test;
   StatementRef before; ///< Test; may be null.
@@ -216,7 +218,9 @@ struct ComponentModel {
     std::vector<uint32_t> channels; ///< Several where an index is data.
   };
   std::vector<CallSite> calls;
-  std::optional<DataAction> crash; ///< `or crash`
+  std::optional<DataAction> crash;   ///< `or crash` or `or restart`
+  std::optional<DataAction> restart; ///< The action of `or restart`, with the values that the variables get.
+  llvm::SMRange unfair;              ///< Its first `unfair` statement, if it has one.
   bool isBuffer = false;
   /// The shared variables that it uses. Only atomic actions mention them.
   std::vector<VariableModel> shared;

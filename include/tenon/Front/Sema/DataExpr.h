@@ -43,6 +43,8 @@ struct DataType {
   /// Whether it takes more than one plain variable or index to hold it: records, and arrays of arrays.
   bool isCompound() const { return kind == Kind::Record || !innerSizes.empty(); }
   bool hasBounds() const { return kind == Kind::Range || kind == Kind::Enum; }
+  /// Whether it is one `set<T>`. That is a record whose only member is an array with a flag for each value of T.
+  bool isSet() const;
   DataType arrayOf(uint32_t length) const;
   /// The types of the single values in one of this type, in the order in which they are written.
   std::vector<DataType> scalars() const;
@@ -55,11 +57,13 @@ struct DataType {
   friend bool operator==(const DataType &, const DataType &);
 };
 
-/// A set that is used as an enumeration, or a `struct`.
+/// A set that is used as an enumeration, a `struct`, a `set<T>`, or the queue of a shared channel.
 struct NamedType {
   std::string name;
   std::vector<std::string> members;
-  std::vector<DataType> types; ///< Of the members of a record.
+  std::vector<DataType> types;        ///< Of the members of a record.
+  std::optional<DataType> setOf = {}; ///< The T of `set<T>`.
+  bool isQueue = false;               ///< Its members are `length`, `item` and perhaps `twice`.
 
   std::optional<uint32_t> find(llvm::StringRef member) const;
 };
@@ -86,6 +90,18 @@ Sort sortOf(const DataType &type);
 
 /// As the source writes a value of the type: `3`, `true`, `1.25`; `1.0/3` where there is no finite decimal.
 std::string toString(const Rational &value, const DataType &type);
+
+/// As the source writes the value that has these single values, which are taken off the front: `{3, {ack, nack}}`.
+std::string takeText(const DataType &type, llvm::ArrayRef<Rational> &scalars);
+
+/// How many values a type of single values has, if it is finite.
+llvm::DynamicAPInt valueCountOf(const DataType &scalar);
+
+/// The single values of the member that a flag of a set stands for. The last of them varies fastest.
+std::vector<Rational> memberAt(const NamedType &set, uint32_t flag);
+
+/// The members of a set with these flags, as the source writes them.
+std::vector<std::string> memberTexts(const NamedType &set, llvm::ArrayRef<Rational> flags);
 
 /// Which variable an expression means. In a component: `component` is 0 and `variable` an index into
 /// ComponentModel::variables. In an observer bound to a system: an index into SystemModel::leaves, and one into the

@@ -28,7 +28,11 @@ public:
   /// it.
   void recordPlaces(llvm::DenseMap<LabelId, llvm::SMRange> &map) { places = &map; }
 
+  /// Sema sets this, to add the fluent for a condition in brackets to the model where that is first needed.
+  std::function<void(const FormulaPattern &, Fluent)> defineCondition;
+
 private:
+  TemporalFormulaRef expandCondition(const FormulaPattern &pattern, const Environment &env);
   TemporalFormulaRef expand(const FormulaPattern &pattern, Environment &env);
   TemporalFormulaRef expandOperator(const FormulaPattern &pattern, Environment &env);
   TemporalFormulaRef expandQuantifier(const FormulaPattern &pattern, Environment &env);

@@ -33,6 +33,7 @@ namespace tenon {
 
 namespace ast {
 class Definition;
+class Expr;
 } // namespace ast
 
 /// Index of a variable or parameter in an environment.
@@ -311,6 +312,9 @@ struct Fluent {
   bool initially = false;
   /// With a condition, it has no labels, and is true in the states where that holds. See bindCondition().
   std::shared_ptr<const UnboundConstraint> condition = {};
+  /// If a formula has the condition in brackets, this is its text, with the values of the indices that it uses.
+  const ast::Expr *written = nullptr;
+  std::vector<std::pair<llvm::StringRef, Value>> indices = {};
 };
 
 /// A temporal formula, expanded: no quantifiers, names or parameters left. A tree of shared nodes.
@@ -329,13 +333,14 @@ struct FormulaDeclaration;
 /// A formula with its names resolved. Parts that depend on parameters or index values stay symbolic until
 /// FormulaExpander expands them.
 struct FormulaPattern {
-  enum class Kind { Operator, Quantifier, Rigid, Action, Fluent, Reference };
+  enum class Kind { Operator, Quantifier, Rigid, Action, Fluent, Reference, Condition };
   Kind kind = Kind::Operator;
   llvm::SMRange range;
   TemporalFormula::Op op = TemporalFormula::Op::Not; ///< Operator; Quantifier: And or Or.
   const FormulaPattern *lhs = nullptr;               ///< Operator, Quantifier
   const FormulaPattern *rhs = nullptr;               ///< Operator with two operands
-  llvm::ArrayRef<IndexPattern> indices;              ///< Quantifier, Fluent
+  llvm::ArrayRef<IndexPattern> indices;              ///< Quantifier, Fluent. Condition: the variables that it uses.
+  const ast::Expr *condition = nullptr;              ///< Condition, whose `name` is its text.
   const Expression *value = nullptr;                 ///< Rigid: true if it is > 0.
   const LabelPattern *label = nullptr;               ///< Action
   Name name;                                         ///< Fluent: its name, and the place of its definition.
@@ -444,6 +449,7 @@ struct DefinitionRef {
 /// has parsed them.
 struct ModelSource {
   std::vector<const ast::Definition *> definitions;
+  std::vector<const ast::Definition *> queues; ///< Those of the shared channels with buffers.
   llvm::StringMap<Value> constants;
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<llvm::ArrayRef<LabelId>> sets;
@@ -473,6 +479,7 @@ public:
   llvm::StringSet<> isolated; ///< See SemaOptions::isolated.
   // Components with data (ComponentModel.h, SystemModel.h).
   std::vector<ChannelModel> channels;
+  std::vector<LabelId> unprefixed; ///< The shared channels without buffers. Those with one are shared variables.
   /// The instances that the file uses; the first of a name has the default parameters. (DefinitionKind::Component)
   std::deque<ComponentModel> components;
   /// A nested composite may stand here without leaves, until findSystem() or systemOf() is asked for it.
@@ -513,6 +520,11 @@ public:
   void indexNames();
   /// Adds an instance, which findComponent() finds at once.
   ComponentModel &addComponent(ComponentModel component);
+  /// Adds a fluent, which findFluent() finds at once.
+  void addFluent(Fluent fluent) {
+    fluentNumbers.try_emplace(fluent.name, static_cast<uint32_t>(fluents.size()));
+    fluents.push_back(std::move(fluent));
+  }
   /// Gives a composite that stands in `systems` without leaves its leaves.
   std::function<void(const CompositeModel &, SystemModel &)> takeApart;
 

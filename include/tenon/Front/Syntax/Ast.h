@@ -326,6 +326,7 @@ public:
   TypeName type;
   const Expr *capacity = nullptr; ///< `buffer 3`; null without a buffer.
   bool lossy = false, duplicating = false, reordering = false;
+  bool isShared = false;
   static bool classof(const Definition *d) { return d->kind() == Kind::Channel; }
 };
 
@@ -364,7 +365,8 @@ public:
   llvm::SMRange braces;
   llvm::ArrayRef<const Statement *> items; ///< Automaton: declarations and functions.
   bool isAutomaton = false;
-  llvm::SMRange crash;                 ///< Of `or crash`; invalid without it.
+  llvm::SMRange crash; ///< Of `or crash` or `or restart`; invalid without them.
+  bool restarts = false;
   llvm::ArrayRef<LocalProcess> locals; ///< Automaton: the first is the start, under the component's name.
   const LabelSet *extension = nullptr;
   static bool classof(const Definition *d) { return d->kind() == Kind::Component; }

@@ -9,13 +9,14 @@ namespace tenon::ast {
 
 /// `int`, `bits[8]`, `0..3`, the name of a range; for a channel perhaps with the size of an array behind it.
 struct TypeName {
-  enum class Kind { Int, Real, Bool, Bits, Named, Range, Void };
+  enum class Kind { Int, Real, Bool, Bits, Named, Range, Void, Set };
   Kind kind = Kind::Int;
   llvm::SMRange range;
   const Expr *width = nullptr; ///< Bits
   Identifier name;             ///< Named
   const Expr *low = nullptr;   ///< Range
   const Expr *high = nullptr;
+  const TypeName *member = nullptr;   ///< Set
   llvm::ArrayRef<const Expr *> sizes; ///< Of an array, the outermost first.
 };
 
@@ -31,6 +32,7 @@ struct Declaration {
   llvm::SMRange range;
   TypeName type;
   llvm::ArrayRef<Declarator> items;
+  bool isDurable = false;
 };
 
 /// A parameter of a function.
@@ -57,6 +59,8 @@ public:
     When,
     Idle,
     Synchronized,
+    Choose,
+    Unfair,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< With its semicolon.
@@ -226,6 +230,24 @@ public:
   const LabelElement *lock; ///< A mutex, or the prefix of a provider; null if there are no parentheses.
   const Statement *body;
   static bool classof(const Statement *s) { return s->kind() == Kind::Synchronized; }
+};
+
+/// `choose [i:R][m:net] statement`
+class ChooseStatement : public Statement {
+public:
+  ChooseStatement(llvm::SMRange range, llvm::ArrayRef<IndexSpec> indices, const Statement *body)
+      : Statement(Kind::Choose, range), indices(indices), body(body) {}
+  llvm::ArrayRef<IndexSpec> indices;
+  const Statement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Choose; }
+};
+
+/// `unfair statement`
+class UnfairStatement : public Statement {
+public:
+  UnfairStatement(llvm::SMRange range, const Statement *body) : Statement(Kind::Unfair, range), body(body) {}
+  const Statement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Unfair; }
 };
 
 /// `;`

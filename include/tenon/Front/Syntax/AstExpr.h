@@ -27,7 +27,7 @@ class LabelSet;
 // Expressions
 //===----------------------------------------------------------------------===//
 
-enum class UnaryOperator { Plus, Minus, Not, Complement };
+enum class UnaryOperator { Plus, Minus, Not, Complement, Size };
 enum class BinaryOperator {
   Or,
   And,
@@ -48,6 +48,7 @@ enum class BinaryOperator {
   Divide,
   Remainder,
   Power, ///< Only over data.
+  In,    ///< Only over data.
 };
 
 class Expr {
@@ -223,14 +224,28 @@ struct IndexSpec {
   const Expr *low = nullptr;     ///< The expression, or the range's lower bound.
   const Expr *high = nullptr;    ///< The range's upper bound.
   const LabelSet *set = nullptr; ///< Kind::Set: an explicit set `{…}` or a difference.
+
+  /// The variable of a type `set<T>` whose members it ranges over, as in `[m:net]`, or else null.
+  const Expr *setVariable() const {
+    if (kind != Kind::Expression || !variable)
+      return nullptr;
+    const auto *name = llvm::dyn_cast<NameExpr>(low);
+    return llvm::isa<PathExpr>(low) || (name && (name->name.front() < 'A' || name->name.front() > 'Z')) ? low : nullptr;
+  }
 };
 
-/// `forall [i:R] (e)`, `exists [i:R] (e)`
+/// `forall [i:R] (e)`, and likewise `exists`, `count`, `sum`, `min` and `max`
 class QuantifierExpr : public Expr {
 public:
-  QuantifierExpr(llvm::SMRange range, bool universal, llvm::ArrayRef<IndexSpec> indices, const Expr *operand)
-      : Expr(Kind::Quantifier, range), universal(universal), indices(indices), operand(operand) {}
-  bool universal;
+  enum class Word { Forall, Exists, Count, Sum, Min, Max };
+  static constexpr llvm::StringLiteral Spellings[] = {"forall", "exists", "count", "sum", "min", "max"};
+  QuantifierExpr(llvm::SMRange range, Word word, llvm::ArrayRef<IndexSpec> indices, const Expr *operand)
+      : Expr(Kind::Quantifier, range), word(word), indices(indices), operand(operand) {}
+  llvm::StringRef spelling() const { return Spellings[static_cast<size_t>(word)]; }
+  bool isUniversal() const { return word == Word::Forall; }
+  /// Whether its value is a number.
+  bool isAggregate() const { return word >= Word::Count; }
+  Word word;
   llvm::ArrayRef<IndexSpec> indices;
   const Expr *operand;
   static bool classof(const Expr *e) { return e->kind() == Kind::Quantifier; }

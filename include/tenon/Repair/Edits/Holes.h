@@ -39,7 +39,7 @@ struct HoleTerm {
 
 /// A statement without its operands.
 struct HoleStep {
-  enum class Form { Plain, Jump, Call, Channel };
+  enum class Form { Plain, Jump, Call, Channel, Member };
   Form form = Form::Plain;
   std::string name;
   std::vector<llvm::StringRef> operands = {}; ///< These are their sorts.

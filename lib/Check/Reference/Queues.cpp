@@ -1,0 +1,122 @@
+//===- Queues.cpp - Shared channels with buffers --------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+namespace {
+enum QueueMember { QueueLength, QueueItems, QueueTwice };
+} // namespace
+
+static size_t smallNumberOf(const Datum &value) {
+  return static_cast<size_t>(static_cast<int64_t>(value.number.numerator));
+}
+
+/// "Its buffer is a shared variable", with the members `length` and `item`.
+Variable Machine::initially(const SharedChannel &channel) const {
+  Datum capacity = compute(*channel.definition->capacity);
+  Type queue{Type::Kind::Record};
+  queue.members = {"length", "item", "twice"};
+  queue.parts = {&file().rangeType(Integer(0), capacity.number.numerator),
+                 &file().arrayType(typeOf(channel.definition->type), smallNumberOf(capacity))};
+  if (channel.definition->duplicating)
+    queue.parts.push_back(&file().arrayType(boolType(), smallNumberOf(capacity)));
+  const Type *type = &file().intern(std::move(queue));
+  for (const ast::LabelPart &part : reverse(channel.indices))
+    type = &file().arrayType(*type, smallNumberOf(valuesOf(part).back()) + 1);
+  return {&channel.name, Datum::filled(*type, Datum::Kind::Number)};
+}
+
+const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
+  auto channel = file().queues.find(label.parts.front().name);
+  return channel == file().queues.end() || find(channel->first) ? nullptr : &channel->second;
+}
+
+/// "If no channel has the index that comes out, the component goes to ERROR."
+Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
+                                    ArrayRef<Datum> indices) {
+  std::vector<Datum> positions;
+  for (auto [part, index] : zip(channel.indices, indices)) {
+    std::vector<Datum> all = Machine(file().outside).valuesOf(part);
+    auto same = find_if(all, [text = index.text()](const Datum &one) { return one.text() == text; });
+    positions.push_back(same != all.end() ? *same : index.kind == Datum::Kind::Undefined ? index : fail());
+  }
+  return locate(channel.name, steps, positions);
+}
+
+/// "Each `!`, `?` and `clear` is one access."
+void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel) {
+  size_t indices = channel.indices.size();
+  Path steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : Path();
+  steps.resize(indices);
+  if (!hasIndices(frame, steps, 0) || !hasIndices(frame, into, indices))
+    return;
+  if (simple.value && frame.values.size() == indices)
+    return evaluate(*simple.value, &typeOf(channel.name, steps)->part(QueueItems).part(0));
+  if (frame.count == 0) {
+    frame.count = beginsAccess() ? 1 : 0;
+    return;
+  }
+  Place place = locateQueue(channel, steps, frame.values);
+  Place target = simple.place
+                     ? locate({simple.place->parts.front().name, {}}, into, ArrayRef(frame.values).drop_front(indices))
+                     : Place();
+  if (simple.value)
+    enqueue(place, fitted(frame.values.back(), place.type->part(QueueItems).part(0)), *channel.definition);
+  else if (simple.place)
+    dequeue(place, target, *channel.definition);
+  else
+    store(place, Datum::filled(*place.type, Datum::Kind::Number));
+  drop();
+  endStep();
+}
+
+static bool comesBefore(const Datum &a, const Datum &b) {
+  return a.parts.empty() ? a.number < b.number : std::ranges::lexicographical_compare(a.parts, b.parts, comesBefore);
+}
+
+/// "With `reordering`, the buffer keeps its values in ascending order."
+void Machine::enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel) {
+  Datum queue = *load(place);
+  size_t length = smallNumberOf(queue.parts[QueueLength]), position = length;
+  ArrayRef<Datum> items = queue.parts[QueueItems].parts;
+  bool isKnown = !hasFailed && !queue.has(Datum::Kind::Undefined);
+  if (!waitsUntil(isKnown ? Datum::ofBool(length < items.size()) : Datum()) || !isKnown)
+    return store(place, {});
+  size_t fate = choose(1 + channel.lossy + channel.duplicating);
+  if (channel.lossy && fate == 1)
+    return;
+  while (channel.reordering && position > 0 && comesBefore(value, items[position - 1]))
+    --position;
+  for (size_t row = QueueItems; row < queue.parts.size(); ++row) {
+    std::vector<Datum> &values = queue.parts[row].parts;
+    values.pop_back();
+    values.insert(values.begin() + ptrdiff_t(position), row == QueueTwice ? Datum::ofBool(fate != 0) : value);
+  }
+  queue.parts[QueueLength] = Datum::ofInt(int64_t(length) + 1);
+  store(place, queue);
+}
+
+void Machine::dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel) {
+  Datum queue = *load(place), value;
+  size_t length = smallNumberOf(queue.parts[QueueLength]);
+  bool isKnown = !hasFailed && !queue.has(Datum::Kind::Undefined);
+  if (waitsUntil(isKnown ? Datum::ofBool(length > 0) : Datum()) && isKnown) {
+    size_t position = choose(channel.reordering ? length : 1);
+    value = queue.parts[QueueItems].parts[position];
+    if (!channel.duplicating ||
+        !isTrue(std::exchange(queue.parts[QueueTwice].parts[position], Datum::ofBool(false)).number)) {
+      for (Datum &row : drop_begin(queue.parts)) {
+        row.parts.erase(row.parts.begin() + ptrdiff_t(position));
+        row.parts.push_back(Datum::filled(row.type->part(0), Datum::Kind::Number));
+      }
+      queue.parts[QueueLength] = Datum::ofInt(int64_t(length) - 1);
+    }
+  }
+  store(place, isKnown ? queue : Datum());
+  store(target, value);
+}
+
+} // namespace tenon::reference

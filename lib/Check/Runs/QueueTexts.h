@@ -1,0 +1,20 @@
+//===- QueueTexts.h - Shared channels as people see them ------------------===//
+
+#ifndef TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
+#define TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
+
+#include "tenon/Check/Runs/Run.h"
+
+namespace tenon {
+
+/// Whether a variable is one of those that hold a shared channel.
+bool belongsToQueue(VariableId id, llvm::ArrayRef<ProgramVariable> variables);
+
+/// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from what they were `before`.
+/// Without such values, it takes those that are not empty.
+void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,
+                    llvm::ArrayRef<DataValue> values, llvm::ArrayRef<DataValue> before);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
