@@ -329,5 +329,19 @@ expect(renamed("door", "gate", LOCKS, "file:///models/locks.fsp") == LOCKS.repla
 expect(renamed("side", "way", LOCKS, "file:///models/locks.fsp") == LOCKS.replace("side", "way"))
 expect({"synchronized", "door"} <= set(labels(LOCKS + "component New { @@")))
 expect("mutex" in labels(LOCKS + "shared @@"))
+
+# Distributed protocols.
+VOTES = """\
+struct Vote { 0..1 side; }
+shared set<Vote> cast = {};
+shared channel wire : Vote buffer 1;
+int ayes() { return count [v:cast] (v.side == 1); }
+component Clerk { unfair choose [paper:cast] when (paper.side < #cast) wire!paper; } or restart;
+assert Quiet = [][ayes() == wire.length]
+"""
+client.open("file:///models/votes.fsp", VOTES)
+for old, new in (("Vote", "Ballot"), ("side", "way"), ("cast", "box"), ("wire", "line"), ("ayes", "yeas"), ("paper", "slip")):
+    expect(renamed(old, new, VOTES, "file:///models/votes.fsp") == VOTES.replace(old, new), old)
+expect({"choose", "unfair", "durable", "cast"} <= set(labels(VOTES + "component New { @@")))
 client.finish()
 print("passed")

@@ -22,13 +22,14 @@ static const TextGrammar Constructs = {
      {"$a $s;", "when ($q) $s;", "atomic { $s; $a }", "atomic { $s; assume($q); }", "if ($q) $s; else $s;",
       "$s; assert($q);", "assume($q); $s;", "for (0..2 i = 0; i < 2; i++) $s;", "do $s; while ($q);", "pass($n);",
       "idle pass(x);", "select { pass(1); or $s; }", "x = answer($n);", "while (true) { $s; if ($q) break; }",
-      "for (0..2 i = 0; i < 2; i++) { if ($q) continue; $s; }", "atomic { if ($q) $s; else $s; }"}},
+      "for (0..2 i = 0; i < 2; i++) { if ($q) continue; $s; }", "atomic { if ($q) $s; else $s; }",
+      "choose [j:0..1] when (j >= x) atomic { $s; x = j; }"}},
     {'t', {"$s", "$s", "$s", "$s -> $s", "when ($q) $s", "[$q] -> $s", "x := $n -> $s", "atomic { $s; $a }"}},
     {'V', {"0..1 x$0; Color k = red; Pair r = {0, red}; bool m[2] = false;"}},
     {'0', {" = 0", " = 0", " = 1", " = 1", ""}},
     {'C',
      {"{ $V $S }", "{ $V $S }", "{ $V $S $S }", "{ $V while (true) { $S } }", "{ $V while (true) { $S } }",
-      "{ $V while (true) idle select { $s; or $S } }", "{ $V $S } or crash;",
+      "{ $V while (true) idle select { $s; or $S } }", "{ $V $S } or crash;", "{ durable $V $S } or restart;",
       "{ $V } = One, $i One = ($t -> Two), Two = ($t -> One | $t -> $E).",
       "{ $V } = One, $i One = ($t -> Two), Two = ([$q] -> $E | [else] -> $s -> One)$O."}},
     {'O', {"", "", " + {a}", " or crash"}},
@@ -117,7 +118,9 @@ static TextGrammar grammarOf(RandomSystems &random, std::string &providers) {
     add('Q', {"flag = !flag;", "cell[x] = $n;", "x = cell[cell[x]];", "if (flag && cell[x] == $n) $s;", "cell[0]++;",
               "when (!flag) atomic { flag = true; x = cell[x]; }", "assume(flag || cell[1] == x);",
               "r.id = answer(cell[0]) * x;", "while (exists [i:0..1] (cell[i] != x)) $s;",
-              "assert(forall [i:0..1] (cell[i] <= x) || flag);", "synchronized (door[x]) $s;"});
+              "assert(forall [i:0..1] (cell[i] <= x) || flag);", "synchronized (door[x]) $s;", "seen += $n;",
+              "choose [j:seen] atomic { seen -= j; line!j; }", "select { line?x; or line!$n; }",
+              "x = count [j:seen] (cell[j] == x);"});
     add('t', {"cell[x] := 1-cell[0] -> $s", "[flag] -> $s", "when (cell[0] == x) flag := !flag -> $s"});
   }
   if (hasBuffer) {
@@ -156,6 +159,8 @@ struct Pair { 0..1 id; Color k; }
 shared bool flag = false;
 shared 0..1 cell[2] = 0;
 shared mutex door[2];
+shared set<0..1> seen = {1};
+shared channel line : 0..1 buffer $B;
 channel c, d : 0..1;
 channel v[0..1] : Pair;
 channel jobs, mail : 0..1 buffer $B;

@@ -34,6 +34,13 @@ std::string stepText(ArrayRef<uint32_t> leaves, StringRef label) {
   return "by {" + join(map_range(leaves, [](uint32_t leaf) { return std::to_string(leaf); }), ",") + "} " + label.str();
 }
 
+/// An unfair step adds no run if the same step is also fair. So what is compared is which steps can be due.
+void addStep(Sight &sight, const std::string &text, bool isUnfair, uint32_t target) {
+  sight.steps.emplace_back(text, target);
+  if (!isUnfair)
+    sight.steps.emplace_back(text + " (due)", target);
+}
+
 std::string valueText(const ProgramVariable &variable, uint32_t element, const Rational &value) {
   return variable.name + "[" + std::to_string(element) + "]=" + printValue({Sort::integer(), {value}}) + " ";
 }
@@ -93,7 +100,7 @@ private:
       if (step.target == ErrorState)
         sight.error = std::max(sight.error, step.isDoubtful ? Happens::Maybe : Happens::Yes);
       else
-        sight.steps.emplace_back(stepText(step.leaves, step.isHidden ? "" : step.label), step.target);
+        addStep(sight, stepText(step.leaves, step.isHidden ? "" : step.label), !step.unfair.empty(), step.target);
     sight.deadlock = expansion.isDeadlock ? Happens::Yes : expansion.mayBeDeadlock ? Happens::Maybe : Happens::No;
     return sight;
   }
@@ -230,7 +237,8 @@ private:
         ConcreteState next{step.target, state.values};
         for (const SystemStep::Update &update : step.updates)
           next.values[update.variable] = valueOf(update.value, state, inputs);
-        sight.steps.emplace_back(stepText(seen.leaves, seen.label), numberOf(std::move(next)));
+        bool isUnfair = any_of(step.movers, [&](auto mover) { return transitionAt(programs, mover).isUnfair; });
+        addStep(sight, stepText(seen.leaves, seen.label), isUnfair, numberOf(std::move(next)));
       });
     if (sight.steps.empty() && sight.error == Happens::No && !rest.contains(state.place))
       sight.deadlock = Happens::Yes;

@@ -54,6 +54,7 @@ enum class Feature {
   Processes,
   Prefixes,
   Renaming,
+  Protocols,
   Count
 };
 

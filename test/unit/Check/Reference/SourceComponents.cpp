@@ -122,6 +122,8 @@ static std::string firstDeclarations(Draft &draft, Scope &scope, int size) {
     bool sharesLine = number > 0 && types[number - 1].name == type.name && choices.percent(40);
     ++number;
     bool isUnset = draft.leavesUnset(type);
+    if (!sharesLine && choices.uses(Feature::Protocols, 25))
+      text += "durable ";
     text = sharesLine ? concat({continued(text), name, type.sizes()}) : concat({text, type.declaring(name)});
     text += concat({isUnset ? "" : " = " + draft.palette.initializer(type), ";\n"});
     scope.variables.push_back({name, type, Variable::Kind::Own, 2});
@@ -201,10 +203,11 @@ Component randomComponent(Draft &draft, Scope scope, const std::string &name, in
       !automaton.empty() || code.find("(true) {") != std::string::npos || code.find("(;;)") != std::string::npos;
   component.positions = (isProvider ? 2 : 1) * (isEndless ? 2 : 1) * (1 + static_cast<int>(code.size()) / 25);
   bool crashes = choices.uses(Feature::Crashes, 70);
+  std::string failure = choices.uses(Feature::Protocols, 70) ? "restart" : "crash";
   if (crashes)
-    draft.labels.insert("crash");
+    draft.labels.insert(failure);
   component.text = concat({"component ", name, component.hasParameter ? "(Me=0) " : " ", braced(items), automaton,
-                           crashes ? " or crash" : "",
+                           crashes ? " or " + failure : "",
                            !automaton.empty() ? "."
                            : crashes          ? ";"
                                               : "",

@@ -71,6 +71,7 @@ private:
 
   Number constant();
   Number sum(int depth);
+  Number aggregate(int depth);
   Number product(int depth);
   Number quotient(int depth);
   Number otherNumber(int depth);

@@ -81,6 +81,7 @@ Number ExpressionWriter::number(int depth) {
       {arithmetic * (scope.mayFail ? 2 : 1), [&] { return quotient(depth); }},
       {arithmetic, [&] { return otherNumber(depth); }},
       {nested * choices.weight(Feature::Conditionals, 3), choice},
+      {nested * choices.weight(Feature::Protocols, 4), [&] { return aggregate(depth); }},
   });
 }
 
@@ -104,6 +105,21 @@ Number ExpressionWriter::sum(int depth) {
   if (choices.percent(70))
     return combined(left, " + ", right, left.low + right.low, left.high + right.high);
   return combined(left, " - ", right, left.low - right.high, left.high - right.low);
+}
+
+Number ExpressionWriter::aggregate(int depth) {
+  // The copies of the operand would each communicate.
+  Rights before = scope.rights;
+  scope.rights.spend();
+  std::string word = choices.word({"count", "sum", "min", "max"});
+  std::string name = concat({"q", static_cast<int>(scope.variables.size())});
+  scope.variables.push_back({name, Type::range(0, 1), Variable::Kind::Constant, 4});
+  Number one = word == "count" ? Number{condition(depth - 1), 0, 1} : number(depth - 1);
+  scope.variables.pop_back();
+  scope.rights = before;
+  int times = word == "count" || word == "sum" ? 2 : 1;
+  return {concat({word, " [", name, ":0..1] (", one.text, ")"}), times * one.low, times * one.high, one.mayFold,
+          one.isBounded};
 }
 
 Number ExpressionWriter::product(int depth) {

@@ -27,6 +27,8 @@ std::string StatementWriter::statement(int depth) {
       {nested * choices.weight(Feature::Locals, isPlain ? 6 : 2), [&] { return braced(lines(depth - 1, false)); }},
       {nested * rich * choices.weight(Feature::Loops, scope.rights.isOneStep ? 9 : 4), [&] { return loop(depth); }},
       {nested * rich * choices.weight(Feature::Select, 6), [&] { return select(depth); }},
+      {nested * rich * choices.weight(Feature::Protocols, 6), [&] { return choose(depth); }},
+      {between * choices.weight(Feature::Protocols, 4), [&] { return "unfair " + statement(depth); }},
       {nested * choices.weight(Feature::Atomic, 6 * between + rich), [&] { return atomic(depth); }},
       {rich * choices.weight(Feature::When, 4), [&] { return guarded(depth); }},
       {rich * choices.weight(Feature::Assume, 3),
@@ -123,6 +125,16 @@ std::string StatementWriter::select(int depth) {
     return indented(choices.percent(4) ? ";\n" : concat({mark, first, lines(depth - 1, true)}));
   };
   return concat({"select {\n", joined(alternatives(choices.pick<int>({2, 2, 2, 3}), branch), "or\n"), "}"});
+}
+
+std::string StatementWriter::choose(int depth) {
+  size_t outer = scope.variables.size();
+  std::string name = concat({"k", static_cast<int>(outer)});
+  Type range = Type::range(0, choices.pick<int>({0, 1, 1, 1, 2}));
+  scope.variables.push_back({name, range, Variable::Kind::Constant, 4});
+  std::string text = choices.percent(50) ? statement(depth - 1) : braced(lines(depth - 1, true));
+  scope.variables.resize(outer);
+  return concat({"choose [", name, ":", range.name, "] ", text});
 }
 
 std::string StatementWriter::bracket(int depth) {

@@ -55,6 +55,7 @@ private:
   std::vector<std::string> alternatives(int count, llvm::function_ref<std::string(int)> write);
   std::string branches(int depth);
   std::string select(int depth);
+  std::string choose(int depth);
   std::string bracket(int depth);
   std::string locked(int depth);
   std::string loop(int depth);

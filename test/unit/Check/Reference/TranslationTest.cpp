@@ -35,19 +35,46 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
   return text.ok() ? std::optional(all) : std::nullopt;
 }
 
-TEST(Translation, HasTheRunsOfTheInterpreter) {
-  uint64_t wanted = systemsToTry(400), complete = 0, partial = 0, refused = 0;
+void compareRuns(std::string (*write)(uint64_t), uint64_t wanted) {
+  uint64_t complete = 0, partial = 0, refused = 0;
   for (uint64_t seed = 0; complete < wanted; ++seed) {
-    std::string source = randomSource(seed);
+    std::string source = write(seed);
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
     ++(!comparison ? refused : comparison->isComplete ? complete : partial);
-    ASSERT_EQ(comparison ? comparison->difference : "", "") << "seed " << seed << ":\n" << source;
+    EXPECT_EQ(comparison ? comparison->difference : "", "") << "seed " << seed << ":\n" << source;
     ASSERT_LT(partial + refused, wanted) << "most models are to be compared in full";
   }
   if (isLongRun())
     llvm::outs() << complete << " models agree in all runs, " << partial << " in their short runs; " << refused
                  << " were refused\n";
+}
+
+TEST(Translation, HasTheRunsOfTheInterpreter) {
+  compareRuns(randomSource, systemsToTry(400));
+}
+
+TEST(Translation, HasTheRunsOfProtocols) {
+  compareRuns(randomProtocol, systemsToTry(200));
+}
+
+TEST(Translation, HasCertifiedLivenessOfProtocols) {
+  CheckOptions options = optionsFor();
+  options.certify = true;
+  options.review = false;
+  uint64_t wanted = systemsToTry(300) / 5, fromSource = 0;
+  for (uint64_t seed = 0; seed < wanted; ++seed) {
+    LoweredText small(randomProtocol(seed));
+    if (std::optional<BehaviorComparison> comparison = compareAll(small); !comparison || !comparison->isComplete)
+      continue;
+    std::string source = randomProtocol(seed) + "check S satisfies Live fair weak;\n";
+    LoweredText text(source);
+    for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
+      EXPECT_NE(answer.certified, false) << answer.property << " of seed " << seed << ":\n" << source;
+      fromSource += answer.certified == true && !answer.isAfterTranslation;
+    }
+  }
+  EXPECT_GT(fromSource, wanted);
 }
 
 TEST(Translation, HasVerdictsThatTheInterpreterCertifies) {

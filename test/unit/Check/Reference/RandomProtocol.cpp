@@ -1,0 +1,144 @@
+//===- RandomProtocol.cpp - Small models with the constructs of protocols -===//
+
+#include "RandomSource.h"
+#include "SourceChoices.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+#include <map>
+
+namespace tenon::test::source {
+namespace {
+
+/// `$x` stands for one of the texts of x. The first two of them end the nesting. `^i` declares a number and `^m` a
+/// record for the rest of the text, and `@i` and `@m` use one.
+const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
+    // Numbers that mostly fit 0..2, and any numbers.
+    {'v', {"@i", "$k", "@i", "x", "g", "@m.id", "Next($v)", "($n)%3", "($b ? $v : $v)", "clip($n)"}},
+    {'k', {"0", "1", "2"}},
+    {'n',
+     {"x", "@i", "$v", "#$S", "#($s)", "#net", "count [^i:$d] ($b)", "sum [^i:$d] ($v)", "max [^i:$d] ($v)",
+      "min [^i:$d][^i:$d] ($n)", "count [^m:net][^i:$d] ($b)", "$v+1", "q[1].length"}},
+    // Conditions.
+    {'b',
+     {"@i != x", "g < 2", "$v == $v", "$n < 2", "$n in $S", "$v in ($s)", "$v in {$v, $k}", "$m in net",
+      "@m.kind == ack", "$S == $l", "$S <= ($s)", "!($b)", "($b && $b)", "($b || $b)", "forall [^i:$d] ($b)",
+      "exists [^m:net] ($b)", "exists [^i:$d][^i:$d] ($b)", "isKnown($v)"}},
+    // Messages, variables that are sets, lists, values that are sets, and what an index ranges over.
+    {'m', {"@m", "{@i, ask}", "{$v, ack}"}},
+    {'S', {"s", "t", "t", "u[1]", "u[($v)%2]"}},
+    {'l', {"{}", "{@i}", "{$v, $v}"}},
+    {'s', {"s", "t", "$S | $l", "$S & $S", "$S - $S", "with($S, $v)"}},
+    {'d', {"0..1", "s", "$S", "$S", "Id", "1..2"}},
+    // Simple statements, those within one step, and any statements.
+    {'e',
+     {"x = @i;", "g = @i;", "x = $v;", "$S += $v;", "$S += $n;", "$S -= $n;", "$S = $s;", "$S = $l;", "$S |= $l;",
+      "net += $m;", "net -= $m;", "q[$j]!$v;", "q[$j]!$v;", "q[$j]?x;", "q[1]?g;", "q[$j].clear;", "r!$m;", "r?last;"}},
+    {'j', {"1", "1", "2", "1+($v)%2", "1", "$v"}},
+    {'a', {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);"}},
+    {'t',
+     {"$e",
+      "go[@i];",
+      "$e",
+      "atomic { $a $a }",
+      "when ($b) $e",
+      "choose [^i:$d] $t",
+      "choose [^i:$d] when ($b) $e",
+      "choose [^m:net] $t",
+      "choose [^m:Note] when ($b) $e",
+      "choose [^i:0..1][^i:$d] $t",
+      "unfair $t",
+      "unfair { $t\n$t }",
+      "idle $t",
+      "{ $t\n$t }",
+      "if ($b) $t",
+      "select { $t\nor $t }",
+      "tell($v);",
+      "select { meet!1; or meet?x; }",
+      "while ($b) select { $t\nor unfair break; }",
+      "synchronized (door) $t",
+      "for (Id n = 0; n < 2; n++) $t",
+      "assume($b);",
+      "x = swap($s);"}},
+    // Components and goals.
+    {'B', {"$t\n$t", "while (true) select { $t\nor $t }", "$e\n$t"}},
+    {'D', {"", "durable "}},
+    {'R', {"", "", " or restart;"}},
+    {'T', {"", " lossy", " reordering", " duplicating", " reordering duplicating"}},
+    {'c',
+     {"g < 2", "#t < 3", "clip(g+a.x) != 1", "!isKnown(Next(a.x))", "#with(a.s, g+$k) != 1", "max [i:t] (i) > 0",
+      "count [m:net] (m.id in a.s) < 2", "exists [m:Note] (m in net && m.id != g)", "q[1].item[0] != 2",
+      "forall [i:a.s] (i in t || isKnown(i))", "($c || $c)"}},
+};
+
+constexpr llvm::StringLiteral ProtocolFrame = R"(range Id = 0..2
+set Kind = {ask, ack}
+def Next(i) = i >= 2 ? 0 : i+1
+struct Note { Id id; Kind kind; }
+shared Id g = 0;
+shared set<Id> t = {$k, $k}, u[2] = {$k};
+shared set<Note> net = {{$k, ask}, {$k, ack}};
+shared channel q[1..2] : Id buffer 2$T;
+shared channel r : Note buffer 2$T;
+shared channel meet : 0..1;
+shared mutex door;
+Id clip(0..3 n) { Id both[2] = 2; if (n < 2) both[n] = n; return both[n%2]; }
+bool isKnown(Id n) { return exists [m:net] (m.id == n && m.kind == ack); }
+set<Id> with(set<Id> old, int n) { old += n; return old; }
+void tell(Id n) { choose [k:t] if (k != n) g = k; }
+component A {
+$DId x = 1; $Dset<Id> s = {$k}; Note last = {0, ask};
+$B
+}$R
+component B {
+Id x = 0; set<Id> s = {0, 2}; Note last = {2, ack};
+operation Id swap(set<Id> given) { choose [k:s] { s = given; return k; } }
+$e
+$e
+}
+||S = (a:A || b:B)/{a.swap/b.swap}.
+invariant Inv0 = $c;
+assert Live = []<>[$c]
+check S satisfies Inv0;
+)";
+
+class ProtocolWriter {
+public:
+  explicit ProtocolWriter(uint64_t seed) : choices(seed) {}
+
+  std::string expand(llvm::StringRef text, int depth) {
+    llvm::SaveAndRestore outer(variables);
+    std::string result, declared;
+    for (size_t i = 0; i < text.size(); ++i) {
+      if (text[i] == '$') {
+        const std::vector<llvm::StringRef> &texts = ProtocolRules.at(text[++i]);
+        result += expand(depth > choices.between(1, 4) ? texts[choices.below(2)] : choices.pick(texts), depth + 1);
+      } else if (text[i] == '^') {
+        result += declared = text[++i] + std::to_string(++names);
+      } else if (text[i] == '@') {
+        const std::vector<std::string> &known = variables[text[++i]];
+        result += !known.empty() ? choices.pick(known) : text[i] == 'm' ? "last" : std::to_string(choices.below(3));
+      } else {
+        result += text[i];
+      }
+      if (text[i] == ']' && !declared.empty()) {
+        variables[declared.front()].push_back(declared);
+        declared.clear();
+      }
+    }
+    return result;
+  }
+
+private:
+  Choices choices;
+  std::map<char, std::vector<std::string>> variables;
+  unsigned names = 0;
+};
+
+} // namespace
+} // namespace tenon::test::source
+
+std::string tenon::test::randomProtocol(uint64_t seed) {
+  return source::ProtocolWriter(seed).expand(source::ProtocolFrame, 0);
+}
