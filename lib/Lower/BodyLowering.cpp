@@ -154,6 +154,8 @@ private:
     case Statement::Kind::Continue:
       return jump(at, continueTo);
     case Statement::Kind::Return:
+      if (returnsIntoExpression) // The step goes on with the expression, wherever that is.
+        graph.points[at].confinement = {0, ErrorPoint};
       return jump(at, returnTo);
     case Statement::Kind::Call:
       return lowerCall(statement, at);
@@ -176,7 +178,19 @@ private:
 
   Point lowerUnfair(const Statement &statement, Point at) {
     llvm::SaveAndRestore within(isUnfair, true);
-    return lowerBlock(statement, follow(at, Edge::Gate));
+    Point first = follow(at, Edge::Gate), after = lowerBlock(statement, first);
+    confineFrom(first);
+    useMark();
+    after = follow(after, Edge::Pass);
+    graph.points[after].endsUnfair = !within.get();
+    return after;
+  }
+
+  /// No step goes on beyond the points that have been made since `first`.
+  void confineFrom(Point first) {
+    for (ControlPoint &point : llvm::drop_begin(graph.points, first))
+      if (!point.confinement)
+        point.confinement = {first, static_cast<Point>(graph.points.size() - 1)};
   }
 
   /// What follows cannot be reached, but its locations are the program's all the same until it is cleaned.
@@ -287,6 +301,8 @@ private:
       isMarked = wasMarked;
       link(lower(branch, follow(at, Edge::Choice)), Edge::Pass, after);
     }
+    if (!statement.callee.empty())
+      confineFrom(after + 1);
     useMark();
     return after;
   }

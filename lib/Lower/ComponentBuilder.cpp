@@ -141,7 +141,8 @@ Program ComponentBuilder::build() {
   return std::move(program);
 }
 
-/// Operations are offered between any two steps and after the last. A crash can come wherever the component waits.
+/// Operations and restarts are offered between any two steps and after the last. A crash can come wherever the
+/// component waits.
 void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
   for (const DataAction &operation : component.operations) {
@@ -157,8 +158,8 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   for (Location at = 0; at < crashed; ++at) {
     ProgramLocation &location = program.locations[at];
     const ComponentState *state = graph.points[all[at].point].state;
-    bool isOver = component.operations.empty() && (location.end || (state && state->isStop));
-    if (location.end && !component.operations.empty())
+    bool isOver = component.operations.empty() && (location.end ? !component.restart : state && state->isStop);
+    if (location.end && !isOver)
       location = {"Idle", location.accepting, /*end=*/false, location.range, /*idle=*/true};
     for (ProgramTransition offer : offers) {
       offer.from = offer.to = at;

@@ -57,6 +57,9 @@ struct ControlEdge {
 struct ControlPoint {
   std::vector<ControlEdge> edges = {};
   std::string name = {}; ///< What a location is called whose first step comes by here.
+  /// The first and last point of the innermost `choose` or `unfair` around it. A step that leaves these ends.
+  std::optional<std::pair<Point, Point>> confinement = {};
+  bool endsUnfair = false; ///< It follows an `unfair` statement that stands in no other.
   llvm::SMRange range = {};
   bool isAccepting = false;
   const ComponentState *state = nullptr; ///< The state of the automaton form that it is.

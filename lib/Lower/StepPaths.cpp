@@ -55,7 +55,16 @@ bool StepFinder::addsMark(const ControlEdge &entry) const {
 }
 
 void StepFinder::walk(Point at, Progress progress) {
-  at = skip(at, passedTo, ControlEdge::Kind::Pass);
+  std::optional<std::pair<Point, Point>> bounds = graph.points[at].confinement;
+  auto isInside = [&](Point point) { return !bounds || (point >= bounds->first && point <= bounds->second); };
+  Point exit = std::exchange(at, skip(at, passedTo, ControlEdge::Kind::Pass));
+  if (progress.hasBegun && !isInside(at)) {
+    while (isInside(exit))
+      exit = graph.points[exit].edges.front().to;
+    bool isDue = graph.points[exit].endsUnfair && !progress.hasChosen && !progress.hasAccessed;
+    SaveAndRestore within(isUnfair, isUnfair && !isDue);
+    return add(at);
+  }
   // A round of a loop that has no step is a silent step, but it is no first step of a branch.
   if (onPath.contains(at)) {
     SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);

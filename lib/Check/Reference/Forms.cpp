@@ -59,6 +59,19 @@ std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected)
   return own.status == Status::Done && !own.hasFailed ? std::optional(std::move(own.result)) : std::nullopt;
 }
 
+/// Whether the variable of a `choose` is among its operands, at any depth.
+bool Machine::namesChosen(const ast::Expr &e) const {
+  const auto *name = dyn_cast<ast::NameExpr>(&e);
+  const auto *path = dyn_cast<ast::PathExpr>(&e);
+  const Variable *named = name ? find(name->name) : path ? find(path->root.name) : nullptr;
+  for (const Frame &frame : thread.frames)
+    if (const auto *chosen = named ? frame.asStatement<ast::ChooseStatement>() : nullptr)
+      for (const ast::IndexSpec &index : chosen->indices)
+        if (&*index.variable == named->name)
+          return true;
+  return any_of(operandsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand); });
+}
+
 /// Whether it is an expression of plain FSP, which has only numbers, constants, parameters and indices.
 bool Machine::isPlain(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {

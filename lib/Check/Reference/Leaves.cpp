@@ -40,7 +40,8 @@ public:
     Ways ways = machineAt(thread, scene).step();
     // "After its last statement [a provider] keeps taking calls, and counts as idle."
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
-    Prospect prospect{{}, ways.missing, isAtEnd && !isProvider, ways.isIdle || (isAtEnd && isProvider)};
+    bool staysOn = isProvider || canRestart();
+    Prospect prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
     prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
     if (ways.missing)
@@ -64,7 +65,7 @@ public:
            false,
            always({.state = store.numberOf(std::move(crashed)), .ran = {instance.component->crash}, .isCrash = true})});
     }
-    if (instance.component && instance.component->restarts && (isProvider || (!isAtEnd && !ways.hasStopped)))
+    if (canRestart() && (isProvider || !ways.hasStopped))
       prospect.offers.push_back(
           {.kind = Offer::Kind::Action, .label = "restart", .finish = [this, state, &scene](const Datum &) {
              return restarted(store[state], scene);
@@ -75,6 +76,9 @@ public:
   RestProfile profile(bool isSure, const Scene &scene) override;
 
 private:
+  /// "It can also restart after its last statement, where it counts as idle."
+  bool canRestart() const { return instance.component && instance.component->restarts; }
+
   bool canCrash() const {
     return instance.component && instance.component->crash.isValid() && !instance.component->restarts;
   }
@@ -212,10 +216,9 @@ RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
   for (size_t next = 0; next < reached.size();) {
     const Thread &thread = places[reached[next++]];
     Ways ways = blindAt(thread).step();
-    bool isProvider = !instance.operations.empty();
-    profile.hasEnd |=
-        (thread.frames.empty() && !isProvider) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
-    profile.hasIdle |= ways.isIdle || (thread.frames.empty() && isProvider);
+    bool staysOn = !instance.operations.empty() || canRestart();
+    profile.hasEnd |= (thread.frames.empty() && !staysOn) || (canCrash() && !thread.frames.empty() && !ways.hasStopped);
+    profile.hasIdle |= ways.isIdle || (thread.frames.empty() && staysOn);
     for (const Machine &waiting : ways.waiting) {
       Ways rest = waiting.resume({});
       if (const ChannelModel *channel = instance.file->channel(labelOf(waiting.communication));

@@ -284,6 +284,14 @@ void Machine::endStep() {
   useMarks();
 }
 
+/// Control leaves a `choose` or an `unfair` statement.
+void Machine::endOpenStep() {
+  if (!isOver)
+    endStep();
+  else if (!isWithinStep())
+    useMarks();
+}
+
 /// An `idle` is about the statement that comes next, with all that its expressions call.
 void Machine::useMarks() {
   for (Frame &frame : reverse(thread.frames)) {

@@ -151,6 +151,8 @@ private:
   void retest(Ways &ways) const;
   void when(Frame &frame, const ast::WhenStatement &statement);
   void idle(Frame &frame, const ast::IdleStatement &statement);
+  void endOpenStep();
+  bool namesChosen(const ast::Expr &e) const;
   void unfair(Frame &frame, const ast::UnfairStatement &statement);
   void assign(Frame &frame, const ast::SimpleStatement &simple);
   void send(Frame &frame, const ast::SimpleStatement &simple);

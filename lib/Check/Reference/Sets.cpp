@@ -127,8 +127,8 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
 /// phase counts the indices that have their values.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.phase == statement.indices.size()) {
-    if (frame.count == 1 && !isWithinStep())
-      useMarks();
+    if (frame.count == 1) // "No step goes on beyond the `choose`."
+      endOpenStep();
     return sequence(frame, statement.body);
   }
   if (!leadsToStep())

@@ -124,8 +124,15 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 /// while the condition is being evaluated.
 std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
-    if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition))
+    if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
+      // "The test of an `if` that names the variable [of a `choose`] is a step."
+      if (frame.asStatement<ast::IfStatement>() && namesChosen(condition)) {
+        if (!beginsStep())
+          return std::nullopt;
+        endStep();
+      }
       return isTrue(value->number);
+    }
     if (beginsStep())
       evaluate(condition);
     return std::nullopt;
@@ -252,6 +259,8 @@ void Machine::leave(Exit exit) {
   while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
     if (releasesFirst(exit))
       return;
+    if (isa_and_nonnull<ast::ChooseStatement, ast::UnfairStatement>(thread.frames.back().as<ast::Statement>()))
+      endOpenStep();
     pop();
   }
   if (exit == Exit::Break)
@@ -329,6 +338,12 @@ void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
   if (frame.count == 0 && !leadsToStep())
     return;
   isUnfair |= frame.count == 0;
+  // "The silent step is due if it merely gets to the end."
+  if (frame.count == 1 && !isOver && !hasChosen && !hasAccessed)
+    isUnfair =
+        any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
+  if (frame.count == 1) // "No step goes on beyond the statement."
+    endOpenStep();
   sequence(frame, statement.body);
 }
 

@@ -12,6 +12,8 @@ namespace tenon {
 static constexpr int64_t MaxChoices = 4096;
 /// and the quantifiers in all its branches this many.
 static constexpr size_t MaxChosenInstances = 262144;
+/// The sets that its branches use as a whole may have this many flags in all.
+static constexpr size_t MaxChosenFlags = 262144;
 
 std::optional<std::vector<IndexValue>> ComponentElaborator::choicesOf(const ast::IndexSpec &index,
                                                                       std::vector<StatementRef> &before) {
@@ -80,6 +82,11 @@ ComponentElaborator::Flow ComponentElaborator::chooseFrom(const ast::ChooseState
           .error(index.range,
                  "the quantifiers within this `choose` have more than " + Twine(MaxChosenInstances) + " values in all")
           .note("both are written out; use smaller types, or `x in s` instead of a quantifier over the set");
+    if (diagnostics.errorCount() == errors && typer.allFlags - flagsBeforeChoice > MaxChosenFlags)
+      diagnostics
+          .error(index.range, "the branches of this `choose` use a whole " + toString(typer.widestSet) +
+                                  " too often; the limit is " + Twine(MaxChosenFlags) + " values in all")
+          .note("use a smaller type, or `x in s`, `s += x;` and `s -= x;`, which touch one member");
     if (diagnostics.hasErrors())
       break;
   }
@@ -88,8 +95,11 @@ ComponentElaborator::Flow ComponentElaborator::chooseFrom(const ast::ChooseState
 
 ComponentElaborator::Flow ComponentElaborator::choose(const ast::ChooseStatement &statement) {
   extend(statement.range);
-  if (choices == 1)
+  if (choices == 1) {
     instancesBeforeChoice = typer.allInstances;
+    flagsBeforeChoice = typer.allFlags;
+    typer.widestSet = {};
+  }
   size_t mark = diagnostics.all().size(), callSites = component.calls.size();
   Flow flow = chooseFrom(statement, statement.indices);
   // The statement may rule out the values for which these would be said.
@@ -108,6 +118,22 @@ ComponentElaborator::Flow ComponentElaborator::choose(const ast::ChooseStatement
       append_range(same->channels, site.channels);
   }
   return flow;
+}
+
+bool ComponentElaborator::namesChosen(const ast::Expr &e) const {
+  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
+    return namesChosen(*quantifier->operand);
+  const auto *name = dyn_cast<ast::NameExpr>(&e);
+  const auto *path = dyn_cast<ast::PathExpr>(&e);
+  const Symbol *named = name ? findSymbol(name->name) : path ? findSymbol(path->root.name) : nullptr;
+  return (named && named->isChosen) ||
+         any_of(operandsOf(e), [&](const ast::Expr *operand) { return operand && namesChosen(*operand); });
+}
+
+StatementRef ComponentElaborator::decidedTest(SMRange range) {
+  DataAction action = makeAtomic(range, {});
+  action.chosen = chosenValues();
+  return makeAction(std::move(action));
 }
 
 StringRef ComponentElaborator::chosenValues() {

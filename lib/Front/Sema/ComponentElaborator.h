@@ -248,6 +248,10 @@ private:
   /// `before` gets what has to be done before the tests of membership. There are no values after an error.
   std::optional<std::vector<IndexValue>> choicesOf(const ast::IndexSpec &index, std::vector<StatementRef> &before);
   llvm::StringRef chosenValues();
+  /// Whether the variable of a `choose` is among its operands, at any depth.
+  bool namesChosen(const ast::Expr &e) const;
+  /// The step that tests a condition whose outcome the chosen values decide.
+  StatementRef decidedTest(llvm::SMRange range);
   Flow unfair(const ast::UnfairStatement &statement);
   /// Whether it is `s += x` or `s -= x`.
   bool changesMember(const ast::SimpleStatement &step);
@@ -391,7 +395,7 @@ private:
   bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.
   bool isDeclaring = true;    ///< So far, the component has only declared variables with constant values.
   size_t choices = 1;         ///< The product of the numbers of values of the `choose` statements at work.
-  size_t instancesBeforeChoice = 0;
+  size_t instancesBeforeChoice = 0, flagsBeforeChoice = 0;
   bool joinsAllShared = false;      ///< It is not known which shared variables some step uses together.
   std::vector<llvm::SMLoc> durable; ///< The names in their declarations.
   size_t blockDepth = 0;

@@ -27,6 +27,7 @@ static StatementRef assignAnyValue(const DataTarget &scalar) {
 
 void ComponentElaborator::addRestart() {
   constexpr int64_t MaxStarts = 256;
+  analyzer.model->hasIdle = true;
   std::vector<StatementRef> parts{makeAction(*component.crash)};
   DynamicAPInt starts(1);
   for (auto [number, variable] : enumerate(component.variables)) {

@@ -197,6 +197,11 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
         rest = branch.body;
         hasRest = true;
       }
+      if (!isAtomic && namesChosen(*statement.branches[i].condition)) {
+        rest.statement = makeStatement(Statement::Kind::Block, statement.range,
+                                       {decidedTest(statement.branches[i].head), rest.statement});
+        hasRest = true;
+      }
       continue;
     }
     std::shared_ptr<Statement> result = makeStatement(Statement::Kind::If, statement.branches[i].head);

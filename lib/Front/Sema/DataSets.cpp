@@ -8,9 +8,23 @@ using namespace llvm;
 
 namespace tenon {
 
+static uint32_t flagCountOf(const DataType &set) {
+  return set.named->types.front().size;
+}
+
+void DataTyper::countFlags(const DataType &type) const {
+  if (!type.isSet())
+    return;
+  allFlags += flagCountOf(type);
+  if (!widestSet.isSet() || flagCountOf(type) > flagCountOf(widestSet))
+    widestSet = type;
+}
+
 DataExprRef DataTyper::read(const DataTarget &place, uint32_t component) const {
-  if (!place.type.isSet() || !viewed || viewed->range.Start != place.range.Start)
+  if (!place.type.isSet() || !viewed || viewed->range.Start != place.range.Start) {
+    countFlags(place.type);
     return valueAt(place, component);
+  }
   return retyped(valueAt(elementOf(memberOf(place, 0), numberValue(0)), component), place.type);
 }
 
@@ -22,10 +36,6 @@ DataExprRef DataTyper::viewOfSet(const ast::Expr &e, StringRef user) {
   diagnostics.error(e.range, user + " needs a set, and this is of type " + toString(set->type))
       .note("a set is declared as in `set<0..3> s = {};`");
   return nullptr;
-}
-
-static uint32_t flagCountOf(const DataType &set) {
-  return set.named->types.front().size;
 }
 
 DataExprRef DataTyper::flagAt(const DataExprRef &set, const DataExprRef &position) {
@@ -65,6 +75,7 @@ std::optional<IndexDomain> DataTyper::membersOf(const ast::Expr &e) {
 }
 
 DataExprRef DataTyper::setLiteral(const ast::ListExpr &e, const DataType &type) {
+  countFlags(type);
   std::vector<DataExprRef> flags(flagCountOf(type), truthValue(false)), tests{truthValue(true)};
   for (const ast::Expr *item : e.items) {
     DataExprRef value = typeAs(*item, *type.named->setOf, "a member of this set");
@@ -84,6 +95,7 @@ DataExprRef DataTyper::sizeOfSet(const ast::UnaryExpr &e) {
   DataExprRef set = viewOfSet(*e.operand, "'#'");
   if (!set)
     return nullptr;
+  countFlags(set->type);
   std::vector<DataExprRef> ones;
   for (uint32_t flag = 0; flag < flagCountOf(set->type); ++flag)
     ones.push_back(ordinalOf(flagAt(set, numberValue(flag))));

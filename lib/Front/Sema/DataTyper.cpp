@@ -1,10 +1,12 @@
 //===- DataTyper.cpp - Expressions over data ------------------------------===//
 
 #include "DataTyper.h"
+#include "DataValues.h"
 
 #include "DataPlaces.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -474,6 +476,9 @@ bool DataTyper::lacksType(const ast::Expr &e) {
 std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, const ast::Expr &second,
                                                         const DataType *expected, DataExprRef *chooses) {
   auto typed = [&](const ast::Expr &e, const DataType *wanted) {
+    // An arm that a constant rules out cannot fail.
+    SaveAndRestore deferred(defersFailures,
+                            defersFailures || (chooses && *chooses && isSurely(&e != &first, *chooses)));
     return chooses ? names.onlyIf(*chooses, &e == &first, [&] { return type(e, wanted); }) : type(e, wanted);
   };
   bool isReversed = !expected && lacksType(first) && !lacksType(second);

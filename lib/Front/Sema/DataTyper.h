@@ -113,6 +113,10 @@ public:
 
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
   size_t allInstances = 0; ///< Of all quantifiers so far.
+  /// The flags of all sets that have been written out as a whole, and the largest of their types.
+  mutable size_t allFlags = 0;
+  mutable DataType widestSet;
+  void countFlags(const DataType &type) const;
   /// Calls `visit` with the variables bound to each combination of their values, until it returns false. Returns false
   /// after an error in the indices, or if the outermost quantifier has too many instances.
   bool forEachInstance(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices,

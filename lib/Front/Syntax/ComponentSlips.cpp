@@ -68,6 +68,23 @@ bool SyntaxErrorReporter::protocolWord() {
   else if (type(first) == T::Component && !isInStatement && text(at - 1) == "unfair" && type(at) == T::Lower)
     error(at - 1, "`unfair` begins a statement, and the automaton form has none")
         .note("write the component with statements");
+  else if (text(at) == "unfair" && type(at + 1) == T::Component)
+    error(at, "`unfair` begins a statement, and not a component").note("write `component C { unfair { … } }`");
+  else if (text(at) == "~" && text(at + 1) == ">")
+    error(at, "a formula has no operator `~>`").note("write `[](a -> <>b)`");
+  else if (text(at) == "def" && isUpper(at + 1) && type(at + 2) == T::Equal)
+    error(at + 2, "a `def` needs parentheses for its parameters")
+        .note("for a value that depends on variables, write a function: `int total() { return …; }`");
+  else if (type(first) == T::Shared && text(first + 1) == "durable" && at <= first + 2 &&
+           !is(first + 2, {T::Equal, T::Semicolon}))
+    error(first + 1, "a shared variable needs no `durable`, because a restart does not change it");
+  else if (isInStatement && text(at) == "set" && type(at - 1) == T::Colon)
+    error(at, "an index cannot range over a type of sets")
+        .note("wrap it in a record, as in `struct Quorum { set<Id> members; }`, and write `[q:Quorum]`");
+  else if (isInStatement && type(at) == T::Colon && text(at - 2) == "in" && type(at - 4) == T::LeftBrace)
+    error(at, "a set cannot be built from a condition").note("add its members in a loop within `atomic`");
+  else if (isInStatement && type(at) == T::Colon && text(at - 4) == "for")
+    error(at, "`for` cannot go through a set").note("write `for (0..N i = 0; i < N; i++) if (i in s) …`");
   else
     return false;
   return true;
