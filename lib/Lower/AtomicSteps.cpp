@@ -546,8 +546,8 @@ private:
       return;
     refuse(step.communication->range, Twine("a step that uses a shared variable cannot also ") +
                                           (step.action.isOperation() ? "call an operation" : "communicate"))
-        .note(sharedUses.lookup(*shared),
-              "it uses '" + variables[*shared].name + "' here, within the same `atomic` or `when`")
+        .note(sharedUses.lookup(*shared), "it uses '" + variables[*shared].name +
+                                              "' here, within the same `atomic` or `when`, or as the set of a `choose`")
         .note("make them two steps, and keep the value in a variable of the component between them");
     suggestSharing(*step.communication);
   }

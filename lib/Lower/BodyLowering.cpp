@@ -51,6 +51,7 @@ private:
   Point link(Point from, Edge kind, Point to) {
     graph.points[from].edges.push_back({kind, to});
     graph.points[from].edges.back().isUnfair = isUnfair;
+    graph.points[from].edges.back().isIdle = kind == Edge::Pass && (isMarked || isCovered);
     return to;
   }
 
@@ -180,8 +181,8 @@ private:
     llvm::SaveAndRestore within(isUnfair, true);
     Point first = follow(at, Edge::Gate), after = lowerBlock(statement, first);
     confineFrom(first);
-    useMark();
     after = follow(after, Edge::Pass);
+    useMark();
     graph.points[after].endsUnfair = !within.get();
     return after;
   }

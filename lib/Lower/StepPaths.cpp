@@ -59,8 +59,11 @@ void StepFinder::walk(Point at, Progress progress) {
   auto isInside = [&](Point point) { return !bounds || (point >= bounds->first && point <= bounds->second); };
   Point exit = std::exchange(at, skip(at, passedTo, ControlEdge::Kind::Pass));
   if (progress.hasBegun && !isInside(at)) {
-    while (isInside(exit))
-      exit = graph.points[exit].edges.front().to;
+    while (isInside(exit)) {
+      const ControlEdge &pass = graph.points[exit].edges.front();
+      exit = pass.to;
+      place.isIdle |= pass.isIdle && !isInside(exit);
+    }
     bool isDue = graph.points[exit].endsUnfair && !progress.hasChosen && !progress.hasAccessed;
     SaveAndRestore within(isUnfair, isUnfair && !isDue);
     return add(at);

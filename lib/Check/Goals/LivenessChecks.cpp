@@ -286,7 +286,9 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
       lowering.theDiagnostics()
           .error(leaf.component->unfair,
                  "'" + property + "' is checked under `fair on`, which would force this `unfair` statement to run")
-          .note("write `check " + question.system + " satisfies " + property + " fair weak;`");
+          .note((question.system == "DEFAULT" ? std::string("name the system, as in `||S = (…).`, and write `check S")
+                                              : "write `check " + question.system) +
+                " satisfies " + property + " fair weak;`");
       return true;
     }
   return false;

@@ -179,9 +179,10 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 /// "In `y = f(x);`, the `return` of `f` is a step that assigns to `y`." Outside of a function, it ends the component.
 void Machine::giveBack(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
+    leave(Exit::Return);
     if (!isWithinStep())
       useMarks();
-    return leave(Exit::Return);
+    return;
   }
   const Type &type = *resultOf(*activation()->as<ast::FunctionStatement>());
   if (frame.values.empty())

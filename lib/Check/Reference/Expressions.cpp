@@ -117,6 +117,8 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     return membership(frame, e);
   // A list or a label takes the type of the other side.
   bool compares = is_contained({Op::Equal, Op::NotEqual, Op::LessEqual, Op::BitOr, Op::BitAnd, Op::Subtract}, e.op);
+  if (frame.values.empty() && frame.expected && frame.expected->setOf)
+    return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
     return evaluate(*e.lhs, compares ? typeOf(*e.rhs) : nullptr);
   if (frame.values.size() == 2) {

@@ -286,7 +286,7 @@ void Machine::endStep() {
 
 /// Control leaves a `choose` or an `unfair` statement.
 void Machine::endOpenStep() {
-  if (!isOver)
+  if (!isOver && beginsStep())
     endStep();
   else if (!isWithinStep())
     useMarks();

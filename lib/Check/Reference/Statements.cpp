@@ -244,9 +244,9 @@ void Machine::jump(const ast::JumpStatement &statement) {
       found->accepts = true;
     return pop();
   }
+  leave(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
   if (!isWithinStep())
     useMarks();
-  leave(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
 }
 
 /// Takes a jump without a value to its loop or function, or to the next lock that it has to release.

@@ -464,7 +464,19 @@ private:
   /// Several values have commas between them. Brackets around them are for the eye.
   Expected<std::vector<DataValue>> parseInputs(const SystemStep &step, StringRef text) const {
     SmallVector<StringRef, 4> parts{text};
-    if (transitionAt(system, step.movers.front()).action.message) {
+    const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+    if (action.message && action.kind == ActionKind::Read && action.message->parameters.size() == 1 &&
+        action.message->parameters.front().isSet()) {
+      const NamedType &set = *action.message->parameters.front().named;
+      Expected<DataValue> flags = parseValue(sortOf(set.types.front()), text, &set);
+      if (!flags)
+        return flags.takeError();
+      std::vector<DataValue> values;
+      for (auto [input, flag] : zip(step.inputs, flags->elements))
+        values.push_back({input.name->sort(), {flag}});
+      return values;
+    }
+    if (action.message) {
       parts.clear();
       SplitString(text, parts, " \t,{}()");
     }

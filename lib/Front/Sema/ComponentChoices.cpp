@@ -184,7 +184,13 @@ StatementRef ComponentElaborator::changeMember(const ast::SimpleStatement &step,
         .note("for several, write `s = s | {a, b};` or `s = s - {a, b};`");
     return nullptr;
   }
-  DataExprRef value = typer.typeAs(*step.value, type, "a member of " + nameOfPlace(set));
+  DataExprRef value = typer.type(*step.value, &type);
+  if (value && value->type == set.type) {
+    diagnostics.error(step.value->range, "`+=` and `-=` take one member, and this is a whole set")
+        .note("write `s = s | t;` or `s = s - t;`");
+    return nullptr;
+  }
+  value = typer.convert(value, type, "a member of " + nameOfPlace(set));
   if (!value)
     return nullptr;
   bool adds = step.op == ast::BinaryOperator::Add;

@@ -55,6 +55,9 @@ const ast::FunctionStatement *ComponentElaborator::findFunction(const ast::Label
   }
   if (name.kind != ast::LabelPart::Kind::Name)
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
+  else if (name.name == "min" || name.name == "max")
+    diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name + "'")
+        .note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
   else
     diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name +
                                       "', and nobody offers such an operation" +

@@ -58,6 +58,12 @@ DataExprRef DataTyper::positionOf(const DataExprRef &member, const DataType &set
   return position;
 }
 
+static bool isSameView(const DataExpr &a, const DataExpr &b) {
+  auto isFixed = [](const DataExpr &set) { return set.op == DataOp::Element && set.operands.front()->isConstant(); };
+  return isFixed(a) && isFixed(b) && a.type == b.type && a.variable == b.variable &&
+         a.operands.front()->constant == b.operands.front()->constant;
+}
+
 std::optional<IndexDomain> DataTyper::membersOf(const ast::Expr &e) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e); name && name->name == "bool") {
     diagnostics.error(e.range, "an index cannot range over `bool`")
@@ -67,7 +73,11 @@ std::optional<IndexDomain> DataTyper::membersOf(const ast::Expr &e) {
   DataExprRef set = viewOfSet(e, "an index without a range");
   if (!set)
     return std::nullopt;
-  IndexDomain domain;
+  auto &[last, domain] = lastMembers[&e];
+  if (last && isSameView(*last, *set))
+    return domain;
+  last = set;
+  domain = {};
   const NamedType &type = *set->type.named;
   for (uint32_t flag = 0; flag < flagCountOf(set->type); ++flag)
     domain.listed.push_back({constantFrom(*type.setOf, memberAt(type, flag)), {}, flagAt(set, numberValue(flag))});

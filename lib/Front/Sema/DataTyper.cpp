@@ -523,7 +523,7 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
       return junction(e);
     if (e.op == ast::BinaryOperator::In)
       return membership(e);
-    auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, nullptr);
+    auto [lhs, rhs] = typeBoth(*e.lhs, *e.rhs, expected && expected->isSet() ? expected : nullptr);
     DataExprRef value = lhs && rhs ? binary(e.op, e.opRange, lhs, rhs) : nullptr;
     if (value && (value->op == DataOp::Divide || value->op == DataOp::Remainder))
       names.computed(value);

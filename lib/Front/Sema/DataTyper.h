@@ -9,6 +9,8 @@
 #include "tenon/Front/Sema/ComponentModel.h"
 #include <optional>
 
+#include "llvm/ADT/DenseMap.h"
+
 namespace tenon {
 
 class DataTyper;
@@ -116,6 +118,8 @@ public:
   /// The flags of all sets that have been written out as a whole, and the largest of their types.
   mutable size_t allFlags = 0;
   mutable DataType widestSet;
+  /// The set that an index has last ranged over, with its members. An index is typed for each value of those around it.
+  llvm::DenseMap<const ast::Expr *, std::pair<DataExprRef, IndexDomain>> lastMembers;
   void countFlags(const DataType &type) const;
   /// Calls `visit` with the variables bound to each combination of their values, until it returns false. Returns false
   /// after an error in the indices, or if the outermost quantifier has too many instances.

@@ -72,12 +72,9 @@ bool SyntaxErrorReporter::protocolWord() {
     error(at, "`unfair` begins a statement, and not a component").note("write `component C { unfair { … } }`");
   else if (text(at) == "~" && text(at + 1) == ">")
     error(at, "a formula has no operator `~>`").note("write `[](a -> <>b)`");
-  else if (text(at) == "def" && isUpper(at + 1) && type(at + 2) == T::Equal)
-    error(at + 2, "a `def` needs parentheses for its parameters")
-        .note("for a value that depends on variables, write a function: `int total() { return …; }`");
-  else if (type(first) == T::Shared && text(first + 1) == "durable" && at <= first + 2 &&
-           !is(first + 2, {T::Equal, T::Semicolon}))
-    error(first + 1, "a shared variable needs no `durable`, because a restart does not change it");
+  else if (at == first && llvm::is_contained({"count", "sum", "min", "max"}, text(at - 1)) &&
+           type(at) == T::LeftBracket)
+    error(at, "a `def` or a constant cannot have an aggregate").note("write a function: `int total() { return …; }`");
   else if (isInStatement && text(at) == "set" && type(at - 1) == T::Colon)
     error(at, "an index cannot range over a type of sets")
         .note("wrap it in a record, as in `struct Quorum { set<Id> members; }`, and write `[q:Quorum]`");

@@ -9,6 +9,10 @@
 namespace tenon {
 
 bool SyntaxErrorReporter::conditionSlips() {
+  if (text(first) == "shared" && text(first + 1) == "durable" && !is(first + 2, {T::Equal, T::Semicolon})) {
+    error(first + 1, "a shared variable needs no `durable`, because a restart does not change it");
+    return true;
+  }
   return unmarkedDefinition() || conditionOperator() || conditionEnd() || goalWords() || targetSlips();
 }
 

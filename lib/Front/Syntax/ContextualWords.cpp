@@ -345,7 +345,7 @@ private:
       return around == Content::Values;
     if (is(i - 1, {T::LeftBracket, T::AmpAmp, T::BarBar}))
       return is(closing(i), {T::EqualEqual, T::NotEqual}) || text(closing(i)) == "in";
-    if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual}))
+    if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
       return around != Content::Actions;
     if (type(i - 1) == T::Colon)
       return type(i - 3) != T::LeftBracket;

@@ -68,6 +68,9 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
     error(i, message + ": Tenon does not have MTSA's " + purpose);
   } else if (text(i) == "controller" || text(i) == "heuristic") {
     error(i, quoted(i) + " stands right before a composite: `" + text(i) + " ||C = (PLANT)~{GOAL}.`");
+  } else if (text(i) == "def" && type(i + 2) == T::Equal) {
+    error(i + 2, "a `def` needs parentheses for its parameters")
+        .note("for a value that depends on variables, write a function: `int total() { return …; }`");
   } else if (!meant.empty()) {
     error(i, message + meant);
   } else {

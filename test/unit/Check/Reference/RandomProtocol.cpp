@@ -34,7 +34,8 @@ const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
     // Simple statements, those within one step, and any statements.
     {'e',
      {"x = @i;", "g = @i;", "x = $v;", "$S += $v;", "$S += $n;", "$S -= $n;", "$S = $s;", "$S = $l;", "$S |= $l;",
-      "net += $m;", "net -= $m;", "q[$j]!$v;", "q[$j]!$v;", "q[$j]?x;", "q[1]?g;", "q[$j].clear;", "r!$m;", "r?last;"}},
+      "$S = {0, 1, 2} - $l;", "net += $m;", "net -= $m;", "q[$j]!$v;", "q[$j]!$v;", "q[$j]?x;", "q[1]?g;",
+      "q[$j].clear;", "r!$m;", "r?last;"}},
     {'j', {"1", "1", "2", "1+($v)%2", "1", "$v"}},
     {'a', {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);"}},
     {'t',

@@ -41,6 +41,8 @@ void compareRuns(std::string (*write)(uint64_t), uint64_t wanted) {
     std::string source = write(seed);
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
+    if (!comparison && isLongRun())
+      llvm::errs() << "seed " << seed << " is refused:\n" << text.diagnostics();
     ++(!comparison ? refused : comparison->isComplete ? complete : partial);
     EXPECT_EQ(comparison ? comparison->difference : "", "") << "seed " << seed << ":\n" << source;
     ASSERT_LT(partial + refused, wanted) << "most models are to be compared in full";
