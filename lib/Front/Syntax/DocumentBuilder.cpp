@@ -1651,7 +1651,7 @@ void DocumentBuilder::statement(const Statement &statement) {
     word("idle");
     return this->statement(*cast<IdleStatement>(statement).marked);
   case Statement::Kind::Empty:
-    return out.terminator(";");
+    return out.text(";"); // It may have a line of its own, so comments stay in front of it.
   }
 }
 
