@@ -58,6 +58,8 @@ public:
   /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
   /// its result is of no use then.
   llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
+  /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
+  llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
 private:
   /// A constant, range, set or record. It is visible to definitions of a higher order only.

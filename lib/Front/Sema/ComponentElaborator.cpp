@@ -33,7 +33,8 @@ void ComponentElaborator::run() {
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
       function->isOperation ? offer(*function) : checkFunction(*function);
   for (const ast::FunctionStatement *function : borrowed.takeVector())
-    checkFunction(*function);
+    if (analyzer.checkedFunctions.insert({&definition, function}).second)
+      checkFunction(*function);
   if (definition.crash.isValid()) {
     extend(definition.crash);
     component.crash.emplace().range = definition.crash;
