@@ -36,6 +36,7 @@ private:
   Error repeat();
   bool failsAgain(const Test &test);
   void shorten();
+  void isolate();
 
   Follower &follower;
   Subject &subject;
@@ -45,7 +46,7 @@ private:
   std::mt19937_64 random;
   DriveResult result;
   std::optional<Trial> failure;
-  bool isSound = false; ///< The program has passed its last test, so that a reset is enough.
+  bool isSound = false; ///< The program still replies, so that a reset is enough.
 };
 
 } // namespace
@@ -145,42 +146,53 @@ Error Campaign::repeat() {
 bool Campaign::failsAgain(const Test &test) {
   if (!isSound && errorToBool(adapter.restart()))
     return false;
-  bool isFresh = !isSound;
   Trial trial = begin();
   trial.sendAll(test);
-  isSound = trial.passes();
+  isSound = trial.passes() || trial.answer == DriveResult::Answer::Differs;
   if (trial.answer != failure->answer)
     return false;
-  if (!isFresh) // What is saved has to fail in a new process.
-    return failsAgain(test);
   failure = std::move(trial);
   return true;
 }
 
 /// Leaves out ever smaller pieces. Each hang takes a whole time limit, so only a few are waited for.
 void Campaign::shorten() {
-  constexpr unsigned MaxHangs = 3, MaxTries = 2000;
-  size_t length = failure->sent.size();
-  if (!failsAgain(Test(failure->sent))) {
-    result.notes.emplace_back(
-        "the test did not fail again in a new process: it depends on timing, or the reset leaves something behind");
-    return;
-  }
-  unsigned hangs = 0, tries = 0;
+  constexpr unsigned MaxHangs = 3;
+  constexpr uint64_t FewCalls = 10'000;
+  unsigned hangs = 0;
+  uint64_t calls = 0, mostCalls = std::max(options.calls, FewCalls);
   for (size_t before = SIZE_MAX; std::exchange(before, failure->sent.size()) != failure->sent.size();)
     for (size_t piece = bit_floor(before); piece > 0; piece /= 2)
-      for (size_t first = 0; first + piece < failure->sent.size() && hangs < MaxHangs && tries < MaxTries; ++tries) {
+      for (size_t first = 0; first + piece < failure->sent.size() && hangs < MaxHangs && calls < mostCalls;) {
         if (subject.lowering.theBudget().exceeded() != Budget::Limit::None)
           return;
         Test test = ArrayRef(failure->sent).take_front(first);
         append_range(test, drop_begin(failure->sent, first + piece));
+        calls += test.size();
         if (failsAgain(test))
           hangs += failure->answer == DriveResult::Answer::Hangs;
         else
           first += std::max<size_t>(piece / 2, 1);
       }
-  if (failure->sent.size() < length)
-    result.notes.push_back("the test was shortened from " + countOf(length, "call"));
+}
+
+/// What is saved has to fail in a new process.
+void Campaign::isolate() {
+  auto failsAlone = [&] {
+    isSound = false;
+    return failsAgain(Test(failure->sent));
+  };
+  if (!failsAlone()) {
+    result.notes.emplace_back(
+        "the test did not fail again in a new process: it depends on timing, or the reset leaves something behind");
+    return;
+  }
+  Trial whole = *failure;
+  shorten();
+  if (failure->sent.size() < whole.sent.size() && (failure->answer == DriveResult::Answer::Hangs || failsAlone()))
+    result.notes.push_back("the test was shortened from " + countOf(whole.sent.size(), "call"));
+  else
+    failure = std::move(whole);
 }
 
 Expected<DriveResult> Campaign::run() {
@@ -196,7 +208,7 @@ Expected<DriveResult> Campaign::run() {
     while (!failure && result.calls < options.calls && result.tests <= 2 * result.calls)
       testRandomly();
     if (failure && !failure->sent.empty() && failure->answer != DriveResult::Answer::Unknown)
-      shorten();
+      isolate();
   } else if (Error error = repeat()) {
     return error;
   }

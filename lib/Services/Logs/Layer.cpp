@@ -70,12 +70,14 @@ void KeyMaker::make(const Row &row, StateKey &key) {
 }
 
 Node::Node(const Row &row) : width(row.size()) {
-  SmallString<4096> bytes;
-  bytes.resize_for_overwrite(row.size() * NumberBytes);
-  char *end = bytes.data();
-  for (int64_t number : row)
-    end = packNumber(number, end);
-  packed.assign(bytes.data(), end);
+  constexpr size_t Portion = 512;
+  char bytes[Portion * NumberBytes];
+  for (size_t first = 0; first < row.size(); first += Portion) {
+    char *end = bytes;
+    for (int64_t number : ValueRow(row).drop_front(first).take_front(Portion))
+      end = packNumber(number, end);
+    packed.append(bytes, end);
+  }
 }
 
 /// A long run would overflow the stack if each node released the one before it.

@@ -90,7 +90,14 @@ public:
     return *state.edges;
   }
 
+  bool isUnseen(const Line &line) const {
+    return line.action == "tau" || any_of(unlogged, [&](const std::string &name) {
+             return StringRef("." + line.action + ".").contains("." + name + ".");
+           });
+  }
+
   const ProgramSystem &system;
+  std::vector<std::string> unlogged;
   std::deque<State> states;
   size_t initials = 0;
   bool isTooLarge = false;
@@ -174,7 +181,7 @@ struct RandomLog {
           (!lines[last].state || graph.states[state].own.values[lines[last].state->first] == lines[last].state->second))
         return visit(state, done | 1U << last, -1);
       for (const auto &[line, next] : graph.edgesOf(state)) {
-        if (line.action == "tau")
+        if (graph.isUnseen(line))
           visit(next, done, last);
         for (int i = 0; last < 0 && i < std::ssize(lines); ++i)
           if (lines[i].action == line.action && isReady(i, done) &&
@@ -213,7 +220,7 @@ RandomLog randomLog(NaiveGraph &graph, Order order, std::mt19937 &random) {
        steps < 60 && log.lines.size() < 8 && !graph.edgesOf(state).empty(); ++steps) {
     auto [line, next] = graph.edgesOf(state)[random() % graph.edgesOf(state).size()];
     state = next;
-    if (line.action != "tau") {
+    if (!graph.isUnseen(line)) {
       for (std::string &value : line.values)
         value = random() % 4 == 0 ? "null" : value;
       for (auto [own, other] : zip(clocks[line.node], clocks[random() % 3]))
@@ -270,9 +277,11 @@ bool compareOn(const std::string &text, std::mt19937 random, std::map<Said, size
     RandomLog log = randomLog(graph, order, random), other = randomLog(graph, order, random);
     if (log.lines.empty() || other.lines.empty())
       continue;
+    if (!follower && random() % 3 == 0)
+      graph.unlogged = {other.lines.front().action};
     if (!follower)
       follower = cantFail(logs::Follower::create(
-          loaded.lowering(), {"S", {}, {}, {}, /*certify=*/order == Order::Lines && random() % 2 == 0}));
+          loaded.lowering(), {"S", graph.unlogged, {}, {}, /*certify=*/order == Order::Lines && random() % 2 == 0}));
     compare(log, /*isRun=*/true, graph, *follower, tally);
     Line &changed = log.lines[random() % log.lines.size()], &donor = other.lines[random() % other.lines.size()];
     changed = {donor.action, donor.values, donor.state, changed.node, changed.clock};
