@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 uint64_t LogSearch::explainedIn(const Row &state) const {
-  return std::accumulate(state.begin() + steps.comparing + 1, state.end(), uint64_t(0));
+  return std::accumulate(state.begin() + steps.comparing + 1, state.end(), int64_t(0));
 }
 
 /// Copies the last steps to a state, so that they stay when the past is forgotten.

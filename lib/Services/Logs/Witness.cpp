@@ -81,7 +81,12 @@ Run shownRunTo(const Node &end, Subject &subject) {
   if (subject.network && start == initialPlace(subject.programs)) {
     run = runInNetwork(found.steps, subject);
   } else {
+    std::vector<Term> values;
+    for (const DataValue &value : found.replay.initial.values)
+      values.push_back(constantOf(*subject.programs.terms, value));
     auto exchangeStart = [&] {
+      for (auto [variable, value] : zip(subject.programs.variables, values))
+        std::swap(variable.initial, value);
       for (auto [program, location] : zip(subject.programs.components, start))
         std::swap(program.initial, location);
     };

@@ -7,6 +7,7 @@ const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progre
 /** A question to which `holds` is the good answer. */
 function questionOf(result) {
   const { kind, system, property } = result;
+  if (result.method === "follow") return `Is ${property} a run of ${system}?`;
   const titles = {
     deadlock: `Is ${system} free of deadlock${result.without ? ` without ${result.without.join(", ")}` : ""}?`,
     safety: property && property !== system ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
@@ -92,6 +93,7 @@ class Page {
   }
 
   remarksOf(result) {
+    if (result.method === "follow" && result.trace) return null; // The run tells the reason.
     const remarks = [];
     if (result.reason) remarks.push(sentence(result.reason));
     if (result.expect) remarks.push(`The goal expects that it ${result.expect === "holds" ? "holds" : `is ${result.expect}`}.`);
