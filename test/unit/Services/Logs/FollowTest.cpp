@@ -245,6 +245,7 @@ void compare(const RandomLog &log, bool isRun, NaiveGraph &graph, logs::Follower
   std::vector<std::string> texts = log.texts(graph.system);
   SCOPED_TRACE(join(texts, "--\n"));
   std::vector<logs::LogSource> sources;
+  sources.reserve(texts.size());
   for (const std::string &text : texts)
     sources.push_back({"log", text});
   auto [answer, explained] = log.searchIn(graph);
