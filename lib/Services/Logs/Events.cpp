@@ -27,6 +27,7 @@ Error EventParser::configure(const FollowOptions &options) {
     if (name == std::end(Names) || !field.contains('='))
       return problem("--field takes NAME=PATH, where NAME is one of " + join(ArrayRef(Names), ", "));
     paths[name - Names] = partsOf(field.split('=').second);
+    isAwaited[name - Names] = !paths[name - Names].empty();
   }
   transform(options.ignored, std::back_inserter(ignored), partsOf);
   for (const std::string &name : options.unlogged)
@@ -43,8 +44,14 @@ Error EventParser::unknownAction(StringRef name, StringRef advice) const {
   return problem("the model has no visible action '" + name + "'" + (meant.empty() ? advice : StringRef(meant)));
 }
 
-const json::Value *EventParser::member(const json::Value &line, Field field) const {
+const json::Value *EventParser::member(const json::Value &line, Field field) {
   const json::Value *value = paths[field].empty() ? nullptr : &line;
+  // Some loggers write a path as one name with dots.
+  if (const json::Object *object = paths[field].size() > 1 ? line.getAsObject() : nullptr)
+    if (const json::Value *flat = object->get(join(paths[field], "."))) {
+      isAwaited[field] = false;
+      return flat->getAsNull() ? nullptr : flat;
+    }
   for (const std::string &name : paths[field]) {
     size_t index = 0;
     if (const json::Array *array = value->getAsArray(); array && to_integer(name, index, 10) && index < array->size())
@@ -54,7 +61,16 @@ const json::Value *EventParser::member(const json::Value &line, Field field) con
     if (!value || value->getAsNull())
       return nullptr;
   }
+  isAwaited[field] = false;
   return value;
+}
+
+std::vector<std::string> EventParser::missedPaths() const {
+  std::vector<std::string> missed;
+  for (auto [path, isMissed] : zip(paths, isAwaited))
+    if (isMissed)
+      missed.push_back(join(path, "."));
+  return missed;
 }
 
 /// `who` is the whole prefix, or else its end, or else a component that takes part.

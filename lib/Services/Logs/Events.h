@@ -53,12 +53,14 @@ public:
   llvm::Error configure(const FollowOptions &options);
   /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind.
   llvm::Error parse(const llvm::json::Value &line, Event &event);
+  /// The paths of `--field` at which no line has had a value so far.
+  std::vector<std::string> missedPaths() const;
 
 private:
   enum Field { Who, Name, Values, Result, State, Clock, FieldCount };
 
   /// It is null if the member is missing or null.
-  const llvm::json::Value *member(const llvm::json::Value &line, Field field) const;
+  const llvm::json::Value *member(const llvm::json::Value &line, Field field);
   llvm::Error resolve(EventKind &kind) const;
   void complete(EventKind &kind) const;
   llvm::Error unknownAction(llvm::StringRef name, llvm::StringRef advice) const;
@@ -67,6 +69,7 @@ private:
   const Rules &rules;
   StateReader states;
   std::array<NameParts, FieldCount> paths;
+  std::array<bool, FieldCount> isAwaited{};
   std::vector<NameParts> ignored;
   llvm::StringMap<EventKind> kinds;
   llvm::StringMap<size_t> nodes;

@@ -95,6 +95,19 @@ static void conclude(Subject &subject, LogSearch &search, ArrayRef<LogSource> so
     result.reason = std::string(doubt) + "; among the runs that were tried, " + result.reason;
 }
 
+/// A log may be accepted only because something was not looked at.
+static void noteUnchecked(const Subject &subject, const EventOrder &order, LogResult &result) {
+  if (order.count == 0)
+    result.notes.emplace_back("the log has no events, so nothing was checked");
+  for (const std::string &path : subject.parser.missedPaths())
+    result.notes.push_back("no line has the member '" + path + "', which --field names");
+  auto watched = map_range(subject.watchers, std::mem_fn(&Watcher::name));
+  for (const Goal *goal : subject.lowering.theModel().goalsAbout(subject.options.system))
+    if (goal->kind == Goal::Kind::Satisfies && !is_contained(watched, goal->property.text))
+      result.notes.push_back(goal->property.text.str() +
+                             " was not watched; only invariants, properties and safety formulas over actions are");
+}
+
 LogResult Follower::follow(ArrayRef<LogSource> sources) {
   Stopwatch watch;
   const FollowOptions &options = parts->options;
@@ -117,8 +130,7 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
   result.states = search.states;
   conclude(*parts, search, sources, result);
   if (result.answer == LogResult::Answer::Run) {
-    if (order.count == 0)
-      result.notes.emplace_back("the log has no events, so nothing was checked");
+    noteUnchecked(*parts, order, result);
     if (options.certify)
       certifyRunTo(*search.end, order, *parts, result);
     if (options.coverage)

@@ -67,7 +67,7 @@ ConcreteState Stepper::concrete(const Row &row) const {
   for (const ProgramVariable &variable : rules.system.variables)
     for (Rational &element : state.values.emplace_back(leastValue(variable)).elements)
       if (int64_t value = *number++; value != Open)
-        element.numerator = value;
+        element.numerator = DynamicAPInt(value);
   return state;
 }
 
@@ -216,7 +216,7 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
     for (size_t i = 0; i < step.inputs.size(); ++i) {
       int64_t value = step.firstInput + i < wanted.size() ? wanted[step.firstInput + i] : Open;
       inputs[i].sort = step.inputs[i].name->sort();
-      inputs[i].elements.front().numerator = value;
+      inputs[i].elements.front().numerator = DynamicAPInt(value);
       if (value == Open)
         open.push_back(static_cast<int64_t>(i));
       else
