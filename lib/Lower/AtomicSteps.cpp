@@ -112,6 +112,12 @@ private:
   Term valueOf(const DataExpr &expression, Way &way) {
     DefinedTerm lowered = expressions.lower(expression);
     DenseMap<Term, Term> done;
+    for (Cause cause : expressions.namedFailures(expression)) {
+      cause.condition =
+          terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
+      cause.range = running;
+      addCauses(way, cause);
+    }
     check(way, substituted(simplified(lowered.defined), way, done));
     return substituted(simplified(lowered.value), way, done);
   }

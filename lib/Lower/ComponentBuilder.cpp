@@ -22,6 +22,8 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     variable.range = declared.range;
     if (declared.declared && declared.declared->named && declared.declared->named->isQueue)
       variable.queues = std::make_shared<const DataType>(*declared.declared);
+    if (!declared.written.root.empty())
+      variable.written = std::make_shared<const WrittenVariable>(declared.written);
     variable.isScratch = declared.isScratch;
     variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)

@@ -19,6 +19,20 @@ ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
   return variable;
 }
 
+/// An operator's range goes from its first operand to its last, and theirs leave out the parentheses around them.
+static std::string withBalancedParentheses(const std::string &text) {
+  size_t open = 0, unopened = 0;
+  for (llvm::StringRef rest = text; !rest.empty();
+       rest = rest.starts_with("/*") ? rest.drop_front(2).split("*/").second : rest.drop_front())
+    if (rest.front() == '(')
+      ++open;
+    else if (rest.front() == ')' && open > 0)
+      --open;
+    else if (rest.front() == ')')
+      ++unopened;
+  return std::string(unopened, '(') + text + std::string(open, ')');
+}
+
 std::string tenon::sourceText(llvm::SMRange range) {
   if (!range.isValid())
     return {};
@@ -27,7 +41,7 @@ std::string tenon::sourceText(llvm::SMRange range) {
   llvm::SmallVector<llvm::StringRef, 8> words;
   for (llvm::StringRef line : llvm::split(text, '\n'))
     llvm::SplitString(line.split("//").first, words);
-  return llvm::join(words, " ");
+  return withBalancedParentheses(llvm::join(words, " "));
 }
 
 DefinedTerm DataTerms::lower(const DataExpr &expression) {
@@ -54,6 +68,22 @@ DefinedTerm DataTerms::lower(const DataExpr &expression) {
   }
   done[&expression] = result;
   return result;
+}
+
+std::vector<FailureCauses::Cause> DataTerms::namedFailures(const DataExpr &expression) {
+  std::vector<FailureCauses::Cause> causes;
+  Term defined = lower(expression).defined;
+  if (defined == terms.boolean(true))
+    return causes;
+  for (llvm::StringRef failure : failures) {
+    DataTerms lenient(terms, variables, idOf);
+    lenient.ignoredFailure = failure;
+    if (Term otherwise = lenient.lower(expression).defined; otherwise != defined) {
+      causes.emplace_back().condition = terms.andOf({otherwise, terms.notOf(defined)});
+      causes.back().detail = failure;
+    }
+  }
+  return causes;
 }
 
 Term DataTerms::isInside(Term index, const Sort &array) {
@@ -91,7 +121,11 @@ DefinedTerm DataTerms::lowerOperator(const DataExpr &expression) {
     values.push_back(lowered.value);
     conditions.push_back(lowered.defined);
   }
-  if (expression.op == DataOp::Divide || expression.op == DataOp::Remainder)
+  bool isNamed = !expression.failure.empty();
+  if (isNamed && !llvm::is_contained(failures, expression.failure))
+    failures.push_back(expression.failure);
+  if (isNamed ? expression.failure != ignoredFailure
+              : expression.op == DataOp::Divide || expression.op == DataOp::Remainder)
     conditions.push_back(terms.notEqual(values[1], terms.number(values[1]->sort(), {})));
   return {apply(expression, values), terms.andOf(conditions)};
 }

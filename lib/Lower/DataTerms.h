@@ -29,6 +29,8 @@ public:
       : terms(context), variables(variableTable), idOf(std::move(variableId)) {}
 
   DefinedTerm lower(const DataExpr &expression);
+  /// For each DataExpr::failure that an expression may meet, the condition under which it meets only that one.
+  std::vector<FailureCauses::Cause> namedFailures(const DataExpr &expression);
   /// That an index is inside of an array.
   Term isInside(Term index, const Sort &array);
 
@@ -42,12 +44,14 @@ private:
   llvm::ArrayRef<ProgramVariable> variables;
   std::function<VariableId(const VariableRef &)> idOf;
   llvm::DenseMap<const DataExpr *, DefinedTerm> done;
+  std::vector<llvm::StringRef> failures; ///< Those that have been lowered so far.
+  llvm::StringRef ignoredFailure;
 };
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
 std::function<VariableId(const VariableRef &)> variablesOfLeaves(const SystemModel &system);
 
-/// What the source says at a place, on one line.
+/// What the source says at a place, on one line. An expression gets back the parentheses at its ends.
 std::string sourceText(llvm::SMRange range);
 
 } // namespace tenon

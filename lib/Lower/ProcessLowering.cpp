@@ -28,8 +28,10 @@ LoweredLts ProcessLowering::run() {
 }
 
 bool ProcessLowering::expand() {
-  return layOut() && all_of(blocks, [&](const Block &block) { return emitBlock(block); }) && emitPending() &&
-         resolveAliases();
+  if (!layOut() || !all_of(blocks, [&](const Block &block) { return emitBlock(block); }) || !emitPending())
+    return false;
+  dropUnreachedUndefined();
+  return resolveAliases();
 }
 
 bool ProcessLowering::withinBudget() {
@@ -224,7 +226,7 @@ bool ProcessLowering::emitBlock(const Block &block) {
   Environment env = parameters;
   StateId state = block.base;
   return evaluator.forEachIndex(block.local->indices, env, [&](ArrayRef<Value>) {
-    StateId current = state++;
+    StateId current = emitting = state++;
     if (keepsPlaces)
       firstWithin.push_back(states);
     if (block.local->idle)
@@ -275,6 +277,7 @@ bool ProcessLowering::emitAlternative(StateId from, const AlternativeModel &alte
                                       Environment &env) {
   if (keepsPlaces)
     firstAction.try_emplace(from, alternative.actions[position]->range);
+  emitting = from;
   bool last = position + 1 == alternative.actions.size();
   return evaluator.expand(*alternative.actions[position], env, [&](LabelId label) {
     if (keepsPlaces)
@@ -352,21 +355,8 @@ std::optional<StateId> ProcessLowering::localTarget(const BodyModel &reference, 
   }
   StateId state = findState(reference.group, indices);
   if (state == ErrorState)
-    noteUndefined(reference, indices);
+    undefined.push_back({emitting, &reference, std::move(indices)});
   return state;
-}
-
-void ProcessLowering::noteUndefined(const BodyModel &reference, ArrayRef<Value> indices) {
-  if (undefinedCount++ > 0)
-    return;
-  undefinedReference = &reference;
-  SmallString<64> text(process.locals[process.groups[reference.group].front()].name.text);
-  for (const Value &index : indices) {
-    text.push_back('[');
-    appendValue(index, labels, text);
-    text.push_back(']');
-  }
-  undefinedExample = text.str().str();
 }
 
 std::optional<StateId> ProcessLowering::insert(const CallModel &call, const Environment &env, StateId continuation) {
@@ -477,14 +467,44 @@ static std::string wrongIndexCount(const ProcessModel &process, const BodyModel 
   return "'" + name + "' needs " + (count == 1 ? one : std::to_string(count) + " indices") + " here, `" + example + "`";
 }
 
+/// A wrong number of indices is a slip wherever it stands. A wrong value matters only if the process can get there.
+void ProcessLowering::dropUnreachedUndefined() {
+  if (undefined.empty())
+    return;
+  std::vector<std::pair<StateId, StateId>> links(alias.begin(), alias.end());
+  for (const Edge &edge : edges)
+    links.emplace_back(edge.from, edge.to);
+  llvm::sort(links);
+  std::vector<bool> isReached(states);
+  for (SmallVector<StateId> open{0}; !open.empty();) {
+    StateId state = open.pop_back_val();
+    if (state == ErrorState || isReached[state])
+      continue;
+    isReached[state] = true;
+    for (auto link = lower_bound(links, std::pair(state, StateId(0))); link != links.end() && link->first == state;
+         ++link)
+      open.push_back(link->second);
+  }
+  erase_if(undefined, [&](const Undefined &one) {
+    return !isReached[one.from] && wrongIndexCount(process, *one.reference).empty();
+  });
+}
+
 void ProcessLowering::warnOfUndefined() {
+  const BodyModel *undefinedReference = undefined.empty() ? nullptr : undefined.front().reference;
   if (!undefinedReference || !lowering.isFirstWarningAt(undefinedReference->range))
     return;
+  SmallString<64> example(process.locals[process.groups[undefinedReference->group].front()].name.text);
+  for (const Value &index : undefined.front().indices) {
+    example.push_back('[');
+    appendValue(index, labels, example);
+    example.push_back(']');
+  }
   std::string where = process.parameters.empty() ? "" : "in " + instance() + ", ";
   std::string message = wrongIndexCount(process, *undefinedReference);
   if (message.empty())
-    message = where + "'" + undefinedExample + "' is not defined and is taken as ERROR" +
-              (undefinedCount > 1 ? " (as are others in '" + process.name.text.str() + "')" : "");
+    message = where + "'" + example.str().str() + "' is not defined and is taken as ERROR" +
+              (undefined.size() > 1 ? " (as are others in '" + process.name.text.str() + "')" : "");
   else
     message += "; as it stands, it is taken as ERROR";
   Diagnostic &warning = diagnostics.warning(Warning::UndefinedProcess, undefinedReference->range, message);

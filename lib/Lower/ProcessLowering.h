@@ -64,7 +64,7 @@ private:
   std::optional<StateId> localTarget(const BodyModel &reference, const Environment &env);
   std::optional<StateId> insert(const CallModel &call, const Environment &env, StateId continuation);
   StateId findState(uint32_t group, llvm::ArrayRef<Value> indices) const;
-  void noteUndefined(const BodyModel &reference, llvm::ArrayRef<Value> indices);
+  void dropUnreachedUndefined();
   std::string instance() const;
   void warnOfUndefined();
   bool resolveAliases();
@@ -108,9 +108,14 @@ private:
   llvm::DenseMap<StateId, llvm::SMRange> firstAction;               ///< Likewise, for each state with transitions.
   llvm::DenseMap<StateId, std::vector<WrittenState::Offer>> offers; ///< Likewise, with the labels as they are written.
 
-  const BodyModel *undefinedReference = nullptr; ///< The first reference to a state that does not exist.
-  std::string undefinedExample;
-  uint64_t undefinedCount = 0;
+  /// A reference to a state that does not exist.
+  struct Undefined {
+    StateId from;
+    const BodyModel *reference;
+    llvm::SmallVector<Value, 2> indices;
+  };
+  std::vector<Undefined> undefined;
+  StateId emitting = 0; ///< The state whose transitions are being made.
 };
 
 } // namespace tenon

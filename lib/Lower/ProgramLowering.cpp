@@ -3,6 +3,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "ComponentBuilder.h"
+#include "ConditionReasons.h"
 #include "DataTerms.h"
 
 #include "tenon/Core/Program/Clean.h"
@@ -336,6 +337,9 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
   if (isTarget(property) || isInvariant(property, model)) {
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
     suitToMonitor(lowered);
+    if (const ObserverModel *observer = model.findObserver(property);
+        observer && model.findSystem(system.name) == &system)
+      lowered.monitor->explain = std::bind_front(reasonOfCondition, observer, &system);
   }
   return IsLowered;
 }

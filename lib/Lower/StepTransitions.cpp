@@ -29,6 +29,13 @@ static std::string assignmentText(const DataAction &action) {
   return target + " := " + rest.trim(" ;").str();
 }
 
+/// An operand of a comparison keeps its parentheses if it binds less tightly.
+static std::string comparedText(const DataExpr &operand) {
+  bool isLoose = (operand.op >= DataOp::Or && operand.op <= DataOp::GreaterEqual) ||
+                 (operand.op == DataOp::Conditional && operand.operand(0).range.isValid());
+  return isLoose ? "(" + sourceText(operand.range) + ")" : sourceText(operand.range);
+}
+
 /// The negation of a condition in the source's words.
 static std::string negatedText(const DataExpr &condition) {
   StringRef negated = condition.op == DataOp::Less           ? " >= "
@@ -45,7 +52,7 @@ static std::string negatedText(const DataExpr &condition) {
            operand->range.End.getPointer() <= condition.range.End.getPointer();
   });
   if (!negated.empty() && isSpelledOut)
-    return textOf(condition.operand(0)) + negated.str() + textOf(condition.operand(1));
+    return comparedText(condition.operand(0)) + negated.str() + comparedText(condition.operand(1));
   if (condition.op == DataOp::Not && isSpelledOut)
     return textOf(condition.operand(0));
   bool isAtom = condition.op == DataOp::Variable || condition.op == DataOp::Element;
@@ -244,8 +251,12 @@ std::vector<ProgramTransition> StepTransitions::of(const StepPath &path) {
   if (!isPlain(edge))
     return ofCompound(path);
   std::vector<ProgramTransition> all = ofPlain(edge);
-  for (ProgramTransition &transition : all)
+  for (ProgramTransition &transition : all) {
     transition.to = edge.to;
+    for (const DataExprRef &used : {edge.test ? edge.test->condition : edge.action->value, edge.action->target.index})
+      if (used)
+        append_range(transition.action.causes.all, expressions.namedFailures(*used));
+  }
   return all;
 }
 

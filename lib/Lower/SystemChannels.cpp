@@ -351,6 +351,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     const SystemLeaf &leaf = system.leaves[number];
     Program &program = result.components[number];
     program.name = leaf.name;
+    program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
     processes.push_back(leaf.component ? nullptr : lowering.process(leaf));
     if (!namedValues.empty())
       splitEvents(number, program);

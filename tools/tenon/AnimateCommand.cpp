@@ -44,6 +44,10 @@ static std::string describeWithMovers(const Animation::Move &move) {
   return describe(move) + " by " + llvm::join(move.movers, ", ");
 }
 
+std::string shownNames(const Animation &animation, llvm::ArrayRef<std::string> movers) {
+  return llvm::join(llvm::map_range(movers, [&](const std::string &name) { return animation.shown(name); }), ", ");
+}
+
 /// Reads commands line by line, and answers.
 class Console {
 public:
@@ -181,7 +185,7 @@ void Console::showMoves() {
   for (size_t number : offered(moves)) {
     const Animation::Move &move = moves[number];
     os << right_justify(std::to_string(number + 1), 5) << "  " << left_justify(describe(move), width) << "  "
-       << join(move.movers, ", ") << (move.takesValue ? "  takes a value" : "")
+       << shownNames(*animation, move.movers) << (move.takesValue ? "  takes a value" : "")
        << (move.leadsToError ? "  leads to ERROR" : "") << '\n';
   }
   size_t done = animation->trace().size();
@@ -212,7 +216,7 @@ void Console::showStep(size_t number) {
   locate(step, lowering);
   if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
     step.movers.push_back(watcher);
-  os << number + 1 << ": " << describe(step) << "  " << join(step.movers, ", ");
+  os << number + 1 << ": " << describe(step) << "  " << shownNames(*animation, step.movers);
   for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
     os << (part.empty() ? "" : "  ") << part;
   os << '\n';
@@ -225,6 +229,7 @@ void Console::showBreach(Animation::Breach breach, StringRef before, StringRef a
   os << "  " << before << breach.property << after;
   if (breach.condition) {
     locate(breach.condition->source, lowering);
+    locate(breach.condition->partSource, lowering);
     os << ": " << breach.condition->describe();
   }
   os << '\n';
@@ -232,7 +237,7 @@ void Console::showBreach(Animation::Breach breach, StringRef before, StringRef a
 
 void Console::showState() {
   for (const auto &[component, state] : animation->statesWithParts())
-    os << "  " << component << ": " << state << '\n';
+    os << "  " << animation->shown(component) << ": " << state << '\n';
   for (const std::string &value : describeValues(animation->values(), /*withInner=*/true))
     os << "  " << value << '\n';
 }

@@ -139,10 +139,7 @@ static Answer describe(const FailuresComparison &comparison, StringRef relation,
                     (refused->empty() ? " can be stable" : " can refuse {" + join(*refused, ", ") + "}") +
                     (comparison.trace.empty() ? " at the start" : " after this trace") +
                     (refused->empty() ? "; the other always has a silent step" : "");
-  Run counterexample;
-  for (const std::string &action : comparison.trace)
-    counterexample.trace.emplace_back().action = action;
-  result.counterexample = std::move(counterexample);
+  result.counterexample = runOfWord(comparison.trace);
   return result;
 }
 

@@ -126,7 +126,7 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
     writeAut(lts, os, style);
     return Error::success();
   case EmitFormat::Dot:
-    writeDot(lts, os, style);
+    writeDot(lts, os, style, states);
     return Error::success();
   case EmitFormat::Hoa:
     return writeHoa(lts, os, style);
@@ -205,7 +205,7 @@ ExitCode runLts(Session &session) {
     if (!minimal)
       return session.fail(minimal.takeError(), ExitCode::Undecided);
     lts = std::make_shared<const Lts>(std::move(*minimal));
-  } else if (format == EmitFormat::Svg) {
+  } else if (format == EmitFormat::Svg || format == EmitFormat::Dot) {
     states = namesOfStates(*lts, lowering);
   }
   Error problem = session.outcome().write([&](raw_ostream &os) -> Error {

@@ -247,6 +247,9 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       result.reason = limitReason(task, finding);
     } else {
       result.verdict = Verdict::Holds;
+      // Where nothing can fail, a search ends at the first deadlock.
+      result.hasForeignCounts =
+          search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
       result.components = finding.components;
       result.assumptions = finding.assumptions;
       if (options.certify)
@@ -262,6 +265,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   credit(result, finding);
   result.work = whole.work;
+  result.hasForeignCounts |= whole.hasForeignCounts;
   result.isAboutPrograms = task.programs && !(finding.network && finding.engine == named);
   if (task.programs && finding.engine != named && result.engine.empty())
     result.engine = finding.engine->title();
@@ -272,7 +276,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   if (property.empty())
     result.property = task.network && !culprit.empty() ? lowering.unitOf(*task.network, culprit) : culprit.str();
   else if (!culprit.empty() && culprit != property)
-    result.reason = "the system itself reaches ERROR, in " + culprit.str();
+    result.reason = "the system itself reaches ERROR, in " + result.counterexample->shown(culprit.str());
   return result;
 }
 

@@ -43,6 +43,10 @@ struct SystemProofs {
 
 } // namespace
 
+static bool addsStates(const Monitor &monitor) {
+  return monitor.program.locations.size() > 1;
+}
+
 static bool asksAboutProperty(const Question &question) {
   return question.aim == Goal::Kind::Satisfies && !question.property.empty();
 }
@@ -135,7 +139,9 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
       proofs.hasTriedAll ? std::nullopt : decideWithLater(task, watching, proofs.hasTriedAll);
   if (!finding)
     finding = decide(task);
-  proofs.keep(*finding, isDeadlock, watching);
+  Finding kept = *finding;
+  kept.hasForeignCounts |= system.monitor && addsStates(*system.monitor);
+  proofs.keep(std::move(kept), isDeadlock, watching);
   return std::move(*finding);
 }
 
@@ -173,6 +179,7 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<st
   if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds)
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
                                                                                         : std::nullopt;
+  finding.hasForeignCounts = any_of(ArrayRef(monitors).take_front(names.size()), addsStates);
   watching = std::move(names);
   return finding;
 }

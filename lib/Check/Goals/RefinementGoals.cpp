@@ -10,6 +10,7 @@
 #include "tenon/Check/Certify/CertifyRefinement.h"
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
@@ -24,12 +25,29 @@ static Answer refinementAnswer(const ComparisonResult &comparison, const Questio
   result.verdict = comparison.equivalent ? Verdict::Holds : Verdict::Violated;
   if (comparison.equivalent)
     return result;
-  Run counterexample;
-  for (const std::string &action : comparison.trace)
-    counterexample.trace.emplace_back().action = action;
-  result.counterexample = std::move(counterexample);
+  result.counterexample = runOfWord(comparison.trace);
+  if (comparison.endsInError)
+    result.counterexample->ending = Run::Ending::Error;
   result.reason = question.property + " does not have this trace of " + question.system;
   return result;
+}
+
+static std::vector<std::string> wordOf(const Run &run) {
+  std::vector<std::string> word;
+  append_range(word, map_range(run.trace, std::mem_fn(&Run::Step::action)));
+  return word;
+}
+
+/// Replaces a mere word by a run of the system that does it, if there is one.
+static void replaceWord(Run &word, std::optional<Run> run) {
+  if (!run)
+    return;
+  run->word = wordOf(word);
+  // The last action is at fault, so it is beside the point that the system cannot go on.
+  run->leaves.clear();
+  if (run->ending != Run::Ending::Error)
+    run->ending = Run::Ending::Open;
+  word = std::move(*run);
 }
 
 /// The property that allows just the traces of a specification. It is null if that takes more than the `most` work, or
@@ -114,7 +132,13 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   network->components.insert(network->components.begin(),
                              {question.property, network->seenPartOf(*network->overRules(property))});
   Finding finding = decide({.aim = SafetyAim(), .network = &*network, .jobs = options.jobs}, nullptr);
-  return refinementAnswer(finding, question, lowering);
+  Answer result = refinementAnswer(finding, question, lowering);
+  if (const auto *search = std::get_if<SafetySearch>(&finding.found); search && search->error) {
+    Run watched = runOf(*network, search->error->trace.steps);
+    network->components.erase(network->components.begin());
+    replaceWord(*result.counterexample, unwatchedRun(watched, std::move(*network)));
+  }
+  return result;
 }
 
 std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
@@ -172,6 +196,8 @@ void Checker::checkRefines(const Question &question) {
     if (Error error = compare(left, right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
+  if (std::optional<Run> &run = result->counterexample; run && !run->network && !run->programs)
+    replaceWord(*run, runDoing(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare);
   add(question, std::move(*result));
 }

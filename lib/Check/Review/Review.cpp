@@ -302,14 +302,14 @@ void Review::annotate(Answer &result, Subject &subject) {
   for (Run *run : runs)
     for (const Run::Leaf &leaf : run->leaves)
       if (auto known = subject.shortNames.find(leaf.name); known != subject.shortNames.end() && result.engine.empty())
-        run->shortNames[leaf.name] = known->second;
+        run->shortNames.emplace(leaf.name, known->second);
   for (Run *run : runs)
     for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle)) {
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
       step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?(")));
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
-          run->shortNames[mover] = known->second;
+          run->shortNames.emplace(mover, known->second);
     }
 }
 

@@ -41,7 +41,7 @@ void Review::warnOfStuckThreads(const SystemModel &data, const LiveSystem &syste
   locate({&run}, lowering);
   std::vector<std::string> names;
   for (unsigned thread : search.stuck.set_bits())
-    names.push_back(threads.names[thread]);
+    names.push_back(run.shown(threads.names[thread]));
   auto own =
       find_if(run.leaves, [](const Run::Leaf &leaf) { return leaf.source.line != 0 && !leaf.source.isIncluded; });
   Diagnostic &warning = lowering.theDiagnostics().warning(

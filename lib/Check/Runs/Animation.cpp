@@ -54,6 +54,7 @@ public:
   const std::vector<Breach> &breaches() const override { return broken; }
   const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
   const std::vector<Choice> &choices() const override { return taken; }
+  std::string shown(const std::string &name) const override { return recorder.run().shown(name); }
   Run run() const override { return recorder.endedBy(ending()); }
 
   std::string outcome() const override {

@@ -2,6 +2,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -12,6 +13,8 @@ using namespace llvm;
 namespace tenon {
 
 using Standing = Run::Leaf::Standing;
+
+static constexpr StringLiteral OwnCondition = "its condition";
 
 static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
   llvm::sort(offers, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
@@ -38,11 +41,66 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
   return leaves;
 }
 
+std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state) {
+  std::vector<std::pair<Term, bool>> unmet;
+  for (SmallVector<std::pair<Term, bool>> open{{guard, true}}; guard && !open.empty();) {
+    auto [term, wanted] = open.pop_back_val();
+    if (term->op() == TermOp::Not)
+      open.emplace_back(term->operand(0), !wanted);
+    else if (term->op() == (wanted ? TermOp::And : TermOp::Or))
+      for (Term operand : reverse(term->operands()))
+        open.emplace_back(operand, wanted);
+    else if (holdsIn(state, term) != wanted)
+      unmet.emplace_back(term, wanted);
+  }
+  return unmet;
+}
+
+/// What a part of a guard needs of the queue of a shared channel. It is empty if the part is about something else.
+static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
+  for (auto [id, element] : decisiveReadsOf(part, state.values)) {
+    const ProgramVariable &lengths = system.variables[id];
+    if (!lengths.queues)
+      continue;
+    std::string name = StringRef(valuationOf(system, id, state.values[id]).shownName(element)).rsplit('.').first.str();
+    Rational &tried = state.values[id].elements[element];
+    Rational length = std::exchange(tried, {});
+    if (holdsIn(state, part) == wanted)
+      return length == *lengths.high ? "room in " + name + ", which is full" : "more room in " + name;
+    tried = *lengths.high;
+    if (holdsIn(state, part) == wanted)
+      return length == Rational() ? "a message in " + name + ", which is empty" : "more messages in " + name;
+    tried = length;
+  }
+  return {};
+}
+
+/// What the provider of shared variables holds a step back for.
+static std::string obstacleInShared(const ProgramAction &action, const ProgramSystem &system,
+                                    const ConcreteState &state) {
+  for (const ProgramVariable &variable : system.variables) {
+    if (!variable.queues)
+      continue;
+    for (const ProgramTransition &half : system.components[variable.component].transitions) {
+      if (half.action.label != action.label)
+        continue;
+      Term guard =
+          action.isAccess() ? withInputs(*system.terms, half.action.guardAfter, action.sent) : half.action.guard;
+      for (auto [part, wanted] : unmetPartsOf(guard, state))
+        if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
+          return lack;
+    }
+  }
+  return OwnCondition.str();
+}
+
 /// What keeps a transition of a program from happening.
 static std::string obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                               const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
-  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau || action.isAccess())
-    return "its condition";
+  if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
+    return OwnCondition.str();
+  if (action.isAccess())
+    return obstacleInShared(action, system, state);
   std::vector<std::string> late, ready;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
     const Program &other = system.components[i];
@@ -55,13 +113,14 @@ static std::string obstacleTo(const ProgramAction &action, uint32_t own, const P
     bool isReady = any_of(other.from(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
     if (other.isShared && !isReady)
-      return "its condition";
+      return obstacleInShared(action, system, state);
     if (other.isShared)
       continue;
     if (other.isBuffer && action.communicates() && !isReady)
       return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
                                               : "a message in " + other.name + ", which is empty";
-    (isReady ? ready : late).push_back(nameOf(i));
+    (isReady ? ready : late)
+        .push_back(other.shownName.empty() || nameOf(i) != other.name ? nameOf(i) : other.shownName);
   }
   // Where all are ready, one of them refuses the values.
   return !late.empty() ? join(late, ", ") : !ready.empty() ? join(ready, ", ") : "a partner, but it has none";
@@ -99,7 +158,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
       // Of the ways through one statement, the one whose condition holds tells most.
-      if (!isNew && !holdsIn(state, t.action.guard))
+      if (!isNew && (!holdsIn(state, t.action.guard) || (t.action.isAccess() && same->obstacle != OwnCondition)))
         continue;
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
@@ -115,7 +174,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
         leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
       leaf.standing = Standing::Waits;
       leaf.statement = quote;
-      leaf.obstacle = "its condition";
+      leaf.obstacle = OwnCondition;
       leaf.source.range = location.range;
     }
     bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary || program.isShared);
@@ -155,7 +214,7 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
   const ProgramAction &action = transition.action;
   auto at = [&](std::optional<Kind> kind, SMRange range, std::string detail = {}) {
     range = range.isValid() ? range : transition.range;
-    if (kind == Kind::Undefined)
+    if (kind == Kind::Undefined && detail.empty())
       detail = "a divisor is 0, or an index is out of bounds";
     return Run::Failure{kind, quoteOf(range), std::move(detail), {range}};
   };
@@ -164,7 +223,8 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
   for (const FailureCauses::Cause &cause : action.causes.all)
     if (isKnown(cause.condition) && holdsIn(state, cause.condition, received))
       return at(cause.kind, cause.range,
-                cause.value ? describeExcess(valueIn(state, received, cause.value), cause.low, cause.high) : "");
+                cause.value ? describeExcess(valueIn(state, received, cause.value), cause.low, cause.high)
+                            : cause.detail.str());
   if (!holdsIn(state, action.defined))
     return at(action.isCompound ? std::nullopt : std::optional(Kind::Undefined), {});
   for (const ProgramAction::Store &store : action.stores)

@@ -48,7 +48,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
   }
   if (first.action.isAccess()) {
     exchange.kind = changesPartner ? Exchange::Kind::Write : Exchange::Kind::Read;
-    exchange.text = describeStep(system, step);
+    exchange.text = writtenStep(system, step);
     exchange.result = sharedReadsOf(system, step, before);
     exchange.isHidden = false;
     return;
@@ -86,7 +86,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   if (action.communicates()) {
     describeCommunication(system, step, before, message, exchange);
   } else if (action.label == LabelTable::Tau) {
-    exchange.text = describeStep(system, step);
+    exchange.text = writtenStep(system, step);
   } else {
     exchange.kind = Exchange::Kind::Action;
     exchange.text = nameOfRule(system.labels->text(action.label));

@@ -5,6 +5,7 @@
 #include "QueueTexts.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -87,6 +88,9 @@ Recorder::Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<Da
 void Recorder::begin(std::vector<DataValue> initialValues) {
   now = {initialPlace(*recorded.programs), std::move(initialValues)};
   recorded.initialValues = values();
+  for (auto [number, program] : enumerate(recorded.programs->components))
+    if (!program.shownName.empty() && nameOf(number) == program.name)
+      recorded.shortNames[program.name] = program.shownName;
   last.reset();
 }
 
@@ -94,8 +98,7 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   ArrayRef<ProgramVariable> variables = recorded.programs->variables;
   const ProgramVariable &variable = variables[id];
   const Program &owner = programAt(*recorded.programs, variable.component);
-  Valuation result{variable.name, state.values[id], variable.enumeration, owner.isLibrary};
-  result.isScratch = variable.isScratch;
+  Valuation result = tenon::valuationOf(*recorded.programs, id, state.values[id]);
   if (!owner.isBuffer)
     return result;
   result.isInner = variable.name == owner.name + ".twice"; // The step says that it has duplicated its message.
@@ -122,6 +125,24 @@ std::string Recorder::nameOf(uint32_t program) const {
   return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
 }
 
+std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
+  const ProgramTransition &transition = transitionAt(system, step.movers.front());
+  const ProgramAction &action = transition.action;
+  if (action.kind != ActionKind::Assign || action.isCompound || !transition.text.empty())
+    return describeStep(system, step);
+  bool isFlattened = false;
+  std::string text = describeAction(action, {}, *system.labels, [&](VariableId id) {
+    Valuation named = valuationOf(system, id, {});
+    if (!named.written)
+      return named.variable;
+    ArrayRef<WrittenVariable::Step> steps = named.written->steps;
+    isFlattened |= (named.enumeration && named.enumeration->setOf) ||
+                   (!steps.empty() && any_of(steps.drop_back(), std::mem_fn(&WrittenVariable::Step::size)));
+    return named.shownName().substr(named.owner.size());
+  });
+  return isFlattened && transition.range.isValid() ? quoteOf(transition.range) : text;
+}
+
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
   constexpr size_t FewReads = 4;
   // The remark on the step of a lock says more than the value of its mutex.
@@ -146,7 +167,8 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
         DataValue index = valueIn(state, {}, part->operand(1));
         if (index.scalar().numerator < 0 || index.scalar().numerator >= static_cast<int64_t>(variable.sort.length))
           continue;
-        name += "[" + printValue(index) + "]";
+        name = valuationOf(system, whole->variable(), {variable.sort, {}})
+                   .shownName(static_cast<size_t>(static_cast<int64_t>(index.scalar().numerator)));
       }
       reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.enumeration.get()));
     }
@@ -162,6 +184,8 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
     std::string reads = sharedReadsOf(system, step, now);
     described.text = describeStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
+  } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
+    described.text = std::move(text);
   }
   if (transitionAt(system, step.movers.front()).action.isAccess())
     described.hiddenAction.clear();
@@ -181,7 +205,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
         set.insert(store.variable);
   }
   for (VariableId id : set)
-    described.values.push_back(valuationOf(id, after));
+    described.values.emplace_back(valuationOf(id, after)).compareWith(now.values[id]);
   describeQueues(described.values, system.variables, after.values, now.values);
   for (auto [program, location] : enumerate(after.place))
     if (location != now.place[program])
@@ -361,6 +385,18 @@ static std::optional<uint32_t> userOfFailedProvider(const ProgramSystem &system,
   return std::nullopt;
 }
 
+std::vector<std::string> Recorder::failingParts() const {
+  std::vector<std::string> names;
+  for (size_t i = 0; i < states.size(); ++i)
+    if (const Component &component = recorded.network->components[i];
+        states[i] == ErrorState && !providesShared(component) && (!component.origin || component.origin->leaf))
+      names.push_back(component.name);
+  for (size_t i = 0; !recorded.network && i < now.place.size(); ++i)
+    if (const Program &program = programAt(*recorded.programs, i); now.place[i] == ErrorLocation && !program.isShared)
+      names.push_back(program.name);
+  return names;
+}
+
 Run Recorder::endedBy(Run::Ending ending) && {
   std::vector<Run::Step> steps = std::exchange(recorded.trace, {});
   Run run = endedBy(ending);
@@ -371,9 +407,11 @@ Run Recorder::endedBy(Run::Ending ending) && {
 Run Recorder::endedBy(Run::Ending ending) const & {
   Run run = recorded;
   run.ending = ending;
-  if (ending == Run::Ending::Deadlock)
+  if (ending == Run::Ending::Deadlock) {
+    run.stateOfLeaves = now;
     run.leaves = run.programs ? leavesAt(*run.programs, now, [&](uint32_t program) { return nameOf(program); })
                               : leavesAt(*run.network, states);
+  }
   if (ending != Run::Ending::Error)
     return run;
   run.failure = failure();
@@ -384,6 +422,9 @@ Run Recorder::endedBy(Run::Ending ending) const & {
     run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
   else
     run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or the monitor.
+  for (std::string &name : failingParts())
+    if (name != run.culprit && !is_contained(run.otherCulprits, name))
+      run.otherCulprits.push_back(std::move(name));
   return run;
 }
 
@@ -406,6 +447,7 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string>
   for (const Step &step : lasso.prefix.steps)
     recorder.add(step);
   run.leaves.clear();
+  run.stateOfLeaves = recorder.state();
   for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
     bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
     // The END of a component that has crashed stands at `or crash`, which is no way out.

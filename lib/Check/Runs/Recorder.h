@@ -21,8 +21,13 @@ std::optional<ConcreteState> successorOf(const ConcreteState &state, const Syste
 ConcreteState leastInitialState(const ProgramSystem &system);
 /// The names of those who take part in a step from this place.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
+/// As describeStep(), but an assignment that has no text of its own gets the names and indices of the source.
+std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
 /// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);
+
+/// The parts of a guard without inputs that all have to become true, each with the value that its term needs.
+std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state);
 
 /// Takes steps and writes down what they do. Searches and people make their runs with it, so both read alike.
 class Recorder {
@@ -62,6 +67,7 @@ private:
   bool standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const;
   std::string nameOf(uint32_t program) const;
   std::optional<Run::Failure> failure() const;
+  std::vector<std::string> failingParts() const;
 
   Run recorded;
   Configuration states;

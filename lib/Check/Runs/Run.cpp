@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Runs/Run.h"
 
+#include "Waits.h"
+
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelSets.h"
 #include "tenon/Support/PlacedDiagnostic.h"
@@ -15,17 +17,11 @@ using namespace llvm;
 
 namespace tenon {
 
-std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
-  std::vector<std::string> parts;
-  for (Valuation value : values) {
-    if (value.queues)
-      append_range(parts, *value.queues);
-    if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))
-      continue;
-    value.value.elements.resize(value.filled.value_or(value.value.elements.size()));
-    parts.push_back(value.variable + " = " + value.text());
-  }
-  return parts;
+Run runOfWord(ArrayRef<std::string> word) {
+  Run run;
+  for (const std::string &action : word)
+    run.trace.emplace_back().action = action;
+  return run;
 }
 
 std::string SourcePlace::text() const {
@@ -91,12 +87,60 @@ static std::string describeLeaf(const Run::Leaf &leaf) {
 }
 
 std::string Run::Condition::describe() const {
-  std::string with = join(describeValues(values, /*withInner=*/true), ", ");
-  return "`" + text + "`" + atPlace(source) +
-         (outcome == Outcome::Holds   ? " is true"
-          : outcome == Outcome::Fails ? " is false"
-                                      : " divides by 0 or has an index out of bounds") +
-         (with.empty() ? "" : ", with " + with);
+  std::string value = outcome == Outcome::Holds   ? " is true"
+                      : outcome == Outcome::Fails ? " is false"
+                      : failure.empty()           ? " divides by 0 or has an index out of bounds"
+                                                  : " is undefined";
+  std::string sentence = part.empty() || isPartOpposite
+                             ? "`" + text + "`" + atPlace(source) + value
+                             : "`" + part + "`" + atPlace(partSource.line == 0 ? source : partSource) + value;
+  if (isPartOpposite)
+    sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
+  return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
+         (reads.empty() ? "" : ", with " + join(reads, ", "));
+}
+
+/// What follows describeLeaf(), as in `, held by b since step 2`.
+static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
+  std::string text;
+  for (const Run::Wait &wait : run.waits) {
+    if (wait.thread != leaf.name || (leaf.standing == Run::Leaf::Standing::Waits && wait.statement.isValid() &&
+                                     wait.statement != leaf.source.range.Start))
+      continue;
+    const std::string &resource = run.shown(wait.resource);
+    text += text.empty() && (leaf.obstacle == resource || leaf.obstacle == wait.resource)
+                ? ", held"
+                : "; " + resource + " is held";
+    ListSeparator separator(" and");
+    for (const Run::Wait::Holder &holder : wait.holders) {
+      auto number = count_if(ArrayRef(run.trace).take_front(holder.step + 1),
+                             [](const Run::Step &step) { return step.text != InitialChoiceText; });
+      text += StringRef(separator).str() + " by " + run.shown(holder.name) +
+              (holder.name == leaf.name ? " itself" : "") + " since step " + std::to_string(number);
+    }
+  }
+  return text;
+}
+
+static std::string describeWaitCycle(const Run &run, size_t most) {
+  std::vector<std::string> names;
+  for (size_t wait : run.waitCycle)
+    names.push_back(run.shown(run.waits[wait].thread));
+  if (names.size() - 1 > most) {
+    names[most] = "(" + std::to_string(names.size() - most) + " more)";
+    names.resize(most + 1);
+  }
+  return "a cycle, in which each waits for the next: " + join(names, " -> ") + " -> " + names.front();
+}
+
+/// Whether the lines of those who wait for a leaf say all about it. In a cycle, a lock only waits for its release.
+static bool isOnlyHeld(const Run &run, const Run::Leaf &leaf) {
+  if (any_of(run.waits, [&](const Run::Wait &wait) { return wait.thread == leaf.name; }))
+    return false;
+  if (leaf.standing == Run::Leaf::Standing::Idle)
+    return any_of(run.waits, [&](const Run::Wait &wait) { return wait.resource == leaf.name; });
+  return run.waitCycle.size() > 1 &&
+         any_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].resource == leaf.name; });
 }
 
 std::vector<std::string> Run::describeEnding(bool complete) const {
@@ -111,7 +155,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
     return {};
   std::vector<const Leaf *> stuck;
   std::vector<std::string> lines{ending == Ending::Deadlock ? "in the deadlock:" : "stuck for ever:"}, ended, idle;
-  for (const Leaf &leaf : leaves)
+  for (const Leaf &leaf : make_filter_range(leaves, [&](const Leaf &one) { return !isOnlyHeld(*this, one); }))
     if (leaf.standing == Leaf::Standing::Ended || leaf.standing == Leaf::Standing::Idle)
       (leaf.standing == Leaf::Standing::Ended ? ended : idle).push_back(shown(leaf.name));
     else
@@ -128,10 +172,12 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   for (const Leaf *leaf : stuck) {
     std::string name = shown(leaf->name);
     name.resize(std::max(width, name.size()), ' ');
-    lines.push_back("  " + name + "  " + describeLeaf(*leaf));
+    lines.push_back("  " + name + "  " + describeLeaf(*leaf) + describeHolders(*this, *leaf));
   }
   if (!more.empty())
     lines.push_back("  " + more + " (--verbose shows all)");
+  if (waitCycle.size() > 1)
+    lines.push_back("  " + describeWaitCycle(*this, complete ? SIZE_MAX : FewLeaves));
   for (auto [title, names] : {std::pair("  ended: ", &ended), std::pair("  idle: ", &idle)})
     if (more = shorten(*names); !names->empty())
       lines.push_back(title + join(*names, ", ") + (more.empty() ? "" : " ") + more);
@@ -181,8 +227,10 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       markInnerVariables(*run, lowering);
     if (run->failure)
       locate(run->failure->source, lowering);
-    if (run->condition)
+    if (run->condition) {
       locate(run->condition->source, lowering);
+      locate(run->condition->partSource, lowering);
+    }
     // A property lets everything happen.
     erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
     for (Run::Leaf &leaf : run->leaves) {
@@ -196,6 +244,7 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       }
       locate(leaf.source, lowering);
     }
+    findWaits(*run, lowering.theModel());
   }
 }
 

@@ -239,7 +239,7 @@ private:
                        const Unpacked &state) const {
     std::string text = describeMessage(system, step, message);
     if (text.empty()) {
-      text = describeStep(system, step);
+      text = writtenStep(system, step);
       for (const DataValue &input : inputs)
         text += " " + printValue(input, nullptr);
     }

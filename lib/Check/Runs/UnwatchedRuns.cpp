@@ -4,11 +4,26 @@
 
 #include "tenon/Lower/StateNames.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 #include <set>
 
 using namespace llvm;
 
 namespace tenon {
+
+static void addReason(Run::Condition &condition, const ConditionReason &reason, ArrayRef<Valuation> values) {
+  condition.part = reason.text;
+  condition.partSource.range = reason.range;
+  condition.isPartOpposite = reason.isTrue != (condition.outcome == Run::Condition::Outcome::Holds);
+  condition.indices = join(reason.indices, ", ");
+  condition.failure = reason.failure;
+  std::map<VariableId, std::vector<size_t>> elements;
+  for (auto [id, element] : reason.reads)
+    elements[id].push_back(element);
+  for (const auto &[id, own] : elements)
+    append_range(condition.reads, values[id].describeElements(own));
+}
 
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder) {
   using Outcome = Run::Condition::Outcome;
@@ -20,6 +35,13 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   std::vector<VariableId> read = constraint.action.variablesRead();
   for (VariableId id : std::set(read.begin(), read.end()))
     condition.values.push_back(all[id]);
+  if (std::optional<ConditionReason> reason =
+          monitor.explain
+              ? monitor.explain(constraint.range.Start, recorder.run().programs->variables, recorder.state().values)
+              : std::nullopt)
+    addReason(condition, *reason, all);
+  else
+    condition.reads = describeValues(condition.values, /*withInner=*/true);
   return condition;
 }
 

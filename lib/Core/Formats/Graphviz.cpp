@@ -36,7 +36,7 @@ static void writeDotLines(llvm::ArrayRef<std::string> lines, llvm::raw_ostream &
       lines, [&](const std::string &line) { writeDotText(line, os); }, [&] { os << "\\n"; });
 }
 
-void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
+void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style, llvm::ArrayRef<std::string> names) {
   os << "digraph \"";
   writeDotText(lts.name(), os);
   os << "\" {\n  rankdir=LR;\n  node [shape=circle];\n  start [shape=point, label=\"\"];\n  start -> 0;\n";
@@ -68,6 +68,12 @@ void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
       os << "\"];\n";
     }
   }
+  for (auto [state, name] : llvm::enumerate(names))
+    if (state != lts.end() && name != std::to_string(state)) {
+      os << "  " << state << " [label=\"";
+      writeDotText(name, os);
+      os << "\"];\n";
+    }
   os << "}\n";
 }
 

@@ -159,8 +159,10 @@ DataTarget ComponentElaborator::addVariable(const void *declaration, const ast::
                 variableOf.try_emplace(declaration, static_cast<uint32_t>(component.variables.size())).first->second,
                 type, name.range);
   if (place.variable == component.variables.size())
-    for (VariableModel &variable : variablesFor(freshName(name.name), type, name.range))
+    for (VariableModel &variable : variablesFor(freshName(name.name), type, name.range)) {
+      variable.written.root = name.name;
       component.variables.emplace_back(std::move(variable)).isLocal = isLocal;
+    }
   if (choices > 1 && declared && component.variable(place.variable).declared != type) {
     diagnostics.error(name.range, "the type of '" + name.name + "' cannot depend on the variable of a `choose`");
     place = addTemporary(name.name.str(), type, name.range);

@@ -120,7 +120,9 @@ private:
       if (const auto *returned = dyn_cast<ast::ReturnStatement>(first); returned && returned->value) {
         const DataType &type = callee.types.at(&function.name);
         DataExprRef value = typer.typeAs(*returned->value, type, "the result of '" + function.name.name + "'");
-        return value ? providedThat(bothOf(isGood, typer.isWithin(value, type)), value) : nullptr;
+        return value ? providedThat(bothOf(isGood, typer.isWithin(value, type)), value,
+                                    "a value in a function is out of range")
+                     : nullptr;
       }
       if (const auto *simple = dyn_cast<ast::StepStatement>(first); simple && !assign(simple->step))
         return nullptr;

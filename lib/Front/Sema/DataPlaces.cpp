@@ -11,26 +11,34 @@ using namespace llvm;
 namespace tenon {
 
 /// `length` is the product of the sizes of the arrays around, or 0 if there are none.
-static void addVariables(std::vector<VariableModel> &all, const std::string &name, DataType type, uint32_t length) {
-  for (; type.isArray(); type = type.element())
+static void addVariables(std::vector<VariableModel> &all, const std::string &name, DataType type, uint32_t length,
+                         WrittenVariable written) {
+  for (; type.isArray(); type = type.element()) {
     length = std::max(length, 1U) * type.size;
+    written.steps.push_back({{}, type.size});
+  }
   if (type.isSet()) {
-    addVariables(all, name, type.named->types.front(), length);
+    addVariables(all, name, type.named->types.front(), length, {});
     all.back().type.named = type.named;
+    all.back().written = std::move(written);
     return;
   }
   if (type.kind == DataType::Kind::Record) {
-    for (auto [member, part] : zip(type.named->members, type.named->types))
-      addVariables(all, (Twine(name) + "." + member).str(), part, length);
+    written.steps.emplace_back();
+    for (auto [member, part] : zip(type.named->members, type.named->types)) {
+      written.steps.back().member = member;
+      addVariables(all, (Twine(name) + "." + member).str(), part, length, written);
+    }
     return;
   }
   all.emplace_back().name = name;
   all.back().type = type.arrayOf(length);
+  all.back().written = std::move(written);
 }
 
 std::vector<VariableModel> variablesFor(const std::string &name, const DataType &type, SMRange range) {
   std::vector<VariableModel> all;
-  addVariables(all, name, type, 0);
+  addVariables(all, name, type, 0, {name});
   for (VariableModel &variable : all)
     variable.range = range;
   all.front().declared = type;

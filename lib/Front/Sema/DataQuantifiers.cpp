@@ -151,7 +151,9 @@ DataTyper::Tally DataTyper::tally(const ast::QuantifierExpr &e, ArrayRef<ast::In
 DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
   if (e.isAggregate()) {
     Tally whole = tally(e, indices);
-    return whole.value ? finish(providedThat(whole.exists, whole.value), e.range) : nullptr;
+    StringRef why =
+        e.word == ast::QuantifierExpr::Word::Min ? "`min` is taken of no values" : "`max` is taken of no values";
+    return whole.value ? finish(providedThat(whole.exists, whole.value, why), e.range) : nullptr;
   }
   if (indices.empty())
     return condition(*e.operand, "what '" + e.spelling() + "' is given (put a comparison in parentheses)");

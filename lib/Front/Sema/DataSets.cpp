@@ -98,7 +98,9 @@ DataExprRef DataTyper::setLiteral(const ast::ListExpr &e, const DataType &type) 
     for (auto [i, flag] : enumerate(flags))
       flag = eitherOf(flag, compute(DataOp::Equal, position, numberValue(int64_t(i))));
   }
-  return finish(providedThat(joinAll(tests, bothOf), fromScalars(type, std::move(flags))), e.range);
+  return finish(
+      providedThat(joinAll(tests, bothOf), fromScalars(type, std::move(flags)), "a value does not fit into its set"),
+      e.range);
 }
 
 DataExprRef DataTyper::sizeOfSet(const ast::UnaryExpr &e) {

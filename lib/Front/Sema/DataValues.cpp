@@ -63,10 +63,11 @@ DataExprRef dependingOn(const DataExprRef &earlier, const DataExprRef &value) {
   return fromScalars(value->type, std::move(scalars));
 }
 
-DataExprRef providedThat(const DataExprRef &condition, const DataExprRef &value) {
+DataExprRef providedThat(const DataExprRef &condition, const DataExprRef &value, StringRef why) {
   if (isSurely(true, condition))
     return value;
-  DataExprRef failure = DataTyper::make(DataOp::Divide, {}, {}, {numberValue(0), numberValue(0)});
+  auto failure = std::make_shared<DataExpr>(*DataTyper::make(DataOp::Divide, {}, {}, {numberValue(0), numberValue(0)}));
+  failure->failure = why;
   return dependingOn(choiceOf(condition, numberValue(0), failure), value);
 }
 

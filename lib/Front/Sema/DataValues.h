@@ -33,8 +33,8 @@ DataExprRef constantFrom(const DataType &type, llvm::ArrayRef<Rational> scalars)
 /// `value`, which fails if `earlier` does, and is no constant unless that is one. Of a value with parts, that is true
 /// of the first. So whoever uses only some flags of a set has to evaluate the first, too.
 DataExprRef dependingOn(const DataExprRef &earlier, const DataExprRef &value);
-/// `value`, which fails in the same way unless the condition holds.
-DataExprRef providedThat(const DataExprRef &condition, const DataExprRef &value);
+/// `value`, which fails in the same way unless the condition holds. `why` is a literal that tells people of that.
+DataExprRef providedThat(const DataExprRef &condition, const DataExprRef &value, llvm::StringRef why = {});
 
 } // namespace tenon
 

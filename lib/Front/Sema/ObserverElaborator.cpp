@@ -272,12 +272,19 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key,
   return nullptr;
 }
 
+void withTyperOf(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics,
+                 function_ref<void(DataTyper &)> use) {
+  SystemNames names(system, diagnostics);
+  names.constraint = &condition;
+  use(names.ownTyper);
+}
+
 DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system,
                           DiagnosticEngine &diagnostics) {
   unsigned errors = diagnostics.errorCount();
-  SystemNames names(system, diagnostics);
-  names.constraint = &condition;
-  DataExprRef bound = names.ownTyper.condition(*condition.expression, "a condition");
+  DataExprRef bound;
+  withTyperOf(condition, system, diagnostics,
+              [&](DataTyper &typer) { bound = typer.condition(*condition.expression, "a condition"); });
   return diagnostics.errorCount() == errors ? bound : nullptr;
 }
 

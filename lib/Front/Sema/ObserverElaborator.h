@@ -28,6 +28,10 @@ struct UnboundConstraint {
 DataExprRef callInCondition(const ast::CallExpr &call, const UnboundConstraint *&current, DataTyper &typer,
                             size_t &statements, DiagnosticEngine &diagnostics);
 
+/// Lends out a typer in which the names of the condition stand for the variables of the system.
+void withTyperOf(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics,
+                 llvm::function_ref<void(DataTyper &)> use);
+
 struct UnboundObserver {
   std::vector<RawState> states;
   std::vector<UnboundConstraint> constraints;

@@ -48,6 +48,7 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
         continue;
       declared.variables = variablesFor(item.name.name.str(), *type, item.name.range);
       if (definition.isMutex) {
+        declared.variables.front().written.isMutex = true;
         if (item.initial)
           diagnostics.error(item.initial->range, "a mutex has no initializer")
               .note("it is free at first; a component can take it with `lock()`");

@@ -160,7 +160,7 @@ void SystemFlattener::nameLeaves() {
     ++prefixes[leaf.prefix];
     ++full[both(leaf)];
   }
-  std::map<std::string, unsigned> used;
+  std::map<std::string, unsigned> used, shown;
   for (SystemLeaf &leaf : system.leaves) {
     const AssertionModel *formula = model.findAssertion(leaf.definition); // Sema comes to formulas later.
     leaf.isProperty =
@@ -171,6 +171,10 @@ void SystemFlattener::nameLeaves() {
     bool short_ = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
     leaf.name = short_ ? sourceName(leaf.prefix) : both(leaf);
     if (!short_ && full[leaf.name] > 1) {
+      leaf.shownName =
+          instanceName(leaf.name, leaf.component ? leaf.component->arguments : leaf.arguments, *model.labels);
+      if (unsigned equal = ++shown[leaf.shownName]; equal > 1)
+        leaf.shownName += "#" + std::to_string(equal);
       unsigned number = ++used[leaf.name];
       if (number > 1)
         leaf.name += "#" + std::to_string(number);

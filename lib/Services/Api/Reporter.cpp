@@ -57,7 +57,9 @@ static api::Result published(const Answer &answer) {
   result.isVacuous = answer.vacuous;
   result.isAsWanted = answer.asWanted();
   result.reason = answer.reason;
-  if (const std::optional<Run> &run = answer.counterexample)
+  if (const std::optional<Run> &run = answer.counterexample; run && run->word)
+    result.trace = {{}, published(runOfWord(*run->word).trace), {}};
+  else if (run)
     result.trace = {published(run->initialValues), published(run->trace), published(run->cycle)};
   for (const AssumptionReport &assumption : answer.assumptions)
     result.assumptions.push_back(assumption.automaton.source);

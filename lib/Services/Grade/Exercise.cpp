@@ -505,7 +505,9 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
     return {"unknown"};
   if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
     return {.verdict = "violated", .reason = "what this goal is about should never happen"};
-  const std::optional<Run> &run = result->counterexample;
+  std::optional<Run> run = result->counterexample;
+  if (run && run->word)
+    run = runOfWord(*run->word);
   if (!run && goal.kind == Goal::Kind::Reaches)
     return {.verdict = "violated", .reason = "no run gets there"};
   if (!run || !users.contains(goal.subject.text))

@@ -93,6 +93,35 @@ json::Array sourcesOf(const Run::Step &step) {
   }));
 }
 
+static void writeWaits(json::OStream &json, const Run &run) {
+  if (!run.waits.empty())
+    writeObjects(json, "waits", run.waits, [&](const Run::Wait &wait) {
+      json.attribute("component", utf8(wait.thread));
+      json.attribute("resource", utf8(wait.resource));
+      writeObjects(json, "held_by", wait.holders, [&](const Run::Wait::Holder &holder) {
+        json.attribute("component", utf8(holder.name));
+        json.attribute("step", holder.step);
+      });
+    });
+  if (!run.waitCycle.empty())
+    json.attribute("wait_cycle", json::Array(run.waitCycle));
+}
+
+/// The names and values in the words of the source.
+static void writeWrittenForms(json::OStream &json, const Run &run) {
+  json::Object names;
+  for (const auto &[name, shown] : run.shortNames)
+    if (name != shown)
+      names[utf8(name)] = utf8(shown);
+  if (!names.empty())
+    json.attribute("shown_names", std::move(names));
+  if (run.programs && !run.initialValues.empty())
+    json.attributeArray("changes", [&] {
+      for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
+        json.value(json::Array(describeValues(step.values, /*withInner=*/false)));
+    });
+}
+
 void writeEnding(json::OStream &json, const Run &run) {
   static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
   static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
@@ -113,6 +142,9 @@ void writeEnding(json::OStream &json, const Run &run) {
       values[value.variable] = valueOf(value.value, value.enumeration.get());
     json.attribute("condition", withPlace(json::Object{{"text", utf8(condition->text)},
                                                        {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
+                                                       {"part", utf8(condition->part)},
+                                                       {"indices", condition->indices},
+                                                       {"reads", json::Array(condition->reads)},
                                                        {"values", std::move(values)}},
                                           condition->source));
   }
@@ -131,6 +163,9 @@ void writeEnding(json::OStream &json, const Run &run) {
   }
   if (!leaves.empty())
     json.attribute("stuck", std::move(leaves));
+  writeWaits(json, run);
+  if (!run.otherCulprits.empty())
+    writeTexts(json, "also_violated", run.otherCulprits);
   if (!run.starving.empty())
     writeTexts(json, "starving", run.starving);
 }
@@ -178,6 +213,17 @@ static void writeCounterexample(json::OStream &json, const Run &counterexample, 
       for (const Run::Step &step : counterexample.cycle)
         writeJson(step.values, json);
     });
+}
+
+static void writeEvidence(json::OStream &json, const Run &run, bool withFluents) {
+  auto writeRun = [&] {
+    writeCounterexample(json, run, withFluents);
+    writeWrittenForms(json, run);
+  };
+  if (!run.word)
+    return writeRun();
+  writeCounterexample(json, runOfWord(*run.word), withFluents);
+  json.attributeObject("system_run", writeRun);
 }
 
 static void writeTerminalSets(json::OStream &json, const Answer &result) {
@@ -364,7 +410,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeCount(json, "transitions", result.statistics.manyTransitions, result.statistics.transitions);
     }
     if (result.counterexample)
-      writeCounterexample(json, *result.counterexample, result.kind == CheckKind::Ltl);
+      writeEvidence(json, *result.counterexample, result.kind == CheckKind::Ltl);
     if (result.tree)
       writeBranches(json, "tree", *result.tree);
     if (!result.terminalSets().empty())

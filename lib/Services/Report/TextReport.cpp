@@ -4,6 +4,8 @@
 
 #include "CoverageReport.h"
 
+#include "WrappedLines.h"
+
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -42,6 +44,10 @@ static std::string question(const Answer &result) {
     return (result.method.empty() ? "simulates " : "simulated by ") + result.property;
   case CheckKind::Repair:
     return text + " " + (result.repair() ? result.repair()->component + " for " : "") + result.property;
+  case CheckKind::Safety:
+    if (result.counterexample && !result.counterexample->network && !result.property.empty())
+      return text + " " + result.counterexample->shown(result.property);
+    [[fallthrough]];
   default:
     return result.property.empty() ? text : text + " " + result.property;
   }
@@ -73,7 +79,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   if (result.expectation == Expectation::Vacuous)
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   // An engine may have needed no search, for example because no component has ERROR.
-  bool isCounted = result.statistics.states != 0 || result.method.empty();
+  bool isCounted = (result.statistics.states != 0 || result.method.empty()) && !result.hasForeignCounts;
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous && isCounted)
     parts.push_back(exactCountOf(result.statistics.states, result.statistics.manyStates, "state") + ", " +
                     exactCountOf(result.statistics.transitions, result.statistics.manyTransitions, "transition"));
@@ -173,6 +179,28 @@ static constexpr size_t LongTrace = 200;
 /// So many terminal sets, too.
 static constexpr size_t ListedSets = 3;
 
+/// The cells are those of writeSteps(). If they do not fit into one line, what the step reads and sets stands below it.
+static void writeStepRow(size_t number, MutableArrayRef<std::string> cells, ArrayRef<size_t> widths, raw_ostream &os) {
+  constexpr size_t Indentation = 12, ValuesColumn = 2;
+  auto joined = [&] {
+    std::string line = formatv("    {0,4}  ", number);
+    for (size_t i = 0; i + 1 < cells.size(); ++i)
+      if (widths[i] != 0)
+        raw_string_ostream(line) << left_justify(cells[i], widths[i]) << "  ";
+    return line + cells.back();
+  };
+  std::vector<std::string> below;
+  if (size_t reads = cells.front().rfind(" (reads "); joined().size() > MaxTraceLine && reads != std::string::npos) {
+    below.push_back(cells.front().substr(reads + 1));
+    cells.front().resize(reads);
+  }
+  if (joined().size() > MaxTraceLine && cells.size() > ValuesColumn && !cells[ValuesColumn].empty())
+    below.push_back(std::exchange(cells[ValuesColumn], {}));
+  writeWrapped(joined(), Indentation, os);
+  for (const std::string &text : below)
+    writeWrapped(std::string(Indentation, ' ') + text, Indentation, os);
+}
+
 static std::string valuationText(ArrayRef<Valuation> values, bool withInner) {
   return join(describeValues(values, withInner), ", ");
 }
@@ -202,11 +230,7 @@ static void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOp
       os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
     if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
       continue;
-    os << formatv("    {0,4}  ", number + 1);
-    for (size_t i = 0; i + 1 < row.size(); ++i)
-      if (widths[i] != 0)
-        os << left_justify(row[i], widths[i]) << "  ";
-    os << row.back() << '\n';
+    writeStepRow(number + 1, row, widths, os);
   }
 }
 
@@ -250,7 +274,7 @@ static void writeRun(const Run &run, const Twine &title, const Answer *earlier, 
     erase_if(trace, [](const Run::Step &step) { return step.text == InitialChoiceText; });
     os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
     if (std::string values = valuationText(run.initialValues, options.verbose); !values.empty())
-      os << (run.areInputs ? "    inputs     " : "    initially  ") << values << '\n';
+      writeWrapped((run.areInputs ? "    inputs     " : "    initially  ") + values, /*indentation=*/15, os);
     writeSteps(run, trace, options, os);
     if (run.rests()) {
       os << "  then nothing happens for ever" << (run.cycle.front().fluents.empty() ? "" : ", with ")
@@ -261,7 +285,7 @@ static void writeRun(const Run &run, const Twine &title, const Answer *earlier, 
     }
     if (isAboutEnd || run.failure || run.condition)
       for (const std::string &line : run.describeEnding(options.verbose))
-        os << "  " << line << '\n';
+        writeWrapped("  " + line, /*indentation=*/6, os);
   }
   if (!run.starving.empty())
     os << "  starving: " << compactSet(run.starving) << '\n';
@@ -366,6 +390,8 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
   if (!counterexample.culprit.empty())
     title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") +
              counterexample.shown(counterexample.culprit);
+  for (const std::string &other : counterexample.otherCulprits)
+    title += " and " + counterexample.shown(other);
   writeRun(counterexample, title, printed.find(counterexample, result),
            result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || counterexample.rests(), options,
            os);

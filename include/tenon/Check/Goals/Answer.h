@@ -220,6 +220,7 @@ struct Answer {
   std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
   SearchStatistics statistics;
   bool searched = false;         ///< Whether `statistics` is meaningful.
+  bool hasForeignCounts = false; ///< They are those of a search for another goal, so people are not shown them.
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   /// That check has started from the translation of components or of a C program, and not from their source.
   bool isAfterTranslation = false;

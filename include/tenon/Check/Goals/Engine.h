@@ -103,6 +103,8 @@ struct Finding {
   bool isDeadlockEarlier = false;
   /// It has also shown that the programs without their monitor reach neither ERROR nor a deadlock.
   bool isFaultless = false;
+  /// The states that it has counted include those of the monitor of another goal.
+  bool hasForeignCounts = false;
   /// What the engine was given, if the schedule has made that of the programs of the task.
   std::shared_ptr<const Network> network = {};
   std::shared_ptr<const ProgramSystem> programs = {};

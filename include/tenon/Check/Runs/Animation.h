@@ -66,6 +66,8 @@ public:
   /// The watchers that the steps so far have violated, the earliest first.
   virtual const std::vector<Breach> &breaches() const = 0;
 
+  /// What people are shown for the name of a mover.
+  virtual std::string shown(const std::string &name) const = 0;
   /// The steps done as a run, which tells why it goes no further if it does not.
   virtual Run run() const = 0;
 

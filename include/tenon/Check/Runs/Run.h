@@ -31,9 +31,27 @@ struct Valuation {
   bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
   /// For the variables of a shared channel, people are shown these texts instead, one for each queue that matters.
   std::optional<std::vector<std::string>> queues = {};
+  std::shared_ptr<const WrittenVariable> written = {}; ///< Without it, people see `variable` and text().
+  std::string owner = {};                              ///< What people see in front of the written name: `Client(1).`.
+  /// After a step, this names the elements of an array or the members of a set that have changed.
+  std::optional<std::vector<std::string>> changed = {};
 
   std::string text() const { return printValue(value, enumeration.get()); }
+  /// The name in the words of the source. A member of all records of an array is `p[..].id`.
+  std::string shownName() const;
+  /// The name of the value or set that has this element of `value`: `m[1][2]`, `p[1].id`.
+  std::string shownName(size_t element) const;
+  /// The whole value, with nested arrays. Of a large array, only what differs from the rest is listed.
+  std::string shownValue() const;
+  /// What has `changed`, as in `m[1][2] = true` and `s += 3`, or else the whole variable.
+  std::vector<std::string> changes() const;
+  /// Fills `changed`, in time linear in the value.
+  void compareWith(const DataValue &before);
+  /// Says what these elements are, whose positions are sorted. For many of them, it shows the whole variable.
+  std::vector<std::string> describeElements(llvm::ArrayRef<size_t> elements) const;
 };
+
+Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue value);
 
 /// Returns `x = 1` for each value that people want to see. Unused places of a buffer are left out, an empty buffer
 /// altogether, and so are the variables of the library unless `withInner` is set.
@@ -100,6 +118,18 @@ struct Run {
     size_t stateCount = 0, number = 0;
   };
 
+  /// A thread waits for something that has been taken and not given back.
+  struct Wait {
+    struct Holder {
+      std::string name;
+      size_t step = 0; ///< The position in the trace of the step that took it.
+    };
+    std::string thread;
+    std::string resource;        ///< The name of a leaf, or of a shared variable: `m[1]`.
+    std::vector<Holder> holders; ///< There is at least one, which may be the thread itself.
+    llvm::SMLoc statement;       ///< Where the statement begins at which a component waits.
+  };
+
   /// The statement at which a component went to ERROR.
   struct Failure {
     std::optional<FailureCauses::Kind> kind; ///< There is none if the source names ERROR as the next state.
@@ -115,8 +145,14 @@ struct Run {
     std::string text;
     std::vector<Valuation> values; ///< Those of the variables that it reads.
     SourcePlace source;
+    std::string part = {}; ///< The part that decides, which may be the whole.
+    SourcePlace partSource = {};
+    bool isPartOpposite = false;         ///< The part stands under a negation.
+    std::string indices = {};            ///< The values of the quantifiers around the part: `i = 2, j = 0`.
+    std::vector<std::string> reads = {}; ///< The elements that decide: `x[2] = 1`.
+    std::string failure = {};            ///< Why it is undefined, unless a divisor or an index is to blame.
 
-    /// As in: `x < 2` at line 4 is false, with x = 2.
+    /// As in: `x[i] < 2` at line 4 is false for i = 1, with x[1] = 2.
     std::string describe() const;
   };
 
@@ -125,10 +161,17 @@ struct Run {
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
   bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
   Ending ending = Ending::Open;
-  std::string culprit; ///< Safety: the first component in ERROR.
+  std::string culprit;                         ///< Safety: the first component in ERROR.
+  std::vector<std::string> otherCulprits = {}; ///< They go to ERROR in the same step.
   std::optional<Failure> failure;
   std::optional<Condition> condition = {};
   std::vector<Leaf> leaves;
+  ConcreteState stateOfLeaves = {}; ///< With leaves and programs, this is the state after the trace.
+  std::vector<Wait> waits = {};     ///< locate() finds them for the leaves.
+  /// Positions in `waits`. The thread of each holds the resource of the one before, and the first that of the last.
+  std::vector<size_t> waitCycle = {};
+  /// If the evidence is a word of visible labels, this is the word, and the run is one way to do it.
+  std::optional<std::vector<std::string>> word = {};
   std::vector<std::string> starving; ///< Temporal formulas: the actions and fluents that are waited for in vain.
   std::map<std::string, std::string> shortNames; ///< What people are shown for the names of movers.
 
@@ -157,6 +200,9 @@ struct Run {
 Run runOf(std::shared_ptr<const Network> network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
 Run runOf(const Network &network, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle = {});
 
+/// A mere word of labels.
+Run runOfWord(llvm::ArrayRef<std::string> word);
+
 /// The same for a run after which the leaves with these names are stuck. Those that move on its cycle spin.
 Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::string> stuck);
 
@@ -169,8 +215,8 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
 /// The same for a run of a network whose first component is a property. `system` has the other components.
 Run unwatchedRun(const Run &run, Network system);
 
-/// Gives runs of a model their lines, and the names of the local processes in which they are stuck. For these names,
-/// each process is expanded once more, unless it is very large.
+/// Gives runs of a model their lines, and the names of the local processes in which they are stuck, and says who holds
+/// what they wait for. For these names, each process is expanded once more, unless it is very large.
 void locate(llvm::ArrayRef<Run *> runs, Lowering &lowering);
 void locate(Run::Step &step, Lowering &lowering);
 void locate(SourcePlace &place, Lowering &lowering);

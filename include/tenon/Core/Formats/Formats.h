@@ -56,8 +56,9 @@ std::optional<std::string> spellLabel(llvm::StringRef label);
 
 /// Writes a Graphviz graph. It has one edge for each pair of states, with all its labels; ERROR is a node of its own,
 /// END is doubly circled. Labels without transitions are in the graph's attribute `tenon_labels`, which Graphviz
-/// ignores.
-void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain);
+/// ignores. If the states have `names`, these label the nodes.
+void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain,
+              llvm::ArrayRef<std::string> names = {});
 
 /// The most labels that writeHoa() accepts. Its output is quadratic, because each label has to exclude all others.
 constexpr unsigned MaxHoaLabels = 2000;

@@ -15,6 +15,7 @@
 #include "llvm/Support/SMLoc.h"
 
 #include "tenon/Front/Sema/DataExpr.h"
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,7 @@ struct ProgramVariable {
   bool isShared = false;
   bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
   std::shared_ptr<const DataType> queues; ///< The first variable of a shared channel has the type of all of them.
+  std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
@@ -73,6 +75,7 @@ struct FailureCauses {
     llvm::SMRange range;
     Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
     Rational low = {}, high = {};
+    llvm::StringRef detail = {}; ///< For Undefined, this may be a DataExpr::failure.
   };
   std::vector<Cause> all;
 
@@ -173,6 +176,7 @@ struct Program {
   bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< If it was made of an LTS, this is the name of that.
   bool isShared = false;         ///< It provides shared variables. It has one idle location, and never moves by itself.
+  std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;
@@ -197,6 +201,16 @@ std::string printValue(const DataValue &value, const NamedType *enumeration);
 std::string describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
                            llvm::function_ref<std::string(VariableId)> nameOf);
 
+/// Why the condition of an invariant or a target has its value in a state (Sema/DecisivePart.h).
+struct ConditionReason {
+  llvm::SMRange range; ///< Of the part that decides.
+  std::string text;
+  bool isTrue = false;
+  std::vector<std::string> indices;
+  std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
+  llvm::StringRef failure = {};                          ///< As in DataExpr.
+};
+
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over
 /// the variables of the system (their ids), its other transitions are events named like channels or labels.
 struct Monitor {
@@ -204,6 +218,9 @@ struct Monitor {
   bool partial = false; ///< An observer: what it does not list is blocked. Otherwise it goes to ERROR.
   /// The monitor of an invariant or a target has one location, which it leaves only for ERROR, and it blocks nothing.
   enum class Role : uint8_t { Property, Invariant, Target } role = Role::Property;
+  /// For these two, it explains the constraint that begins at a place. It may be empty, and it refers to the model.
+  std::function<std::optional<ConditionReason>(llvm::SMLoc, llvm::ArrayRef<ProgramVariable>, llvm::ArrayRef<DataValue>)>
+      explain = {};
 };
 
 } // namespace tenon

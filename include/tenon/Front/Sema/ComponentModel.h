@@ -63,6 +63,7 @@ struct VariableModel {
   bool isLocal = false;
   std::optional<DataType> declared; ///< The declared type, kept in the first variable that a declaration makes.
   bool isScratch = false;           ///< It holds a value between the steps of one expression.
+  WrittenVariable written = {};
 };
 
 /// Variables from this number on are ComponentModel::shared.

@@ -68,6 +68,18 @@ struct NamedType {
   std::optional<uint32_t> find(llvm::StringRef member) const;
 };
 
+/// What the source calls the elements of a plain variable, which may be one member of an array of records.
+struct WrittenVariable {
+  /// A member, or else an index into an array of this size.
+  struct Step {
+    std::string member;
+    uint32_t size = 0;
+  };
+  std::string root;
+  std::vector<Step> steps = {}; ///< They lead to one value, or to one set.
+  bool isMutex = false;
+};
+
 /// The parameters and result of an operation, or the type of a channel that carries more than numbers. Such a message
 /// passes as a row of single values: those of the parameters, then those of the result.
 struct MessageType {
@@ -165,6 +177,7 @@ struct DataExpr {
   Rational constant;                 ///< Constant
   VariableRef variable;              ///< Variable, Element
   std::vector<DataExprRef> operands; ///< In the order of the source.
+  llvm::StringRef failure = {}; ///< A division by zero that nobody has written stands for the failure that this names.
 
   const DataExpr &operand(size_t i) const { return *operands[i]; }
   bool isConstant() const { return op == DataOp::Constant; }

@@ -55,7 +55,8 @@ struct SystemLeaf {
   /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
   /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
-  std::string prefix; ///< The prefixes around it as a label, `c.1`; empty if there are none.
+  std::string shownName; ///< If copies differ only in such a number, people see their arguments: `Client(1)`.
+  std::string prefix;    ///< The prefixes around it as a label, `c.1`; empty if there are none.
   /// A component, or a process, import, constraint or composite that is composed first, with its arguments.
   const ComponentModel *component = nullptr; ///< Null for the others; they have no variables.
   DefinitionKind kind{};

@@ -1,0 +1,175 @@
+//===- HeldStates.cpp - Locks that are states of a process ----------------===//
+
+#include "Recorder.h"
+#include "Waits.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class HeldStates {
+public:
+  explicit HeldStates(const Parties &parties);
+  std::vector<Run::Wait> waits();
+
+private:
+  /// An action, or one end of a channel.
+  using Port = std::pair<LabelId, ActionKind>;
+  struct Move {
+    Port port;
+    uint32_t target;
+    SMLoc statement = {};
+    Term guard = nullptr;
+  };
+  static constexpr int64_t Unreachable = -1;
+
+  static Port opposite(Port port) {
+    auto [label, kind] = port;
+    return {label, kind == ActionKind::Read ? ActionKind::Write : kind == ActionKind::Write ? ActionKind::Read : kind};
+  }
+  std::vector<Move> movesAt(uint32_t party, uint32_t state) const;
+  bool offers(uint32_t party, uint32_t state, Port port) const {
+    return any_of(movesAt(party, state), [&](const Move &move) { return move.port == port; });
+  }
+  bool isContended(uint32_t party, uint32_t state);
+  ArrayRef<int64_t> distancesTo(uint32_t party, uint32_t goal);
+  std::optional<uint32_t> freeStateOf(uint32_t resource, Port wanted);
+  std::vector<Run::Wait::Holder> holdersOf(uint32_t resource, Port wanted, uint32_t thread);
+
+  const Parties &parties;
+  const Run &run;
+  std::map<Port, std::set<uint32_t>> users;
+  std::map<std::pair<uint32_t, uint32_t>, std::vector<int64_t>> distances;
+};
+
+} // namespace
+
+HeldStates::HeldStates(const Parties &parties) : parties(parties), run(parties.run) {
+  for (uint32_t party = 0; party < parties.all.size(); ++party) {
+    if (!parties.all[party].isActor)
+      continue;
+    for (LabelId label : run.programs ? run.programs->components[party].events
+                                      : run.network->components[party].lts->alphabet().labels())
+      users[{label, ActionKind::Event}].insert(party);
+    if (run.programs)
+      for (const ProgramTransition &t : run.programs->components[party].transitions)
+        if (t.action.communicates())
+          users[{t.action.label, t.action.kind}].insert(party);
+  }
+}
+
+std::vector<HeldStates::Move> HeldStates::movesAt(uint32_t party, uint32_t state) const {
+  std::vector<Move> moves;
+  if (run.programs) {
+    for (const ProgramTransition &t : run.programs->components[party].from(state))
+      if (t.to != ErrorLocation && !t.isBystander && !t.isRestart)
+        moves.push_back({{t.action.label, t.action.kind}, t.to, t.range.Start, t.action.guard});
+    return moves;
+  }
+  const Lts &lts = *run.network->components[party].lts;
+  for (const Transition &t : lts.successors(state))
+    if (t.target != ErrorState)
+      moves.push_back({{lts.alphabet().label(t.action), ActionKind::Event}, t.target});
+  return moves;
+}
+
+/// Whether different partners compete for a party in this state. An action has no direction, so it is only this that
+/// tells a fork from a philosopher.
+bool HeldStates::isContended(uint32_t party, uint32_t state) {
+  std::set<std::set<uint32_t>> groups;
+  for (const Move &move : movesAt(party, state)) {
+    std::set<uint32_t> partners = users[opposite(move.port)];
+    partners.erase(party);
+    if (move.port.second != ActionKind::Event && partners.size() > 1)
+      return true;
+    if (!partners.empty())
+      groups.insert(std::move(partners));
+  }
+  return groups.size() > 1;
+}
+
+ArrayRef<int64_t> HeldStates::distancesTo(uint32_t party, uint32_t goal) {
+  std::vector<int64_t> &distance = distances[{party, goal}];
+  if (!distance.empty())
+    return distance;
+  size_t count = run.programs ? run.programs->components[party].locations.size()
+                              : run.network->components[party].lts->stateCount();
+  std::vector<SmallVector<uint32_t, 2>> sources(count);
+  for (uint32_t state = 0; state < count; ++state)
+    for (const Move &move : movesAt(party, state))
+      sources[move.target].push_back(state);
+  distance.assign(count, Unreachable);
+  distance[goal] = 0;
+  std::vector<uint32_t> queue{goal};
+  for (size_t i = 0; i < queue.size(); ++i)
+    for (uint32_t source : sources[queue[i]])
+      if (distance[source] == Unreachable) {
+        distance[source] = distance[queue[i]] + 1;
+        queue.push_back(source);
+      }
+  return distance;
+}
+
+/// The first state of the run in which the resource has offered what is wanted, and was open to others, too.
+std::optional<uint32_t> HeldStates::freeStateOf(uint32_t resource, Port wanted) {
+  std::vector<uint32_t> visited{parties.all[resource].first};
+  append_range(visited, make_second_range(parties.all[resource].moves));
+  for (uint32_t state : visited)
+    if (offers(resource, state, wanted) && isContended(resource, state))
+      return state;
+  return std::nullopt;
+}
+
+/// The amount that is taken is the number of steps that the resource needs to be free again.
+std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wanted, uint32_t thread) {
+  const Parties::Party &own = parties.all[resource];
+  std::optional<uint32_t> free =
+      own.movesOn || offers(resource, own.last, wanted) ? std::nullopt : freeStateOf(resource, wanted);
+  if (!free)
+    return {};
+  ArrayRef<int64_t> distance = distancesTo(resource, *free);
+  std::set<uint32_t> givers;
+  for (const Move &move : movesAt(resource, own.last))
+    if (distance[move.target] != Unreachable && distance[move.target] < distance[own.last])
+      givers.insert(users[opposite(move.port)].begin(), users[opposite(move.port)].end());
+  Ledger ledger;
+  uint32_t state = own.first;
+  bool wasFree = false;
+  for (auto [step, next] : own.moves) {
+    wasFree |= state == *free;
+    std::optional<uint32_t> actor;
+    for (uint32_t partner : parties.partnersIn(step, resource))
+      if (!actor || (!givers.contains(*actor) && givers.contains(partner)))
+        actor = partner;
+    if (wasFree)
+      ledger.book({actor, step, DynamicAPInt(distance[next] - distance[state])});
+    state = next;
+  }
+  // Who lacks a release still holds what the thread would take in the same way, and would give back.
+  return ledger.holders(parties, [&](uint32_t party, size_t) {
+    return givers.contains(party) || (givers.contains(thread) && users[opposite(wanted)].contains(party));
+  });
+}
+
+std::vector<Run::Wait> HeldStates::waits() {
+  std::vector<Run::Wait> found;
+  for (uint32_t thread = 0; thread < parties.all.size(); ++thread) {
+    const Parties::Party &own = parties.all[thread];
+    for (const Move &move : own.waits ? movesAt(thread, own.last) : std::vector<Move>())
+      for (uint32_t resource : users[opposite(move.port)])
+        if (resource != thread && holdsIn(run.stateOfLeaves, move.guard))
+          if (auto holders = holdersOf(resource, opposite(move.port), thread); !holders.empty())
+            found.push_back({own.name, parties.all[resource].name, std::move(holders), move.statement});
+  }
+  return found;
+}
+
+std::vector<Run::Wait> waitsForStates(const Parties &parties) {
+  return HeldStates(parties).waits();
+}
+
+} // namespace tenon

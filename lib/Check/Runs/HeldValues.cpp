@@ -1,0 +1,211 @@
+//===- HeldValues.cpp - Locks that are values of a variable ---------------===//
+
+#include "QueueTexts.h"
+#include "Recorder.h"
+#include "Waits.h"
+
+#include "tenon/Core/Program/DecisiveReads.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// One element of a variable on which a guard fails.
+class HeldValue {
+public:
+  HeldValue(const Parties &parties, VariableElement element)
+      : parties(parties), run(parties.run), system(*run.programs), id(element.first), position(element.second),
+        variable(system.variables[id]), owner(system.components[variable.component]),
+        now(run.stateOfLeaves.values[id].elements[position]) {}
+
+  std::string name() const {
+    return owner.isShared ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
+                          : parties.all[variable.component].name;
+  }
+  /// The thread needs this part of its guard to have the value `wanted`.
+  std::vector<Run::Wait::Holder> holdersFor(uint32_t thread, Term part, bool wanted);
+
+private:
+  const Rational *valueAfter(const Run::Step &step) const;
+  std::optional<Rational> freeValue(Term part, bool wanted) const;
+  Rational takenBetween(const Rational &before, const Rational &after) const {
+    return isTakenUpward ? after - before : before - after;
+  }
+  Ledger ledger() const;
+  bool wasGuarded(size_t step) const;
+  bool gives(const ProgramAction &action, ArrayRef<Term> arguments) const;
+  bool canGive(uint32_t party) const;
+
+  const Parties &parties;
+  const Run &run;
+  const ProgramSystem &system;
+  VariableId id;
+  size_t position;
+  const ProgramVariable &variable;
+  const Program &owner;
+  const Rational &now;
+  bool isTakenUpward = true;
+};
+
+} // namespace
+
+/// It is null if the step does not set the variable.
+const Rational *HeldValue::valueAfter(const Run::Step &step) const {
+  for (const Valuation &set : step.values)
+    if (set.variable == variable.name)
+      return &set.value.elements[position];
+  return nullptr;
+}
+
+/// The last value of the run with which the thread could pass.
+std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
+  std::vector<const Rational *> history{&run.initialValues[id].value.elements[position]};
+  for (const Run::Step &step : run.trace)
+    if (const Rational *value = valueAfter(step); value && *value != *history.back())
+      history.push_back(value);
+  ConcreteState tried = run.stateOfLeaves;
+  for (const Rational *value : reverse(history)) {
+    tried.values[id].elements[position] = *value;
+    if (holdsIn(tried, part) == wanted)
+      return *value;
+  }
+  return std::nullopt;
+}
+
+/// What the owner does alone after a partner has moved it on, it does for that partner.
+Ledger HeldValue::ledger() const {
+  const Parties::Party &own = parties.all[variable.component];
+  Ledger ledger;
+  Ledger::Entry served;
+  Rational value = run.initialValues[id].value.elements[position];
+  Location location = own.first;
+  for (auto [step, next] : own.moves) {
+    Ledger::Entry entry = served;
+    if (auto partners = parties.partnersIn(step, variable.component); !partners.empty())
+      entry = {partners.front(), step, {}};
+    if (std::exchange(location, next) != next)
+      served = entry;
+    if (const Rational *after = valueAfter(run.trace[step])) {
+      entry.amount = takenBetween(std::exchange(value, *after), *after);
+      ledger.book(std::move(entry));
+    }
+  }
+  return ledger;
+}
+
+/// Whether the owner might have made this step wait.
+bool HeldValue::wasGuarded(size_t step) const {
+  return any_of(run.trace[step].inPrograms.movers, [&](auto mover) {
+    const ProgramAction &action = transitionAt(system, mover).action;
+    return mover.first == variable.component && (action.guard || action.guardAfter);
+  });
+}
+
+/// Whether an action of the owner would give something back now. Arguments that are variables may change before that,
+/// so then any element of an array counts.
+bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) const {
+  auto store = find_if(action.stores, [&](const ProgramAction::Store &one) { return one.variable == id; });
+  if (store == action.stores.end() || arguments.size() < action.inputs.size() || any_of(arguments, mentionsInputs))
+    return false;
+  ConcreteState state = run.stateOfLeaves;
+  std::vector<DataValue> inputs;
+  for (Term argument : arguments)
+    inputs.push_back(valueIn(state, {}, argument));
+  bool isFixed = !store->index && all_of(arguments, [](Term argument) { return isConstant(argument); });
+  if (!isFixed)
+    std::ranges::fill(state.values[id].elements, now);
+  DataValue stored = valueIn(state, inputs, store->value);
+  auto isGiven = [&](const Rational &after) { return takenBetween(now, after) < Rational(); };
+  return isFixed ? isGiven(stored.elements[position]) : any_of(stored.elements, isGiven);
+}
+
+/// Whether the code of a party has a step, anywhere, by which the owner gives something back.
+bool HeldValue::canGive(uint32_t party) const {
+  SetVector<Location> afterwards;
+  auto goesOn = [&](const ProgramTransition &t) {
+    if (t.to != t.from && t.to != ErrorLocation)
+      afterwards.insert(t.to);
+  };
+  for (const ProgramTransition &call : system.components[party].transitions)
+    for (const ProgramTransition &served : owner.transitions) {
+      if (call.action.label == LabelTable::Tau || served.action.label != call.action.label)
+        continue;
+      if (gives(served.action, call.action.sent))
+        return true;
+      goesOn(served);
+    }
+  for (size_t i = 0; i < afterwards.size(); ++i)
+    for (const ProgramTransition &inner : owner.from(afterwards[i])) {
+      if (inner.action.label != LabelTable::Tau)
+        continue;
+      if (gives(inner.action, {}))
+        return true;
+      goesOn(inner);
+    }
+  return false;
+}
+
+std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, Term part, bool wanted) {
+  auto changes = [&](const Run::Step &step) { return valueAfter(step) && *valueAfter(step) != now; };
+  if (variable.component == thread || owner.isBuffer || belongsToQueue(id, system.variables) ||
+      any_of(run.cycle, changes))
+    return {};
+  std::optional<Rational> free = freeValue(part, wanted);
+  if (!free)
+    return {};
+  isTakenUpward = *free < now;
+  auto isGivenByNobody = [&] {
+    return none_of(seq<uint32_t>(0, parties.all.size()), [&](uint32_t party) {
+      return party != variable.component && parties.all[party].isActor && canGive(party);
+    });
+  };
+  return ledger().holders(parties, [&](uint32_t party, size_t step) {
+    if (variable.written && variable.written->isMutex)
+      return true;
+    // A thread that has put itself to sleep holds nothing.
+    if (!wasGuarded(step))
+      return party != thread && canGive(party);
+    return canGive(party) || canGive(thread) || (!owner.isShared && party != thread && isGivenByNobody());
+  });
+}
+
+/// There are none if the thread's own variables rule the step out, as for the other locks of `m[i].lock()`.
+static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemStep &step,
+                                          std::pair<uint32_t, uint32_t> mover) {
+  const ProgramSystem &system = *parties.run.programs;
+  const ConcreteState &state = parties.run.stateOfLeaves;
+  std::vector<Run::Wait> found;
+  for (auto [part, wanted] : unmetPartsOf(step.guard, state)) {
+    std::set<VariableElement> reads = decisiveReadsOf(part, state.values);
+    if (all_of(reads, [&](VariableElement read) { return system.variables[read.first].component == mover.first; }))
+      return {};
+    for (VariableElement read : reads) {
+      HeldValue value(parties, read);
+      if (auto holders = value.holdersFor(mover.first, part, wanted); !holders.empty())
+        found.push_back(
+            {parties.all[mover.first].name, value.name(), std::move(holders), transitionAt(system, mover).range.Start});
+    }
+  }
+  return found;
+}
+
+std::vector<Run::Wait> waitsForValues(const Parties &parties) {
+  const ProgramSystem &system = *parties.run.programs;
+  std::vector<Run::Wait> found;
+  for (const SystemStep &step : stepsFrom(system, parties.run.stateOfLeaves.place)) {
+    if (!step.guard || mentionsInputs(step.guard) || is_contained(step.target, ErrorLocation))
+      continue;
+    for (auto mover : step.movers)
+      if (mover.first < parties.all.size() && parties.all[mover.first].waits &&
+          !transitionAt(system, mover).isBystander)
+        append_range(found, waitsInStep(parties, step, mover));
+  }
+  return found;
+}
+
+} // namespace tenon
