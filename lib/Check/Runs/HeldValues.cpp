@@ -24,11 +24,12 @@ public:
         now(run.stateOfLeaves.values[id].elements[position]) {}
 
   std::string name() const {
-    return owner.isShared ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
-                          : parties.all[variable.component].name;
+    bool isOneOfMany = variable.sort.kind == SortKind::Array && !owner.isLibrary;
+    return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
+                                         : parties.all[variable.component].name;
   }
-  /// The thread needs this part of its guard to have the value `wanted`.
-  std::vector<Run::Wait::Holder> holdersFor(uint32_t thread, Term part, bool wanted);
+  /// The thread needs this part of the guard of a step to have the value `wanted`.
+  std::vector<Run::Wait::Holder> holdersFor(uint32_t thread, const SystemStep &blocked, Term part, bool wanted);
 
 private:
   const Rational *valueAfter(const Run::Step &step) const;
@@ -40,6 +41,8 @@ private:
   bool wasGuarded(size_t step) const;
   bool gives(const ProgramAction &action, ArrayRef<Term> arguments) const;
   bool canGive(uint32_t party) const;
+  bool canChange(uint32_t party);
+  std::optional<Run::Wait::Holder> admittedBefore(uint32_t thread, const SystemStep &blocked);
 
   const Parties &parties;
   const Run &run;
@@ -150,11 +153,48 @@ bool HeldValue::canGive(uint32_t party) const {
   return false;
 }
 
-std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, Term part, bool wanted) {
+bool HeldValue::canChange(uint32_t party) {
+  for (bool isUpward : {false, true}) {
+    isTakenUpward = isUpward;
+    if (canGive(party))
+      return true;
+  }
+  return false;
+}
+
+/// A ticket lock changes only when it is released. Its holder has since then passed the test at which the thread waits.
+std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, const SystemStep &blocked) {
+  auto testAmong = [&](ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+    for (auto mover : movers)
+      if (const ProgramTransition &t = transitionAt(system, mover);
+          mover.first == variable.component && t.action.stores.empty())
+        return t.range.Start;
+    return SMLoc();
+  };
+  SMLoc test = testAmong(blocked.movers);
+  if (!test.isValid() || variable.sort.kind == SortKind::Array || variable.sort.kind == SortKind::Bool)
+    return std::nullopt;
+  // One who spins has made the test, too, but stands at it again.
+  auto hasLeft = [&](uint32_t party, size_t step) {
+    return any_of(run.trace[step].arrivals, [&](auto arrival) { return arrival.first == party; }) &&
+           !parties.all[party].movesOn;
+  };
+  for (size_t step = run.trace.size(); step-- > 0 && !valueAfter(run.trace[step]);)
+    for (uint32_t party : parties.partnersIn(step, variable.component))
+      if (party != thread && hasLeft(party, step) && testAmong(run.trace[step].inPrograms.movers) == test &&
+          canChange(party) && canChange(thread))
+        return Run::Wait::Holder{parties.all[party].name, step};
+  return std::nullopt;
+}
+
+std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const SystemStep &blocked, Term part,
+                                                     bool wanted) {
   auto changes = [&](const Run::Step &step) { return valueAfter(step) && *valueAfter(step) != now; };
   if (variable.component == thread || owner.isBuffer || belongsToQueue(id, system.variables) ||
       any_of(run.cycle, changes))
     return {};
+  if (std::optional<Run::Wait::Holder> admitted = admittedBefore(thread, blocked))
+    return {*admitted};
   std::optional<Rational> free = freeValue(part, wanted);
   if (!free)
     return {};
@@ -170,7 +210,8 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, Term part,
     // A thread that has put itself to sleep holds nothing.
     if (!wasGuarded(step))
       return party != thread && canGive(party);
-    return canGive(party) || canGive(thread) || (!owner.isShared && party != thread && isGivenByNobody());
+    return canGive(party) || canGive(thread) ||
+           (!owner.isShared && (party != thread || variable.sort.kind == SortKind::Bool) && isGivenByNobody());
   });
 }
 
@@ -186,7 +227,7 @@ static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemSt
       return {};
     for (VariableElement read : reads) {
       HeldValue value(parties, read);
-      if (auto holders = value.holdersFor(mover.first, part, wanted); !holders.empty())
+      if (auto holders = value.holdersFor(mover.first, step, part, wanted); !holders.empty())
         found.push_back(
             {parties.all[mover.first].name, value.name(), std::move(holders), transitionAt(system, mover).range.Start});
     }
