@@ -196,7 +196,8 @@ void Checker::checkRefines(const Question &question) {
     if (Error error = compare(left, right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
-  if (std::optional<Run> &run = result->counterexample; run && !run->network && !run->programs)
+  // Nobody reads an answer that is not reviewed, such as that about a candidate for a repair.
+  if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
     replaceWord(*run, runDoing(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare);
   add(question, std::move(*result));

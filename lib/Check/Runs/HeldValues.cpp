@@ -142,8 +142,8 @@ bool HeldValue::canGive(uint32_t party) const {
         return true;
       goesOn(served);
     }
-  for (size_t i = 0; i < afterwards.size(); ++i)
-    for (const ProgramTransition &inner : owner.from(afterwards[i])) {
+  for (size_t done = 0; done < afterwards.size();)
+    for (const ProgramTransition &inner : owner.from(afterwards[done++])) {
       if (inner.action.label != LabelTable::Tau)
         continue;
       if (gives(inner.action, {}))

@@ -66,6 +66,11 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
       for (Answer &other : checker.ask(asked))
         if (other.counterexample)
           result = std::move(other);
+  // What is wrong with a run of `refines` is its word. No state of the system tells that, as the diagnosis would
+  // expect.
+  for (Answer &result : results)
+    if (result.counterexample && result.counterexample->word)
+      result.counterexample = runOfWord(*result.counterexample->word);
   erase_if(results, [&](const Answer &result) { return isDefault && !question.asksTheSame(questionOf(result)); });
   if (lowering.theDiagnostics().hasErrors())
     return std::nullopt;
