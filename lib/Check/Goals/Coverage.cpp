@@ -107,6 +107,7 @@ void CoverageSearch::note(const reference::Step &step, const WrittenLeaves &writ
 std::string CoverageSearch::search(const SystemModel &system, const WrittenLeaves &written,
                                    const Network *prioritized) {
   constexpr size_t MaxStates = 1'000'000, StatesBetweenLooks = 1024;
+  constexpr Work WorkPerStep = 20'000;
   std::unique_ptr<reference::System> source;
   if (Error obstacle = interpret(system, lowering, {.notesStatements = true}).moveInto(source))
     return toString(std::move(obstacle));
@@ -129,8 +130,6 @@ std::string CoverageSearch::search(const SystemModel &system, const WrittenLeave
     if (next % StatesBetweenLooks == 0) {
       if (noteOthers(); gaps().empty())
         return "";
-      if (Budget::Limit limit = lowering.theBudget().exceeded(); limit != Budget::Limit::None)
-        return lowering.theBudget().describe(limit);
       if (next >= MaxStates)
         return "it has more than a million states";
     }
@@ -144,6 +143,11 @@ std::string CoverageSearch::search(const SystemModel &system, const WrittenLeave
       note(step, written);
       if (step.target != ErrorState)
         states.insert(step.target);
+    }
+    Work work = WorkPerStep * (expansion.steps.size() + expansion.choices.size());
+    if (Budget::Limit limit = lowering.theBudget().spend(work); limit != Budget::Limit::None) {
+      obstacle = lowering.theBudget().describe(limit);
+      break;
     }
   }
   noteOthers();

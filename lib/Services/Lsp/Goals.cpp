@@ -118,6 +118,8 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
       trace.push_back(utf8(step.shown()));
     entry["trace"] = std::move(trace);
   }
+  if (snapshot.parsed.model && namesCulprit(result, *snapshot.parsed.model->model()))
+    entry["namesCulprit"] = true;
   if (result.vacuous)
     entry["vacuous"] = true;
   bool isUnknown = result.verdict == Verdict::Unknown;
@@ -149,15 +151,29 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   return json::Object{{"results", std::move(results)}};
 }
 
-static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers) {
+/// Editors dim the text of a hint that has the tag "unnecessary", and do not list it as a problem.
+static json::Object neverRunHint(const Snapshot &snapshot, SMRange range) {
+  constexpr int Hint = 4, Unnecessary = 1;
+  return json::Object{{"range", snapshot.locator.range(range)},
+                      {"severity", Hint},
+                      {"tags", json::Array{Unnecessary}},
+                      {"source", "tenon coverage"},
+                      {"message", "this never runs in the systems that were checked"}};
+}
+
+static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayRef<Answer> answers,
+                          json::Array &hints) {
   ModelPageOptions options;
   // The page is made after each edit, so it leaves out what takes long. The editor has a command for repairs.
-  options.maxDrawnStates = 30;
+  options.maxDrawnStates = 200;
   options.maxPartTransitions = 100'000;
   options.withRepairs = false;
   std::optional<Page> page = modelPage(workspace, snapshot.document.path, answers, options);
   if (!page)
     return nullptr;
+  for (SMRange range : page->neverRun)
+    if (snapshot.parsed.isMain(range.Start))
+      hints.push_back(neverRunHint(snapshot, range));
   std::string data;
   raw_string_ostream os(data);
   writeWithDiagnostics(page->data, placed(workspace.diagnostics()), os);
@@ -165,7 +181,7 @@ static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayR
 }
 
 static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage,
-                               const Budget &budget) {
+                               const Budget &budget, json::Array &hints) {
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
   if (!workspace)
     return json::Object{{"results", json::Array()}};
@@ -191,18 +207,21 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
     results.insert(results.begin(), resultJson(snapshot, controller, placeOf(snapshot.parsed, controller)));
   json::Object all{{"results", std::move(results)}};
   if (withPage)
-    all["page"] = pageOf(snapshot, *workspace, answers);
+    all["page"] = pageOf(snapshot, *workspace, answers, hints);
   return all;
 }
 
 json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage) {
   Budget budget;
   limit(budget, snapshot.options);
+  json::Array hints;
   json::Object answer =
-      snapshot.parsed.isC() ? checkProgram(snapshot, budget) : checkModel(snapshot, wanted, withPage, budget);
+      snapshot.parsed.isC() ? checkProgram(snapshot, budget) : checkModel(snapshot, wanted, withPage, budget, hints);
   if (withPage)
     answer.try_emplace("page", nullptr);
-  answer["diagnostics"] = diagnosticsOf(snapshot);
+  json::Array diagnostics = diagnosticsOf(snapshot);
+  append_range(diagnostics, hints);
+  answer["diagnostics"] = std::move(diagnostics);
   return answer;
 }
 

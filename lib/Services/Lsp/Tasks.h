@@ -51,6 +51,7 @@ using GoalNumber = size_t;
 /// "diagnostics": [diagnostic, …]}`: of one goal, or as `tenon check` answers for the file. A result that is not as
 /// wanted has a `diagnostic` of its own; violated by a run, its `trace`. The diagnostics are those of the text.
 /// `withPage` adds `page`, the data of `tenon view` as a string or else null, and reports each result when it is known.
+/// The diagnostics then end with hints at what never runs.
 llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> goal, bool withPage);
 
 /// `{"title", "text", "fixes": [{"title", "edits": [TextEdit, …], "diff", "changes", "costs"}, …]}` for a goal, for

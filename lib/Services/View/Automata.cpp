@@ -3,6 +3,7 @@
 #include "Automata.h"
 
 #include "Lanes.h"
+#include "SourceLines.h"
 
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Lower/StateNames.h"
@@ -157,17 +158,31 @@ std::optional<size_t> Automata::addDrawn(std::string text, const Lts &lts, Array
   return number;
 }
 
-std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<std::string> locals) {
+static std::vector<std::string> localsOf(ArrayRef<WrittenState> written) {
+  std::vector<std::string> locals;
+  for (const WrittenState &state : written)
+    locals.push_back(state.name);
+  return locals;
+}
+
+std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<WrittenState> written) {
+  std::vector<std::string> locals = localsOf(written);
+  std::vector<SMRange> ranges;
+  for (StateId s = 0; s < written.size(); ++s)
+    for (const Transition &t : lts.successors(s))
+      ranges.push_back(rangeOfAction(written[s], lts.alphabet().text(t.action), *lowering.theModel().labels));
   std::string text = object([&](json::OStream &json) {
     writeLts(lts, json);
-    if (!locals.empty())
-      json.attribute("locals", json::Array(locals));
+    if (written.empty())
+      return;
+    json.attribute("locals", json::Array(locals));
+    writeLines(ranges, lowering.theDiagnostics().sourceManager(), json);
   });
   return addDrawn(std::move(text), lts, locals);
 }
 
 std::optional<size_t> Automata::addNamed(const Lts &lts) {
-  return add(lts, namesOfStates(lts, lowering));
+  return add(lts, writtenStates(lts.name(), lts.stateCount(), lowering));
 }
 
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
@@ -196,8 +211,34 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
   return addDrawn(std::move(text), composed.lts, {});
 }
 
+/// `written` has the states of a program that stands for a process.
+static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<WrittenState> written, const LabelTable &labels) {
+  std::vector<SMRange> ranges;
+  for (const ProgramTransition &transition : program.transitions)
+    if (!transition.isBystander)
+      ranges.push_back(written.empty()
+                           ? transition.range
+                           : rangeOfAction(written[transition.from], labels.text(transition.action.label), labels));
+  return ranges;
+}
+
+static void writeLocations(const Program &program, json::OStream &json) {
+  std::vector<uint32_t> ends, rejecting, idle;
+  for (Location location = 0; location < program.locations.size(); ++location) {
+    if (program.locations[location].idle)
+      idle.push_back(location);
+    if (program.locations[location].end)
+      ends.push_back(location);
+    if (!program.locations[location].accepting)
+      rejecting.push_back(location);
+  }
+  writeNumbers(json, "ends", ends);
+  writeNumbers(json, "rejecting", rejecting);
+  writeNumbers(json, "idle", idle);
+}
+
 std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
-                                    ArrayRef<std::string> locals, const ComponentModel *component) {
+                                    ArrayRef<WrittenState> written, const ComponentModel *component) {
   auto nameOf = [&](VariableId id) {
     StringRef name = system.variables[id].name;
     name.consume_front(prefix);
@@ -206,12 +247,9 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
   Rows rows;
   std::vector<std::string> labels{"tau"};
   StringMap<uint32_t> actionOf;
-  std::vector<uint32_t> ends, rejecting, idle;
   for (Location location = 0; location < program.locations.size(); ++location) {
     ArrayRef<ProgramTransition> transitions = program.from(location);
     rows.counts.push_back(0);
-    if (program.locations[location].idle)
-      idle.push_back(location);
     for (const ProgramTransition &transition : transitions) {
       if (transition.isBystander)
         continue;
@@ -230,10 +268,6 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       rows.targets.push_back(transition.to == ErrorLocation ? static_cast<uint32_t>(program.locations.size())
                                                             : transition.to);
     }
-    if (program.locations[location].end)
-      ends.push_back(location);
-    if (!program.locations[location].accepting)
-      rejecting.push_back(location);
   }
   std::string text = object([&](json::OStream &json) {
     rows.write(json);
@@ -244,11 +278,10 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       for (const ProgramLocation &location : program.locations)
         json.value(utf8(location.name));
     });
-    if (!locals.empty())
-      json.attribute("locals", json::Array(locals));
-    writeNumbers(json, "ends", ends);
-    writeNumbers(json, "rejecting", rejecting);
-    writeNumbers(json, "idle", idle);
+    if (!written.empty())
+      json.attribute("locals", json::Array(localsOf(written)));
+    writeLocations(program, json);
+    writeLines(rangesOf(program, written, *system.labels), lowering.theDiagnostics().sourceManager(), json);
     writeLabels(json, "alphabet", alphabetOf(program), *system.labels);
     if (json::Value source = sourceOf(program, component, lowering.theDiagnostics().sourceManager()); source != nullptr)
       json.attribute("source", source);

@@ -6,7 +6,7 @@
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Core/Search/ComposedStates.h"
-#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"
@@ -30,6 +30,7 @@ std::vector<LabelId> alphabetOf(const Program &program);
 ///   locals, part_locals   what the text calls the states of a process, and those of each component
 ///   alphabet              of a program, whose labels are statements: its channels and actions
 ///   source                of a C-like component: see sourceOf()
+///   files, lines          where each transition is written: see writeLines()
 ///   minimal               of an LTS: the number of its quotient by weak bisimilarity, unless that takes too long
 ///   drawing               of a small LTS: see Report/Drawing.h
 class Automata {
@@ -38,13 +39,13 @@ public:
       : lowering(lowering), maxTransitions(transitionLimit), maxDrawnStates(maxDrawnStates) {}
 
   /// Nullopt if the page is full.
-  std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<std::string> locals = {});
+  std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<WrittenState> written = {});
   /// One that the lowering has made, with the names of its states.
   std::optional<size_t> addNamed(const Lts &lts);
   std::optional<size_t> add(const ComposedStates &composed, const Network &network);
   /// A program of a system, or its monitor; `prefix` is left out in front of names of variables.
   std::optional<size_t> add(const Program &program, const ProgramSystem &system, llvm::StringRef prefix,
-                            llvm::ArrayRef<std::string> locals = {}, const ComponentModel *component = nullptr);
+                            llvm::ArrayRef<WrittenState> written = {}, const ComponentModel *component = nullptr);
 
   void write(llvm::json::OStream &json) const;
   size_t size() const { return texts.size(); }

@@ -10,13 +10,32 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringSet.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon {
 
+static json::Value usesOf(const Program &user, const Program &provider, const ProgramSystem &system) {
+  std::set<std::string> reads, writes;
+  auto note = [&](VariableId id, std::set<std::string> &names) {
+    if (!system.variables[id].isScratch)
+      names.insert(utf8(system.variables[id].name));
+  };
+  for (const ProgramTransition &access : provider.transitions) {
+    if (!binary_search(user.channels, access.action.label))
+      continue;
+    for (VariableId id : access.action.variablesRead())
+      note(id, reads);
+    for (const ProgramAction::Store &store : access.action.stores)
+      note(store.variable, writes);
+  }
+  return json::Object{{"reads", json::Array(reads)}, {"writes", json::Array(writes)}};
+}
+
 json::Value laneOf(const ProgramSystem &system, size_t number) {
   const Program &program = programAt(system, number);
-  json::Array variables, partners;
+  json::Array variables, partners, uses;
   for (const ProgramVariable &variable : system.variables)
     if (variable.component == number && !variable.isScratch)
       variables.push_back(utf8(variable.name));
@@ -26,8 +45,13 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   if (program.isBuffer || program.isShared) {
     for (auto [other, partner] : enumerate(system.components))
       if (other != number &&
-          any_of(partner.channels, [&](LabelId channel) { return binary_search(program.channels, channel); }))
+          any_of(partner.channels, [&](LabelId channel) { return binary_search(program.channels, channel); })) {
         partners.push_back(other);
+        if (program.isShared)
+          uses.push_back(usesOf(partner, program, system));
+      }
+    if (program.isShared)
+      lane["uses"] = std::move(uses);
     lane["role"] = program.isBuffer ? "buffer" : "shared";
     lane["partners"] = std::move(partners);
   }

@@ -2,8 +2,10 @@
 
 #include "tenon/Services/View/ModelPage.h"
 
+#include "NeverRun.h"
 #include "PageData.h"
 #include "Runs.h"
+#include "SourceLines.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Services/Report/MutationOutput.h"
@@ -24,7 +26,7 @@ public:
         options(wanted), automata(lowering, wanted.maxTransitions, wanted.maxDrawnStates),
         systems(lowering, automata, wanted, workspace.options().check.meaning.reading) {}
 
-  std::string data(ArrayRef<Answer> results);
+  std::string data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun);
 
 private:
   void writeAssumptions(ArrayRef<Answer> results, json::OStream &json);
@@ -132,7 +134,15 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 // The page
 //===----------------------------------------------------------------------===//
 
-std::string ModelPageWriter::data(ArrayRef<Answer> results) {
+bool namesCulprit(const Answer &result, const Model &model) {
+  if (result.kind != CheckKind::Safety || !result.counterexample ||
+      !model.goalsAbout(result.system, result.property).empty())
+    return false;
+  // A default check asks for the properties within its system.
+  return !model.goals.empty() || !isDeclaredProperty(result.property, model);
+}
+
+std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun) {
   std::vector<unsigned> buffers;
   for (const ast::SourceFile &source : frontend.files())
     buffers.push_back(source.bufferId);
@@ -142,6 +152,12 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results) {
       for (const Answer &result : results)
         writeJson(result, json);
     });
+    json.attributeArray("naming_culprits", [&] {
+      for (auto [number, result] : enumerate(results))
+        if (namesCulprit(result, lowering.theModel()))
+          json.value(static_cast<int64_t>(number));
+    });
+    json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     Runs runs(systems);
     json.attributeArray("runs", [&] {
       for (auto [number, result] : enumerate(results))
@@ -158,10 +174,11 @@ std::optional<Page> modelPage(Workspace &workspace, StringRef file, ArrayRef<Ans
                               const ModelPageOptions &options) {
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  std::string data = ModelPageWriter(workspace, file, options).data(results);
+  std::vector<SMRange> neverRun = findNeverRun(results, workspace.lowering());
+  std::string data = ModelPageWriter(workspace, file, options).data(results, neverRun);
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  return Page{sys::path::filename(file).str(), std::move(data)};
+  return Page{sys::path::filename(file).str(), std::move(data), std::move(neverRun)};
 }
 
 } // namespace tenon

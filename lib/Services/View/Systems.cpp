@@ -23,8 +23,7 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 bool Systems::hasLargeParts(const SystemModel &data) {
-  return options.maxPartTransitions && !isShownByLabels(data, lowering) &&
-         !lowering.hasSmallParts(data, *options.maxPartTransitions);
+  return !isShownByLabels(data, lowering) && !lowering.hasSmallParts(data, options.maxPartTransitions);
 }
 
 Lowered<Network> Systems::network(StringRef name) {
@@ -74,8 +73,12 @@ std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, S
   const Program &program = programAt(system, number);
   const SystemModel &source = *model().findSystem(name);
   bool isLeaf = number < system.components.size();
-  return automata.add(program, system, isLeaf ? program.name + "." : "",
-                      namesOfLocations(system, number, source, lowering),
+  std::vector<WrittenState> written;
+  if (number >= source.leaves.size())
+    written = writtenStates(program.name, program.locations.size(), lowering);
+  else if (LtsRef lts = source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]))
+    written = writtenStates(lts->name(), program.locations.size(), lowering);
+  return automata.add(program, system, isLeaf ? program.name + "." : "", written,
                       isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
 }
 

@@ -7,9 +7,16 @@ import { LSPErrorCodes, ResponseError, type LanguageClient } from 'vscode-langua
 /** The pause in typing that starts a check, in milliseconds. */
 const pause = 300;
 
+/** What tools/web/src/extension/webview.ts says. Its lines count from 1. */
+type PageMessage = 'ready' | { lines: number[]; reveals: boolean } | { open: number };
+
 export class PagePanel {
   private static readonly open = new Map<string, PagePanel>();
   private readonly panel: vscode.WebviewPanel;
+  private readonly stepMark = vscode.window.createTextEditorDecorationType({
+    isWholeLine: true,
+    backgroundColor: new vscode.ThemeColor('editor.stackFrameHighlightBackground'),
+  });
   private running?: vscode.CancellationTokenSource;
   private timer?: NodeJS.Timeout;
 
@@ -33,13 +40,28 @@ export class PagePanel {
     const edits = vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (document.languageId === 'fsp' && contentChanges.length) this.renew(pause);
     });
-    this.panel.webview.onDidReceiveMessage(() => this.renew(0)); // The page says that it is ready.
+    this.panel.webview.onDidReceiveMessage((message: PageMessage) => this.hear(message));
     this.panel.onDidDispose(() => {
       PagePanel.open.delete(uri.toString());
       edits.dispose();
+      this.stepMark.dispose();
       this.stop();
     });
     this.panel.webview.html = html;
+  }
+
+  private hear(message: PageMessage): void {
+    if (message === 'ready') return this.renew(0);
+    const rangeOf = (line: number) => new vscode.Range(line - 1, 0, line - 1, 0);
+    const editors = vscode.window.visibleTextEditors.filter(({ document }) => document.uri.toString() === this.uri.toString());
+    if ('open' in message) {
+      const viewColumn = editors[0]?.viewColumn ?? vscode.ViewColumn.One;
+      return void vscode.window.showTextDocument(this.uri, { viewColumn, selection: rangeOf(message.open) });
+    }
+    for (const editor of editors) {
+      editor.setDecorations(this.stepMark, message.lines.map(rangeOf));
+      if (message.reveals && message.lines.length) editor.revealRange(rangeOf(message.lines[0]));
+    }
   }
 
   private stop(): void {

@@ -66,6 +66,7 @@ export function makeEditor(path, text, settings) {
     Disposable: record('dispose'),
     Location: record('uri', 'range'),
     ProgressLocation: {},
+    ThemeColor: record('id'),
     ViewColumn: {},
     Range: record('line', 'character', 'endLine', 'endCharacter'),
     Uri: { parse: (uri) => new URL(uri) },
@@ -87,10 +88,13 @@ export function makeEditor(path, text, settings) {
     }),
     window: withIdleParts({
       activeTextEditor: { document },
+      visibleTextEditors: [{ document, setDecorations: (_, ranges) => (seen.marked = ranges), revealRange: (range) => (seen.revealed = range) }],
+      showTextDocument: async (_, { selection }) => (seen.selection = selection),
+      createTextEditorDecorationType: disposable,
       tabGroups: withIdleParts({ all: [] }),
       createOutputChannel: () => ({ append: print, appendLine: print, show() {}, dispose() {} }),
       createWebviewPanel: () => (seen.panel = withIdleParts({
-        webview: { postMessage: (message) => seen.posted.push(message), onDidReceiveMessage: (listener) => setTimeout(listener) },
+        webview: { postMessage: (message) => seen.posted.push(message), onDidReceiveMessage: (listener) => setTimeout((seen.tell = listener), 0, 'ready') },
       })),
       showErrorMessage: async (message) => void seen.errors.push(message),
       showWarningMessage: async (message) => print(message),

@@ -54,6 +54,9 @@ if (unpacked) {
   assert.match(seen.output.join('\n'), /uses its own/);
   await vscode.commands.executeCommand('tenon.showPage');
   await until(() => seen.posted.some((message) => message.page));
+  seen.tell({ lines: [2], reveals: true });
+  seen.tell({ open: 1 });
+  assert.deepEqual([seen.marked[0].line, seen.revealed.line, seen.selection.line], [1, 1, 0]);
   writeFileSync(resolve(folder, 'panel.html'), seen.panel.webview.html);
   writeFileSync(resolve(folder, 'posted.json'), JSON.stringify(seen.posted));
 }

@@ -17,8 +17,8 @@ struct ModelPageOptions {
   /// A larger automaton is laid out by the browser when somebody opens it. A drawing takes time quadratic in its
   /// states.
   uint64_t maxDrawnStates = 400;
-  /// If set, a system with data has no graph of the whole when one of its components by itself has more transitions.
-  std::optional<uint64_t> maxPartTransitions;
+  /// A system with data has no graph of the whole when one of its components by itself has more transitions.
+  uint64_t maxPartTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
   std::string system;      ///< If set, the results are the default checks of this definition.
@@ -38,6 +38,9 @@ struct ModelPageOptions {
 /// the diagnostics. Anything that does not fit a limit is left out, and the page says why.
 std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::ArrayRef<Answer> results,
                               const ModelPageOptions &options);
+
+/// Whether the `property` of an answer only says who has reached ERROR, and is nothing that was asked for.
+bool namesCulprit(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
   seq::BoundedOptions check;

@@ -10,15 +10,18 @@
 #define TENON_SERVICES_VIEW_PAGE_H
 
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/SMLoc.h"
 #include "llvm/Support/raw_ostream.h"
 
 #include <string>
+#include <vector>
 
 namespace tenon {
 
 struct Page {
   std::string title;
-  std::string data; ///< A JSON object; docs/view.md describes it.
+  std::string data;                         ///< A JSON object; docs/view.md describes it.
+  std::vector<llvm::SMRange> neverRun = {}; ///< What the page dims, for an editor that does the same.
 };
 
 /// Writes the HTML file. The title and the data are escaped, so that they are never read as markup.

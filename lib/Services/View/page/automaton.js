@@ -43,6 +43,7 @@ class Automaton {
     this.vectors = json.vectors ? json.vectors.map(unpack) : null;
     this.actions = unpack(json.actions);
     this.targets = unpack(json.targets);
+    this.written = json.lines ? [unpack(json.files), unpack(json.lines)] : null;
     const rows = unpack(json.rows);
     this.starts = new Uint32Array(this.states + 1);
     for (let s = 0; s < this.states; ++s) this.starts[s + 1] = this.starts[s] + rows[s];
@@ -55,6 +56,14 @@ class Automaton {
     for (let t = this.starts[state]; t < this.starts[state + 1]; ++t)
       result.push({ action: this.actions[t], from: state, to: this.targets[t] });
     return result;
+  }
+
+  /** The id of a source and the line of a transition between two states, or null. The label decides between several. */
+  lineOf(from, to, label) {
+    if (!this.written || from === null) return null;
+    const fitting = this.outgoing(from).flatMap((move, i) => (move.to === to ? [this.starts[from] + i] : []));
+    const transition = fitting.find((t) => this.labels[this.actions[t]] === label) ?? fitting[0];
+    return this.written[1][transition] ? this.written.map((numbers) => numbers[transition]) : null;
   }
 
   incoming(state) {

@@ -7,11 +7,12 @@ const wholeBox = 60, partWidth = 340;
 const readable = 0.8;
 
 /** The values of some variables at a position, and which of them the step before has set. */
-function valueList(story: Story, position: number, names: string[], prefix = ""): HTMLElement[] {
+function valueList(story: Story, position: number, names: string[]): HTMLElement[] {
   const { step, values } = story.moments[position], before = story.moments[Math.max(0, position - 1)].values;
-  return names.filter((name) => values.has(name)).map((name) => {
-    const text = printValue(values.get(name)), isSet = name in (step?.values ?? {}), isChanged = isSet && printValue(before.get(name)) !== text;
-    return make("li", { class: isChanged ? "changed" : isSet ? "set" : null, title: `${name} = ${text}` }, `${name.slice(prefix.length)} = `,
+  return names.filter((name) => values.has(name) && story.showsVariable(name)).map((name) => {
+    const text = story.textOfValue(name, values.get(name)), isSet = name in (step?.values ?? {});
+    const isChanged = isSet && story.textOfValue(name, before.get(name)) !== text;
+    return make("li", { class: isChanged ? "changed" : isSet ? "set" : null, title: `${story.titleOf(name)} = ${text}` }, `${story.ownName(name)} = `,
       make("b", {}, shorten(text, 80)), isChanged ? make("span", { class: "visually-hidden" }, " changed") : null);
   });
 }
@@ -43,12 +44,12 @@ class ComponentCard {
     this.element.classList.toggle("moved", hasMoved);
     this.element.classList.toggle("failed", hasFailed);
     const standing = (role === "shared" || parcels.get(index)?.length) && !hasFailed ? "" : shorten(story.standing(lane, position), 30);
-    const verb = role === "shared" || role === "buffer" ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
+    const verb = role === "shared" || role === "buffer" || story.onlyProvides(lane) || standing.startsWith("held by ") ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
     this.badge.replaceChildren(make("span", { class: "verb" }, standing === "idle" ? "" : verb), standing);
     const parts: { name: string; state: string }[] = automaton && state !== null ? automaton.parts(state) : [];
     this.values.replaceChildren(...parts.map((part) => make("li", {}, `${part.name} in `, make("b", {}, part.state))), ...(role === "buffer"
       ? (parcels.get(index) ?? []).map(({ text, sent, copies }) => make("li", {}, make("b", {}, text), ` from step ${sent}${copies > 1 ? ", twice" : ""}`))
-      : valueList(story, position, component.lane?.variables ?? [], component.lane?.prefix)));
+      : valueList(story, position, component.lane?.variables ?? [])));
     // Most cards stay as they are in a step, and drawing takes time.
     const before = hasMoved ? story.stateOf(lane, position - 1) : null, transition = exchange?.transitions?.[exchange.lanes.indexOf(index)];
     const shown = `${before} ${transition} ${state}`;

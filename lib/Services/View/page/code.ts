@@ -18,6 +18,20 @@ function nextStatements({ spans, next }: SourceData, state: number, page: Page):
   return next[state].map((span) => spans[span]).map(([id, line, begin, end]) => bytesOf(sourceWithId(id, page).lines[line - 1] ?? "", begin, end).replace(/;$/, ""));
 }
 
+/** A line with some spans marked, and with what never runs dimmed. */
+function markedLine([id, line]: SourceLine, text: string, marks: [Span, string][], page: Page): (string | HTMLElement)[] {
+  const dimmed = (page.data.never_run as Span[]).filter((span) => span[0] === id && span[1] === line).map((span): [Span, string] => [span, "never-run"]);
+  const parts = [];
+  let at = 0;
+  for (const [[, , begin, end], kind] of [...marks, ...dimmed].sort(([a], [b]) => a[2] - b[2])) {
+    if (begin < at) continue;
+    const isDimmed = kind === "never-run";
+    parts.push(bytesOf(text, at, begin), make(isDimmed ? "span" : "mark", { class: kind, title: isDimmed && "This never runs" }, bytesOf(text, begin, end)));
+    at = end;
+  }
+  return [...parts, at ? bytesOf(text, at) : text];
+}
+
 class CodeView {
   readonly element: HTMLElement;
 
@@ -39,21 +53,14 @@ class CodeView {
     this.element.replaceChildren(...excerpts.map(([file, from, to], i) => {
       const { name, lines } = sourceWithId(file, this.page);
       return make("div", {}, i ? make("p", { class: "quiet" }, `in ${name}`) : null, lines.slice(from - 1, to).map((text, offset) =>
-        this.line(from + offset, text, [...marks].filter(([span]) => span[0] === file && span[1] === from + offset))));
+        this.line([file, from + offset], text, [...marks].filter(([span]) => span[0] === file && span[1] === from + offset))));
     }));
     this.reveal();
   }
 
-  private line(number: number, text: string, marks: [Span, string][]): HTMLElement {
-    const parts = [];
-    let at = 0;
-    for (const [[, , begin, end], kind] of marks.sort(([a], [b]) => a[2] - b[2])) {
-      if (begin < at) continue;
-      parts.push(bytesOf(text, at, begin), make("mark", { class: kind }, bytesOf(text, begin, end)));
-      at = end;
-    }
+  private line(place: SourceLine, text: string, marks: [Span, string][]): HTMLElement {
     const isHere = marks.some(([, kind]) => kind !== "done");
-    return make("div", { class: isHere ? "here" : null }, make("span", { class: "number" }, String(number)), make("span", {}, parts, at ? bytesOf(text, at) : text));
+    return make("div", { class: isHere ? "here" : null }, make("span", { class: "number" }, String(place[1])), make("span", {}, markedLine(place, text, marks, this.page)));
   }
 
   private reveal(): void {

@@ -24,6 +24,20 @@ interface StepData {
   fluents?: string[];
   lines?: string;
   values?: Record<string, Value>;
+  /** For each of these variables, the elements that change, as in `m[1][2] = true`. */
+  changed?: Record<string, string[]>;
+}
+
+/** For each variable, how the source would write those of its values that `printValue` writes otherwise. */
+type ShownValues = Record<string, Record<string, string>>;
+
+/** A lane waits for a resource, which others have taken in some step. */
+interface WaitData {
+  lane: number;
+  statement: string;
+  resource: string;
+  resource_lane?: number;
+  holders: { lane: number; step?: number }[];
 }
 
 interface ComponentData {
@@ -32,13 +46,15 @@ interface ComponentData {
   monitor?: boolean;
   property?: boolean;
   alphabet?: string[];
-  lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string };
+  lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string;
+    title?: string; titles?: Record<string, string> };
 }
 
 interface SteppingData {
   table?: object;
   columns?: string[];
   variables?: string[];
+  shown_values?: ShownValues;
 }
 
 interface SystemData {
@@ -61,6 +77,9 @@ interface RunData {
   culprit?: string;
   ending?: string[];
   leaves?: { lane: number; standing: "waits" | "stopped" | "ended" | "idle" | "spins"; statement: string; for: string[] }[];
+  waits?: WaitData[];
+  wait_cycle?: number[];
+  shown_values?: ShownValues;
   missing?: string[];
   starved?: string[][];
 }
@@ -75,6 +94,9 @@ interface ResultData {
 
 /** The id of a source, a line, and the bytes of that line from where and up to where. */
 type Span = [number, number, number, number];
+
+/** The id of a source, and a line of it. */
+type SourceLine = [number, number];
 
 /** Where a C-like component is written (View/Lanes.h). */
 interface SourceData {

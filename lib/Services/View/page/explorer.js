@@ -43,7 +43,7 @@ class ExplorerView {
       isLarge ? null : option("whole", "all states", this.isWhole),
       [1, 2, 3, 5].map((n) => option(n, `up to ${count(n, "step")} around`, !this.isWhole && n === this.radius)));
     this.turnButton = make("button", { type: "button", click: () => this.turn() }, "Other layout ", make("kbd", {}, "d"));
-    this.foldButton = make("button", { type: "button", click: () => this.fold() }, "Collapse what follows ", make("kbd", {}, "c"));
+    this.foldButton = make("button", { type: "button", click: () => this.fold() }, "Collapse", make("span", { class: "if-wide" }, " what follows"), make("kbd", {}, "c"));
     this.unfoldButton = make("button", { type: "button", click: () => this.unfoldAll() }, "Expand all");
     return make("div", { class: "toolbar" },
       make("label", { for: "state-search", class: "visually-hidden" }, "Find a state"),
@@ -63,7 +63,7 @@ class ExplorerView {
     const { automaton, page } = this, minimal = page.automaton(automaton.minimal);
     if (automaton.runNames) return null; // Its steps have data.
     if (minimal === automaton) return make("p", { class: "quiet" }, "It is minimal.");
-    if (!minimal) return make("p", { class: "quiet" }, "It is too large to minimize here; ", make("code", {}, "tenon lts --minimize=weak"), " does it.");
+    if (!minimal) return make("p", { class: "quiet" }, "It is too large to minimize here.");
     return (this.minimizeLink = make("a", { class: "button", href: page.automatonLink(automaton.minimal, `${this.title}, minimized`),
       title: "The smallest automaton that is weakly bisimilar, as with the word minimal" }, `Minimize to ${count(minimal.states, "state")} `, make("kbd", {}, "m")));
   }
@@ -181,7 +181,7 @@ class ExplorerView {
 
   async draw() {
     const graph = automatonGraph(this.automaton, this.visibleStates(), { rankdir: this.rankdir, folded: this.folded });
-    this.view.leastScale = graph.options.drawing ? 0 : leastScale;
+    this.view.leastScale = this.isWhole ? 0 : leastScale;
     const isDrawn = await this.view.show(graph, this.state);
     if (!isDrawn && this.isWhole && this.view.note.textContent.includes("too long")) {
       this.isWhole = false;

@@ -17,19 +17,22 @@ function watchedComponents({ components, properties = [], stepping }: SystemData
 }
 
 /** The steps of a run that a machine can go on with. A table has only the programs, and itself knows what breaks a property. */
-function steppableRun({ system, steps, initial, short_names, components = [], states = [], exchanges = [], stepping }: RunData): RunData {
+function steppableRun({ system, steps, initial, short_names, shown_values, components = [], states = [], exchanges = [], stepping }: RunData): RunData {
   const width = stepping?.columns && stepping.variables ? stepping.columns.length - stepping.variables.length : components.length;
-  return { system, steps, initial, short_names, components: components.slice(0, width), states: states.map((names) => names.slice(0, width)),
+  return { system, steps, initial, short_names, shown_values, components: components.slice(0, width), states: states.map((names) => names.slice(0, width)),
     exchanges: exchanges.map((exchange) => exchange && { ...exchange, lanes: exchange.lanes.filter((lane) => lane < width) }) };
 }
 
 class HandView implements Steering {
   readonly choices: HTMLElement = make("div", { class: "choices" });
-  private readonly machine: ReturnType<typeof machineOf>;
+  private readonly machine: Machine;
   private readonly view: RunView;
   private readonly story: Story;
   /** The state of the machine at each position. */
   private readonly reached: MachineState[];
+  private readonly note: HTMLElement = make("span", { class: "trail-note quiet", role: "status" });
+  /** What an edit has cut short. It is kept until the reader moves, because the next edit may make it fit again. */
+  private wanted: Trail | null = null;
 
   /** `subject` is a system, or a run of which `position` steps are done. */
   constructor(subject: SystemData | RunData, private readonly page: Page, position = 0) {
@@ -39,11 +42,41 @@ class HandView implements Steering {
     this.view = new RunView(run, { system: isRun ? subject.system ?? "" : subject.name }, page, this);
     this.view.at = position;
     this.story = this.view.story;
+    this.story.shownValues.push(subject.stepping?.shown_values ?? {});
     this.reached = [];
     for (const moment of this.story.moments) {
       this.reached.push(isRun ? machine.follow(this.reached.at(-1), moment) : machine.start);
       moment.breaks = this.newlyBroken(this.reached.at(-1)!, this.reached.length - 2);
     }
+  }
+
+  /** Steps that only a watcher does are left out. */
+  trail(): Trail {
+    const { story, view: { at } } = this;
+    if (this.wanted && at === Math.min(this.wanted.at, story.last)) return this.wanted;
+    const isOwn = ({ exchange }: Moment) => exchange && (exchange.text === beginningText || exchange.lanes.some((lane) => !story.lanes[lane].component.monitor));
+    return { system: story.result.system, at: story.moments.slice(0, at + 1).filter(isOwn).length,
+      steps: story.moments.filter(isOwn).map(({ exchange, states, values }) => footprintOf(story, exchange!, states, values)) };
+  }
+
+  /** Replaces the run by as much of a trail as fits. */
+  resume(trail: Trail): void {
+    const { story, machine } = this, beginning = footprintOf(story, { kind: "local", text: beginningText, lanes: [] }, [], new Map());
+    // The choice of initial values is a step only where there is a choice.
+    const more = Number(this.reached[0] === -1) - Number(trail.steps[0]?.text === beginning.text);
+    const steps = more > 0 && trail.steps.length ? [beginning, ...trail.steps] : trail.steps.slice(more < 0 ? 1 : 0);
+    const moves = retrace(steps, this.reached[0], machine, story), isCut = moves.length < steps.length;
+    this.goOn(0, moves);
+    this.wanted = isCut ? { ...trail, steps, at: trail.at + more } : null;
+    this.note.textContent = isCut ? `After the edit, step ${moves.length + 1} of your ${steps.length} does not fit.` : "";
+    this.view.retell(trail.at + more);
+  }
+
+  /** Makes the run a sample, before it is built. `another` is the address of the next one. */
+  sample(seed: number, another: string): this {
+    this.goOn(0, sampleRun(this.machine, seed));
+    this.note.append("This run is a random sample. ", make("a", { href: another }, "Another one"));
+    return this;
   }
 
   build(): HTMLElement {
@@ -54,7 +87,7 @@ class HandView implements Steering {
     const { page } = this, { system } = this.story.result;
     const links = page.data.runs.map((run: RunData, i: number) => run.system === system && canStep(run) &&
       make("a", { href: `#branch/${i}/${run.steps.length}` }, `${page.isWitness(run) ? "Run" : "Counterexample"}: ${page.runTitle(i)}`)).filter(Boolean);
-    return make("div", { class: "hand-heading" }, make("h2", {}, `${system}, step by step`), links.slice(0, 3));
+    return make("div", { class: "hand-heading" }, make("h2", {}, `${system}, step by step`), this.note, links.slice(0, 3));
   }
 
   /** What is violated in a state, and was not up to a position. */
@@ -69,7 +102,21 @@ class HandView implements Steering {
   }
 
   ending(): Remark[] {
-    return this.outcomeAt(this.story.last) === deadlockText ? [...this.story.underWay(), ...this.story.waiting()] : [];
+    return this.outcomeAt(this.story.last) === deadlockText ? this.story.underWay() : [];
+  }
+
+  /** Who holds what is known if a counterexample comes to the same states by the same steps, in whatever order. */
+  standstill(): Standstill {
+    const { story, page } = this;
+    if (this.outcomeAt(story.last) !== deadlockText) return { cycle: [], others: [] };
+    const stepsOf = (exchanges: (Exchange | null)[] = []) => String(exchanges.flatMap((one) =>
+      (one ? [`${one.text} ${one.lanes.filter((lane) => story.lanes[lane]?.role !== "property")}`] : [])).sort());
+    const own = stepsOf(story.moments.map(({ exchange }) => exchange));
+    const isHere = (name: string, i: number) => story.lanes[i] && story.lanes[i].automaton?.numberOf(name) === story.stateOf(story.lanes[i], story.last);
+    const twin = (page.data.runs as RunData[]).find((run) =>
+      run.system === story.result.system && run.waits && run.states?.at(-1)?.every(isHere) && stepsOf(run.exchanges) === own);
+    const waits = twin?.waits?.map((wait) => ({ ...wait, holders: wait.holders.map(({ lane }) => ({ lane })) }));
+    return twin ? standstillOf({ ...twin, waits }, story) : { cycle: [], others: story.waiting() };
   }
 
   arrive(position: number): void {
@@ -96,7 +143,8 @@ class HandView implements Steering {
     const targets = movers.map((lane) => `${lane.title} → ${story.stateName(lane, names[lane.index])}`).join(", ");
     const hasTwin = all.some((other) => other !== move && other.exchange.text === text);
     const buffered = new Set(story.lanes.flatMap(({ role, component }) => (role === "buffer" && component.lane?.variables) || []));
-    const changes = Object.entries(this.changesBy(move, position)).filter(([name]) => !buffered.has(name)).map(([name, value]) => `${name} = ${value}`).join(", ");
+    const changes = Object.entries(this.changesBy(move, position)).filter(([name]) => !buffered.has(name) && story.showsVariable(name))
+      .map(([name, value]) => `${story.titleOf(name)} = ${shorten(story.textOfValue(name, value), 60)}`).join(", ");
     const breaks = this.newlyBroken(move.target, position);
     return make("button", { type: "button", class: "action", title: targets, click: () => this.take(move) },
       i < 9 ? make("kbd", {}, String(i + 1)) : null,
@@ -106,13 +154,22 @@ class HandView implements Steering {
         breaks.length ? make("span", { class: "unwanted" }, `breaks ${breaks.join(", ")}`) : null));
   }
 
-  /** The steps that were undone are forgotten. */
+  /** Does moves from a position on. The steps that came after it are forgotten. */
+  private goOn(position: number, moves: Move[]): void {
+    const { story, machine } = this;
+    story.moments.length = this.reached.length = position + 1;
+    for (const move of moves) {
+      const { action, exchange, target } = move, at = story.last;
+      story.add({ action, values: this.changesBy(move, at) }, exchange, machine.namesOf(target), machine.valuesOf(target), this.newlyBroken(target, at));
+      this.reached.push(target);
+    }
+  }
+
   private take(move: Move): void {
-    const { story, machine, view: { at } } = this;
-    story.moments.length = this.reached.length = at + 1;
-    story.add({ action: move.action, values: this.changesBy(move, at) }, move.exchange, machine.namesOf(move.target), machine.valuesOf(move.target), this.newlyBroken(move.target, at));
-    this.reached.push(move.target);
-    this.view.retell(at + 1);
+    this.wanted = null;
+    this.note.replaceChildren();
+    this.goOn(this.view.at, [move]);
+    this.view.retell(this.story.last);
   }
 
   key(event: KeyboardEvent): boolean {

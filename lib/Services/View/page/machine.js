@@ -3,6 +3,7 @@
 
 const endedText = "The system has come to rest as it should: this is no deadlock.";
 const deadlockText = "Nothing is possible any more: a deadlock.";
+const beginningText = "begin with";
 const labelOrder = new Intl.Collator("en", { numeric: true });
 
 /** Composes automata step by step, by the rules of Search/Interpreter.h, so the size of their product does not matter. */
@@ -81,7 +82,7 @@ class TableMachine {
 
   moves(state) {
     if (state === null) return [];
-    const action = "begin with", exchange = { kind: "local", text: action, lanes: [] };
+    const action = beginningText, exchange = { kind: "local", text: action, lanes: [] };
     if (state < 0) return Array.from({ length: this.stepping.beginnings }, (_, target) => ({ action, exchange, target }));
     return this.table.outgoing(state).map(({ action, to }) => ({ ...this.table.labels[action], target: to }));
   }

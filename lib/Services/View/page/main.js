@@ -9,7 +9,7 @@ function questionOf(result) {
   const { kind, system, property } = result;
   const titles = {
     deadlock: `Is ${system} free of deadlock${result.without ? ` without ${result.without.join(", ")}` : ""}?`,
-    safety: property && property !== system ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
+    safety: property && property !== system && !result.namesCulprit ? `Does ${system} satisfy ${property}?` : `Does ${system} keep out of ERROR?`,
     progress: property ? `Does ${property} go on happening in ${system}?` : `Does every action of ${system} go on happening?`,
     ltl: `Is ${property} true of ${system}?`,
     invariant: `Does ${property} hold in every state of ${system}?`,
@@ -36,6 +36,9 @@ function numbered(texts, more) {
 class Page {
   constructor(data) {
     this.hash = "#overview";
+    /** What the reader has chosen to see of runs; see filter.ts. */
+    this.shownLanes = new Map();
+    this.hiddenVariables = new Set();
     this.load(data);
   }
 
@@ -43,8 +46,9 @@ class Page {
     this.data = data;
     this.shortTitles = null;
     this.unpacked = new Map();
-    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources"])
+    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run"])
       data[list] = data[list] || [];
+    for (const number of data.naming_culprits || []) data.results[number].namesCulprit = true;
     this.isProgram = !data.systems.length && !data.definitions.length;
   }
 
@@ -58,6 +62,14 @@ class Page {
     return `#automaton/${index}/${encodeURIComponent(name)}`;
   }
 
+  /** Whether the source with this id is the model itself, and none that it includes. */
+  isMain(id) {
+    return this.data.sources.every((source) => source.id >= id);
+  }
+
+  /** Hears where the step that is shown is written, for an editor beside the page. */
+  markLines(lines) {}
+
   // What is said of results
 
   titleOf(result) {
@@ -68,7 +80,7 @@ class Page {
   shortTitle(number) {
     if (!this.shortTitles) {
       const { results } = this.data;
-      this.questions = results.map((result) => [kindNames[result.kind], result.system, result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
+      this.questions = results.map((result) => [kindNames[result.kind], result.system, !result.namesCulprit && result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
       this.shortTitles = numbered(numbered(this.questions, (i) => results[i].method), (i, position) => `${position + 1}`);
     }
     return this.shortTitles[number];
@@ -133,12 +145,32 @@ class Page {
   overview() {
     const { data } = this;
     const system = data.systems[data.systems.length - 1];
-    const element = make("section", {}, this.resultTable(), this.warnings());
+    const element = make("section", {}, this.resultTable(), this.sampleOffer(), this.warnings());
     if (data.repairs.length)
       element.append(make("h2", {}, "Repairs"), this.repairTable());
     if (system) element.append(new StructureView(this.mainSystem(), this).build());
-    if (this.isProgram) element.append(make("section", {}, make("h2", {}, "Source"), new SourceView(data.sources).build()));
+    if (this.isProgram) element.append(make("section", {}, make("h2", {}, "Source"), new SourceView(this).build()));
     return element;
+  }
+
+  /** Goals that hold have no run to show, so a sample lets the reader see that the model does what it should. */
+  sampleOffer() {
+    const { results, systems } = this.data, system = this.mainSystem();
+    if (!results.length || results.some(({ verdict }) => verdict !== "holds") || !canStep(system)) return null;
+    return make("p", { class: "sample-offer" }, "All goals hold. Does the model do what you meant? ",
+      make("a", { class: "button", href: `#sample/${systems.indexOf(system)}/1` }, `See a sample run of ${system.name}`));
+  }
+
+  sourceView() {
+    return make("section", {}, make("h2", {}, "Source"), this.data.never_run.length ? make("p", { class: "legend" }, "What never runs is dimmed.") : null, new SourceView(this).build());
+  }
+
+  /** Shows a line in a dialog, so that the run below it stays as it is. */
+  openLine(place) {
+    const dialog = document.getElementById("help"), view = new SourceView(this, place[0]);
+    dialog.replaceChildren(make("h2", { id: "help-title" }, `Line ${place[1]}`), view.build(), make("form", { method: "dialog" }, make("button", { autofocus: true }, "Close")));
+    dialog.showModal();
+    view.showLine(place);
   }
 
   /** That of the first violated goal, or else the last. */
@@ -153,10 +185,11 @@ class Page {
     const { results } = this.data;
     if (!results.length) return make("p", {}, "Nothing was asked of this file.");
     const rows = results.map((result, i) => {
-      const runs = this.runsOf(i);
+      const runs = this.runsOf(i), cause = runs.length && !this.isProgram && causeOf(runs[0].run);
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
-          (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason)) : null),
+          (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason)) : null,
+          cause && result.verdict === "violated" ? make("p", { class: "cause" }, withCode(sentence(cause))) : null),
         make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : "", this.offersFor(i)));
     });
     return make("div", {}, make("h2", { id: "verdicts" }, "Verdicts"), make("table", { class: "verdicts", "aria-labelledby": "verdicts" },
@@ -257,6 +290,8 @@ class Page {
     for (const link of document.querySelectorAll("#links a"))
       if (link.getAttribute("href") === this.hash) link.setAttribute("aria-current", "page");
       else link.removeAttribute("aria-current");
+    const contents = document.getElementById("contents"), current = contents.querySelector("[aria-current]");
+    if (current) contents.scrollLeft += current.getBoundingClientRect().left - contents.clientWidth / 3;
   }
 
   // Routes
@@ -265,6 +300,7 @@ class Page {
     const [name, first, second] = this.hash.slice(1).split("/");
     const number = Number(first), { data } = this;
     this.active = null;
+    this.markLines([]);
     if (name === "result" && data.results[number]) return this.resultView(number);
     if (name === "run" && data.runs[number]) {
       this.active = new RunView(data.runs[number], data.results[data.runs[number].result], this);
@@ -272,11 +308,15 @@ class Page {
     }
     const stepped = { hand: data.systems, branch: data.runs }[name]?.[number];
     if (canStep(stepped)) return (this.active = new HandView(stepped, this, Number(second) || 0)).build();
+    if (name === "sample" && canStep(data.systems[number])) {
+      const seed = Number(second) || 1;
+      return (this.active = new HandView(data.systems[number], this).sample(seed, `#sample/${number}/${seed + 1}`)).build();
+    }
     if (name === "system" && data.systems[number]) return new StructureView(data.systems[number], this).build();
     if (name === "definition" && data.definitions[number]) return this.definitionView(number);
     if (name === "automaton" && data.automata[number]) return this.explorer(number, decodeURIComponent(second || "automaton"));
     if (name === "repair" && data.repairs[number]) return repairSection(data.repairs[number], number);
-    if (name === "source") return make("section", {}, make("h2", {}, "Source"), new SourceView(data.sources).build());
+    if (name === "source") return this.sourceView();
     return this.overview();
   }
 
@@ -345,6 +385,7 @@ class Page {
     const rows = [["Anywhere"], ["?", "this help"], ["f", "all of each drawing; again: what can be read"], ["o", "overview"], ["g", "to the contents"], ["r", "first counterexample"], ["n, p", "next, previous counterexample"],
       ["Stepping through a run"], ["← →, ↑ ↓", "one step back, one step on; ten with Page Up, Page Down"], ["Home, End", "to the beginning, to the end"],
       ["c", "only the components, only the chart, or both"], ["s", "save the chart as SVG"],
+      ["l", "go to the line of this step"], ["v", "hide or show lanes and variables"],
       ["h", "go on by hand, from this step or from the beginning of the system shown"], ["1 … 9, ↑ ↓ Enter", "by hand: do that action"],
       ["In an automaton"], ["/", "find a state: its number or name, an action, deadlock, ERROR"], ["1 … 9", "do that transition"], ["Backspace", "back to where you were"],
       ["i", "to the initial state"], ["c", "collapse what follows the state, or expand it"], ["d", "another layout"], ["a, m", "its alphabet; minimize it"],

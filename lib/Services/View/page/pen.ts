@@ -59,7 +59,8 @@ class ChartPen {
   /** The messages that are under way, down to `y` as they are before a step and from there on as they are after it. */
   private bars(before: number, after: number, y: number, height: number): SVGElement[] {
     const of = (position: number, top: number, bottom: number) =>
-      [...this.story.moments[position].parcels].flatMap(([lane, parcels]) => parcels.map((parcel) => this.bar(lane, parcel, top, bottom)));
+      [...this.story.moments[position].parcels].filter(([lane]) => this.chart.columns.has(lane))
+        .flatMap(([lane, parcels]) => parcels.map((parcel) => this.bar(lane, parcel, top, bottom)));
     return [...of(before, 0, y), ...of(after, y, height)];
   }
 
@@ -107,7 +108,11 @@ class ChartPen {
       [emptied.length ? `lost: ${fewOf(emptied.map(({ text }) => text))}` : "", "fate"], [step?.alone ? "alone: it has no partner" : "", "fate"],
       [kind === "message" ? "" : story.changesAt(position).filter((change) => change !== exchange.text.replace(":=", "=")).join(", "), "changes"],
       [flipped.join(", "), "fluents"], [breaks.length ? `breaks ${breaks.join(", ")}` : "", "fate"]];
-    return notes.filter(([text]) => text);
+    const mostLines = 3, width = this.chart.sight - chartSize.gutter - 8;
+    return notes.filter(([text]) => text).flatMap(([text, look]) => {
+      const lines = look === "changes" ? wrapped(text, width, /(?<=, )(?=[^ ]+ [-+]?= )/) : [text];
+      return [...lines.slice(0, mostLines - 1), lines.slice(mostLines - 1).join(" ")].filter(Boolean).map((line): [string, string] => [line, look]);
+    });
   }
 
   /** The lanes that a step takes to ERROR, or to a local process other than the process itself. */
@@ -140,8 +145,16 @@ class ChartPen {
     return [...signs, ...watching.map((lane) => draw("path", { class: "eye", d: `M${this.xOf(lane) - 5} ${y}l5 -5l5 5l-5 5z` }))];
   }
 
+  /** A hidden lane is drawn as if it were outside the system. A step of hidden lanes alone is an empty row. */
   step(position: number): ChartShape {
-    const { line, gutter } = chartSize, exchange = this.story.moments[position].exchange!, { kind, result, text, hidden } = exchange;
+    const exchange = this.story.moments[position].exchange!, { columns } = this.chart, height = chartSize.line;
+    const ifShown = (lane?: number) => (columns.has(lane ?? -1) ? lane : undefined), lanes = exchange.lanes.filter((lane) => columns.has(lane));
+    if (exchange.lanes.length && !lanes.length) return { height, marks: () => this.bars(position, position, 0, height) };
+    return this.exchange(position, { ...exchange, lanes, from: ifShown(exchange.from), to: ifShown(exchange.to) });
+  }
+
+  private exchange(position: number, exchange: Exchange): ChartShape {
+    const { line, gutter } = chartSize, { kind, result, text, hidden } = exchange;
     const ends = this.endsOf(position, exchange), [start, end] = ends, notes = this.notesOf(position, exchange);
     const arrivals = this.arrivalsOf(position, exchange);
     // What one lane does alone is written beside it, if there is room.

@@ -8,6 +8,7 @@ interface Steering {
   /** Called at each position, before anything is drawn. */
   arrive(position: number): void;
   ending(): Remark[];
+  standstill(): Standstill;
 }
 
 /** Scrolls a box, and nothing around it. */
@@ -44,25 +45,27 @@ class RunView {
   private readonly slider: HTMLInputElement = make("input", { type: "range", id: "position", min: 0, step: 1, "aria-label": "Position in the run",
     input: () => this.goTo(Number(this.slider.value)) });
   private readonly position: HTMLElement = make("output", { for: "position", id: "position-text" });
-  private readonly branch: HTMLAnchorElement = make("a", { class: "button" }, "Go on by hand ", make("kbd", {}, "h"));
+  private readonly branch: HTMLAnchorElement = make("a", { class: "button" }, make("span", { class: "if-wide" }, "Go on by hand"), make("span", { class: "if-narrow" }, "By hand"), make("kbd", {}, "h"));
   private readonly panesButton: HTMLElement = make("button", { type: "button", click: () => this.showPanes(this.panes + 1) });
   private readonly legend: HTMLElement = make("p", { class: "legend" });
   private readonly free: HTMLElement = make("ul", { class: "values", "aria-label": "Variables" });
   private readonly stage: HTMLElement = make("div", { class: "stage-area" });
   private readonly split: HTMLElement = make("div", { class: "run-split" });
   private panes = 0;
-  private onlyInvolved: boolean;
+  private readonly lines: HTMLElement = make("span", { class: "step-lines" });
+  private readonly standstill: HTMLElement = make("section", { class: "standstill" });
+  private readonly filter: RunFilter;
 
   constructor(readonly run: RunData, private readonly result: ResultData, private readonly page: Page, private readonly steering?: Steering) {
     this.story = new Story(run, result, page);
     this.cards = run.components ? this.story.lanes.map((lane) => new ComponentCard(lane, this.story)) : [];
-    this.source = page.isProgram ? new SourceView(page.data.sources) : null;
+    this.source = page.isProgram ? new SourceView(page) : null;
     this.chart = new SequenceChart(this.story, `Run of ${result.system}`, (position) => this.goTo(position), (lane) => this.showCard(lane));
-    this.onlyInvolved = !steering && this.cards.length > 12;
+    this.filter = new RunFilter(this.story, !steering && this.cards.length > 12 ? this.involved() : this.story.lanes, () => this.retell(this.at));
   }
 
   build(): HTMLElement {
-    const { page, result, steering, cards } = this, outcome = this.story.outcome();
+    const { page, result, steering, cards } = this, outcome = this.story.outcome(), cause = causeOf(this.run);
     const save = make("button", { type: "button", title: "Save the chart as SVG (s)", click: () => savePicture(this.chart, "svg") }, "SVG");
     // Buffers and shared variables need little room, so they come first.
     const stageOf = (...roles: Lane["role"][]) =>
@@ -72,10 +75,12 @@ class RunView {
         ", and ", make("mark", { class: "done" }, "this was just done"), ".")]);
     this.split.style.setProperty("--lanes", String(this.story.lanes.length));
     this.split.append(make("div", { class: "chart-area" }, this.chart.element,
-      make("div", { class: "chart-foot" }, this.legend, this.toggle(), save), steering?.choices), this.stage);
+      make("div", { class: "chart-foot" }, this.legend, this.lines, this.filter.element, save), steering?.choices),
+      make("div", { class: "side-area" }, this.standstill, this.stage));
     const element = make("section", { class: `run ${steering ? "by-hand" : ""}` },
       steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
-        make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text), page.remarksOf(result))],
+        make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text),
+          cause && !page.isProgram && make("p", { class: "cause" }, withCode(sentence(cause))), page.remarksOf(result))],
       this.controls(), this.split);
     this.showPanes(cards.length || this.source ? 0 : 2);
     this.retell(this.at);
@@ -101,14 +106,6 @@ class RunView {
     return involved.length ? involved : lanes;
   }
 
-  private toggle(): HTMLElement | null {
-    const others = this.steering || this.cards.length <= 4 ? 0 : this.cards.length - this.involved().length;
-    return others ? make("label", { class: "toggle" }, make("input", { type: "checkbox", checked: !this.onlyInvolved, change: () => {
-      this.onlyInvolved = !this.onlyInvolved;
-      this.retell(this.at);
-    } }), ` ${count(others, "lane")} without a step`) : null;
-  }
-
   /** Both, the components alone, or the chart alone. */
   private showPanes(number: number): void {
     this.panes = number % 3;
@@ -126,11 +123,13 @@ class RunView {
 
   /** The steps or the lanes have changed. */
   retell(position: number): void {
-    const lanes = this.onlyInvolved ? this.involved() : this.story.lanes, shown = new Set(lanes.map(({ index }) => index));
+    const lanes = this.story.lanes.filter((lane) => this.filter.shows(lane)), shown = new Set(lanes.map(({ index }) => index));
     for (const { element, lane } of this.cards) element.hidden = !shown.has(lane.index);
     this.slider.max = String(this.story.last);
     this.legend.textContent = chartLegend(this.story);
-    this.chart.show(lanes, (this.steering ?? this.story).ending().filter(({ lane }) => lane === undefined || shown.has(lane)));
+    const teller = this.steering ?? this.story;
+    this.standstill.replaceChildren(...standstillBlock(teller.standstill(), this.story));
+    this.chart.show(lanes, teller.ending().map((remark) => (shown.has(remark.lane ?? -1) ? remark : { ...remark, lane: undefined })));
     this.goTo(position);
   }
 
@@ -140,13 +139,22 @@ class RunView {
     const places: Record<string, number> = { ArrowRight: at + 1, ArrowDown: at + 1, ArrowLeft: at - 1, ArrowUp: at - 1,
       PageDown: at + page, PageUp: at - page, Home: 0, End: this.story.last };
     // Among the components, the keys that lead up and down scroll.
-    if (/Up|Down/.test(event.key) && this.stage.matches(":focus-within")) return false;
+    if (/Up|Down/.test(event.key) && this.stage.parentElement?.matches(":focus-within")) return false;
     if (event.shiftKey && event.key in ways) this.chart.move(...ways[event.key]);
     else if (event.key in places) this.goTo(places[event.key]);
     else if (event.key === "c" && this.panesButton.isConnected) this.showPanes(this.panes + 1);
     else if (event.key === "s") savePicture(this.chart, "svg");
+    else if (event.key === "v") this.filter.toggle();
+    else if (event.key === "l") this.lines.querySelector("button")?.click();
     else return false;
     return true;
+  }
+
+  private showLines(lines: SourceLine[]): void {
+    const { page } = this, most = 3;
+    this.lines.replaceChildren(...lines.slice(0, most).map(([id, line]) => make("button", { type: "button", click: () => page.openLine([id, line]), title: "Go to this step in the source (l)" },
+      page.isMain(id) ? `line ${line}` : `${sourceWithId(id, page).name}:${line}`)));
+    page.markLines(lines);
   }
 
   goTo(position: number): void {
@@ -156,6 +164,7 @@ class RunView {
     const drawings = this.cards.filter(({ element }) => !element.hidden).map((card) => card.update(at));
     this.free.replaceChildren(...valueList(story, at, this.cards.length ? [] : [...values.keys()]));
     this.source?.showStep(step);
+    this.showLines(story.linesOf(at));
     const mover = [exchange?.from, exchange?.to, ...(exchange?.lanes ?? [])].find((lane) => lane !== undefined && story.lanes[lane].role === "process");
     // The cards have their heights when they are drawn.
     if (mover !== undefined && this.cards[mover]) Promise.all(drawings).then(() => this.at === at && scrollWithin(this.stage, this.cards[mover].element));

@@ -40,14 +40,19 @@ interface Remark {
 class Story {
   readonly lanes: Lane[];
   readonly moments: Moment[];
+  readonly shownValues: ShownValues[];
+  /** The lane that each variable belongs to. */
+  private readonly owners: Map<string, Lane>;
 
   constructor(readonly run: RunData, readonly result: ResultData, readonly page: Page) {
     // Where the steps come without components, those who move are the lanes.
     const movers = [...new Set(run.steps.flatMap((step) => step.movers ?? []))];
     const components: ComponentData[] = run.components ?? (movers.length ? movers : [result.system]).map((name) => ({ name }));
     this.lanes = components.map((component, index) => ({ index, component, name: component.name,
-      title: run.short_names?.[component.name] ?? component.name, automaton: page.automaton(component.automaton),
+      title: run.short_names?.[component.name] ?? component.lane?.title ?? component.name, automaton: page.automaton(component.automaton),
       role: component.monitor || component.property ? "property" : component.lane?.role ?? "process" }));
+    this.shownValues = [run.shown_values ?? {}];
+    this.owners = new Map(this.lanes.flatMap((lane) => (lane.component.lane?.variables ?? []).map((name) => [name, lane] as const)));
     this.moments = [{ step: null, exchange: null, states: run.states?.[0] ?? [], values: new Map(Object.entries(run.initial ?? {})), parcels: new Map(), breaks: [] }];
     run.steps.forEach((step, i) => {
       const lanes = run.components ? [] : movers.length ? (step.movers ?? []).map((name) => movers.indexOf(name)) : [0];
@@ -105,11 +110,58 @@ class Story {
     return (automaton && number !== null ? automaton.nameOf(number) : name).replace(/^\d+$/, "state $&");
   }
 
+  /** A component that has nothing but operations is never at a line, so only its values say how it stands. */
+  onlyProvides({ automaton, role }: Lane): boolean {
+    return role === "process" && Boolean(automaton?.source?.next.every((spans) => !spans.length));
+  }
+
+  // Variables
+
+  /** The name of a variable in the source's words, with its component. */
+  titleOf(variable: string): string {
+    return this.owners.get(variable)?.component.lane?.titles?.[variable] ?? variable;
+  }
+
+  /** Takes the component off a text that begins with the title of a variable. */
+  ownName(variable: string, text = this.titleOf(variable)): string {
+    const lane = this.owners.get(variable)?.component.lane, prefix = lane?.title ? `${lane.title}.` : lane?.prefix ?? "";
+    return text.startsWith(prefix) ? text.slice(prefix.length) : text;
+  }
+
+  showsVariable(variable: string): boolean {
+    return !this.page.hiddenVariables.has(this.ownName(variable));
+  }
+
+  textOfValue(variable: string, value?: Value): string {
+    const plain = printValue(value);
+    return this.shownValues.map((all) => all[variable]?.[plain]).find((text) => typeof text === "string") ?? plain;
+  }
+
+  // Steps
+
+  /** Where a step is written, for each process that takes part and is not of the library. Whoever begins it comes first. */
+  linesOf(position: number): SourceLine[] {
+    const { exchange } = this.moments[position];
+    if (!exchange) return [];
+    const lanes = [...exchange.lanes].sort((a, b) => Number(b === exchange.from) - Number(a === exchange.from)).map((lane) => this.lanes[lane]);
+    const lines = lanes.filter(({ role, component }) => (role === "process" && !component.lane?.library) || lanes.length === 1).map((lane) => {
+      const { automaton } = lane, span = automaton?.source?.done[exchange.transitions?.[exchange.lanes.indexOf(lane.index)] ?? -1];
+      return automaton?.source?.spans[span ?? -1]?.slice(0, 2) ?? automaton?.lineOf(this.stateOf(lane, position - 1), this.stateOf(lane, position), exchange.text);
+    }).filter((line) => line && sourceWithId(line[0], this.page).name);
+    return [...new Map(lines.map((line) => [String(line), line as SourceLine])).values()];
+  }
+
   /** How a lane stands, in a word or two. */
   standing(lane: Lane, position: number): string {
     const { states, parcels, values } = this.moments[position], name = states[lane.index];
     if (name === undefined || name === "ERROR") return name ?? "";
-    if (lane.role === "shared") return (lane.component.lane?.variables ?? []).map((variable) => printValue(values.get(variable) ?? "–")).join(", ");
+    const wait = this.run.waits?.find(({ resource_lane }) => resource_lane === lane.index);
+    const holders = (wait?.holders ?? []).filter(({ step = 0 }) => step <= position).map((holder) => this.lanes[holder.lane].title);
+    if (holders.length) return `held by ${fewOf(holders)}`;
+    const own = lane.component.lane?.variables ?? [], variables = own.filter((variable) => this.showsVariable(variable));
+    const textOf = (variable: string) => this.textOfValue(variable, values.get(variable) ?? "–");
+    if (lane.role === "shared") return variables.map(textOf).join(", ");
+    if (this.onlyProvides(lane) && own.length) return variables.map((variable) => `${this.ownName(variable)} = ${textOf(variable)}`).join(", ");
     if (lane.role !== "buffer") return this.stateName(lane, name);
     const held = parcels.get(lane.index)?.length;
     return held ? `holds ${held}` : "empty";
@@ -119,11 +171,11 @@ class Story {
   changesAt(position: number): string[] {
     const { step, exchange, values } = this.moments[position], before = this.moments[position - 1].values;
     const lanes = (exchange?.lanes ?? []).map((lane) => this.lanes[lane]), own = lanes.filter(({ role }) => role === "process");
-    const prefix = (own.length === 1 && own[0].component.lane?.prefix) || "";
     return Object.keys(step?.values ?? {})
-      .filter((name) => (exchange?.kind === "local" || printValue(values.get(name)) !== printValue(before.get(name))) &&
+      .filter((name) => (exchange?.kind === "local" || printValue(values.get(name)) !== printValue(before.get(name))) && this.showsVariable(name) &&
         !lanes.some(({ role, component: { lane } }) => (role === "buffer" || lane?.library) && lane?.variables.includes(name)))
-      .map((name) => `${name.startsWith(prefix) ? name.slice(prefix.length) : name} = ${shorten(printValue(values.get(name)), 40)}`);
+      .flatMap((name) => (step?.changed?.[name] ?? [`${this.titleOf(name)} = ${shorten(this.textOfValue(name, values.get(name)), 60)}`])
+        .map((text) => (own.length === 1 && own[0] === this.owners.get(name) ? this.ownName(name, text) : text)));
   }
 
   /** A step in words, for those who do not see the chart. */
@@ -147,7 +199,7 @@ class Story {
     if (result.kind === "stuck") return bad(`A thread is stuck for ever after ${count(run.cycle ?? last, "step")}.`);
     const missing = run.missing ? `, without ${fewOf(run.missing)}` : "";
     if (run.cycle !== undefined) return bad(`${run.cycle + 1 === last ? `Step ${last} repeats` : `Steps ${run.cycle + 1} to ${last} repeat`} for ever${missing}.`);
-    if (run.culprit) return bad(`${run.culprit} is in ERROR ${after}.`);
+    if (run.culprit) return bad(`${run.short_names?.[run.culprit] ?? run.culprit} is in ERROR ${after}.`);
     if (result.kind === "invariant") return bad(`${result.property} is violated ${after}.`);
     if (result.kind === "deadlock") return bad(`Nothing is possible ${after}: a deadlock.`);
     return result.kind === "progress" ? bad(`The run ends ${after}${missing}.`) : null;
@@ -183,20 +235,22 @@ class Story {
       .map(([lane, parcels]) => ({ lane, tone: "open", text: `still under way: ${fewOf(parcels.map(({ text }) => text))}` }));
   }
 
+  standstill(): Standstill {
+    return standstillOf(this.run, this);
+  }
+
   /** All that the chart says below the last step of a counterexample. */
   ending(): Remark[] {
     const { run } = this, outcome = this.outcome();
-    const leaves = (run.leaves ?? []).flatMap(({ lane, standing, statement, for: awaited }): Remark[] => {
-      const where = statement ? ` in ${statement}` : "";
-      const text = { waits: `waits${where} for ${fewOf(awaited, "or")}`, spins: `spins${where}`, stopped: "has stopped", ended: "", idle: "" }[standing];
-      return text ? [{ lane, tone: "open", text: `${this.lanes[lane].title} ${text}` }] : [];
-    });
     const lane = this.lanes.find(({ name }) => name === run.culprit)?.index;
-    const details = leaves.length ? leaves : run.cycle !== undefined ? this.starving(run.cycle) : [];
-    // The statement that has failed or the condition that is met says more than the outcome.
-    const cause = run.leaves?.length || run.cycle !== undefined ? "" : run.ending?.join(" ").replaceAll("`", "");
+    const details = !run.leaves?.length && run.cycle !== undefined ? this.starving(run.cycle) : [], cause = causeOf(run).replaceAll("`", "");
     return [...this.underWay(), ...details, ...(outcome ? [{ ...outcome, lane, text: cause || outcome.text }] : [])];
   }
+}
+
+/** The statement that has failed or the condition that is met, with code in backquotes. It is empty for other runs. */
+function causeOf({ leaves, cycle, ending = [] }: RunData): string {
+  return leaves?.length || cycle !== undefined ? "" : ending.join(" ");
 }
 
 /** `a, b or c`, or the first of many. */

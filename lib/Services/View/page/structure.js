@@ -31,7 +31,7 @@ function groupsOf(system, isCollapsed) {
     ...(system.properties || []).map((component) => ({ component, isProperty: true }))];
   all.sort((a, b) => a.isProperty - b.isProperty).forEach(({ component, isProperty }, i) => {
     const key = isCollapsed && !isProperty ? kindOf(component) : `${i}`;
-    if (!groups.has(key)) groups.set(key, { key, name: isCollapsed ? kindOf(component) : component.name, members: [], isProperty });
+    if (!groups.has(key)) groups.set(key, { key, name: component.lane?.title ?? (isCollapsed ? kindOf(component) : component.name), members: [], isProperty });
     groups.get(key).members.push(component);
   });
   return [...groups.values()].map((group) => {
@@ -43,15 +43,24 @@ function groupsOf(system, isCollapsed) {
 
 function groupNode(group, index, page) {
   const first = group.members[0], automaton = page.data.automata[first.automaton];
-  const size = automaton ? count(automaton.states, "state") : "";
+  const isShared = first.lane?.role === "shared", size = isShared ? "shared" : automaton ? count(automaton.states, "state") : "";
   const facts = group.members.length > 1 ? `${group.members.length} copies` : size;
-  const variables = (first.variables || []).map((variable) => shorten(variable.slice(first.name.length + 1), 30));
+  const variables = (first.variables || []).map((variable) => shorten(variable.slice(first.lane.prefix.length), 30));
   const watched = group.isProperty ? labelLines(group.alphabet, 5).map((label, i, all) => `${i ? "" : "watches "}${label}${i + 1 < all.length ? "," : ""}`) : [];
   const lines = [shorten(group.name, 30), facts, ...(group.members.length > 1 ? [] : labelLines(variables, 5)), ...watched];
   const kept = lines.filter(Boolean);
   return { id: `c${index}`, lines: kept, kind: group.isProperty ? "property" : "component",
     width: Math.max(70, ...kept.map((line) => measureText(line, nodeFont) + 24)), height: 18 + lineHeight * kept.length,
     title: `${group.isProperty ? "Property" : "Component"} ${group.name}\n${count(group.alphabet.length, "action")}` };
+}
+
+/** Which group reads and writes which shared variables of which other: `[{user, provider, reads, writes}]`. */
+function usesOfVariables(system, groups) {
+  return groups.flatMap(({ members: [{ lane }] }, provider) => (lane?.uses ? groups : []).flatMap(({ members }, user) => {
+    const uses = lane.uses.filter((_, i) => members.includes(system.components[lane.partners[i]]));
+    const all = (kind) => [...new Set(uses.flatMap((use) => use[kind]))];
+    return uses.length ? [{ user, provider, reads: all("reads"), writes: all("writes") }] : [];
+  }));
 }
 
 /** Two partners are joined by an arrow; more meet in a node. */
@@ -75,6 +84,12 @@ function structureGraph(system, isCollapsed, page) {
       edge(isBefore ? `c${i}` : id, isBefore ? id : `c${i}`, [], { isPlain: true });
     });
   });
+  for (const { user, provider, reads, writes } of usesOfVariables(system, groups)) {
+    const both = reads.filter((name) => writes.includes(name)), only = (names) => names.filter((name) => !both.includes(name));
+    const labels = [["reads and writes", both], ["reads", only(reads)], ["writes", only(writes)]].filter(([, names]) => names.length).map(([verb, names]) => `${verb} ${names.join(", ")}`);
+    const [from, to] = writes.length ? [user, provider] : [provider, user];
+    edge(`c${from}`, `c${to}`, labels, { kind: "uses" });
+  }
   groups.forEach((group, i) => {
     if (!group.isProperty) return;
     components.forEach((other, c) => {
@@ -133,8 +148,9 @@ class StructureView {
     const element = make("section", { class: "structure" },
       make("h2", {}, system.name, make("span", { class: "sub" }, parts)),
       this.toolbar(), this.view.element,
-      make("p", { class: "legend" }, "Boxes are components; dashed boxes are properties that watch. Lines carry the actions that both ends share, and arrows lead from who writes a value to who reads it."),
+      make("p", { class: "legend" }, "Boxes are components; dashed boxes are properties that watch. Lines carry the actions that both ends share, and arrows lead from who writes a value to who reads it, also by way of shared variables."),
       this.cards);
+    fillRoom(this.view.element);
     this.redraw();
     return element;
   }

@@ -160,8 +160,10 @@ function interfaceBlock(result, automaton, page) {
 
 /** The files, with line numbers. A run of a C program shows where it is: its steps begin with `file:line`. */
 class SourceView {
-  constructor(sources) {
-    this.sources = sources;
+  /** With an id, it shows only that source. */
+  constructor(page, id = 0) {
+    this.sources = page.data.sources.filter((source) => !id || source.id === id);
+    this.page = page;
   }
 
   build() {
@@ -169,8 +171,8 @@ class SourceView {
     return make("div", { class: "sources" }, this.sources.map((source) => {
       const name = source.name.split("/").pop();
       const rows = source.text.replace(/\n$/, "").split("\n").map((text, i) => {
-        const row = make("tr", {}, make("td", { class: "number" }, String(i + 1)), make("td", { class: "line" }, text));
-        this.lines.set(`${name}:${i + 1}`, row);
+        const row = make("tr", {}, make("td", { class: "number" }, String(i + 1)), make("td", { class: "line" }, markedLine([source.id, i + 1], text, [], this.page)));
+        this.lines.set(`${name}:${i + 1}`, row).set(String([source.id, i + 1]), row);
         return row;
       });
       this.box = make("div", { class: "source", tabindex: 0, role: "group", "aria-label": `Source ${name}` }, make("table", {}, rows));
@@ -179,9 +181,14 @@ class SourceView {
   }
 
   showStep(step) {
-    if (this.row) this.row.classList.remove("here");
     const place = step ? /^(.+?):(\d+)(?=\s|:|$)/.exec(step.action) : null;
-    this.row = place ? this.lines.get(`${place[1]}:${place[2]}`) : null;
+    this.showLine(place && `${place[1]}:${place[2]}`);
+  }
+
+  /** `place` is `file:line`, or the id of a source with a line. */
+  showLine(place) {
+    this.row?.classList.remove("here");
+    this.row = this.lines.get(String(place));
     if (!this.row) return;
     this.row.classList.add("here");
     scrollWithin(this.row.closest(".source"), this.row);

@@ -1,7 +1,7 @@
 // usage: npm run build:extension -- MODULE-FOLDER: adds to the module the other files that the extension of VS Code carries.
 
 import { createHash } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { pageAssets } from './page';
@@ -20,9 +20,7 @@ writeFileSync(join(folder, 'panel.html'), `<!doctype html>
 <title>Tenon</title>
 <style>
 ${page.style}
-body { padding: 0; }
-body > p { display: flex; flex-wrap: wrap; gap: 0.5rem; margin: 0.5rem 1rem 0; min-height: 1.6rem; }
-.embedded[hidden] { display: none; }
+${readFileSync('src/extension/panel.css', 'utf8')}
 </style>
 </head>
 <body>

@@ -39,6 +39,7 @@ function workbench(moduleFolder: string): string {
   const assets: Assets = {
     workerScript: `${read(join(moduleFolder, 'tenon-module.js'))}\n${worker.code}`,
     examples: examples(),
+    syntax: filesIn('tools/web/syntax'),
     licenses: licenses([...main.packages, ...worker.packages]),
   };
   const script = `${transformSync(page.script, { minifyWhitespace: true }).code}\n${main.code}`;

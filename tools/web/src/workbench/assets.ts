@@ -7,6 +7,8 @@ export interface Assets {
   workerScript: string;
   /** Each example comes first in its list, before the files that it includes. */
   examples: TextFile[][];
+  /** Small models that show the language. The first line of each is its title. */
+  syntax: TextFile[];
   licenses: TextFile[];
 }
 

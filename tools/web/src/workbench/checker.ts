@@ -15,7 +15,7 @@ import { setVerdicts, type VerdictActions } from './verdicts';
 const pause = 80, tick = 500;
 
 export class Checker implements VerdictActions {
-  readonly results = new Results((result) => this.offers(result));
+  readonly results: Results;
   private known: Result[] = [];
   /** The present check, until it has ended or the text has changed. */
   private running?: AbortController;
@@ -26,6 +26,7 @@ export class Checker implements VerdictActions {
   private checkedVersion = 0;
 
   constructor(private readonly session: Session, private readonly view: EditorView, private readonly files: () => TextFile[]) {
+    this.results = new Results(view, (result) => this.offers(result));
     session.on['textDocument/publishDiagnostics'] = ({ version, diagnostics }) => {
       if (version === session.version && version !== this.checkedVersion) showProblems(view, diagnostics);
     };

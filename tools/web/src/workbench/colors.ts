@@ -1,7 +1,7 @@
 // The colors of a model's text. They come from single words, so they are there at once, and in a text with errors too.
 
 import { StreamLanguage, syntaxHighlighting } from '@codemirror/language';
-import { classHighlighter } from '@lezer/highlight';
+import { classHighlighter, highlightCode } from '@lezer/highlight';
 
 const reserved = new Set(`const property range if then else forall when set progress menu animation actions controls deterministic
   minimal compose target import include assert fluent exists rigid constraint initially`.split(/\s+/));
@@ -32,5 +32,12 @@ const language = StreamLanguage.define({
   },
   languageData: { commentTokens: { line: '//', block: { open: '/*', close: '*/' } } },
 });
+
+/** A text in these colors, outside of the editor. */
+export function colored(text: string): (string | HTMLElement)[] {
+  const parts: (string | HTMLElement)[] = [];
+  highlightCode(text, language.parser.parse(text), classHighlighter, (code, classes) => parts.push(classes ? make('span', { class: classes }, code) : code), () => parts.push('\n'));
+  return parts;
+}
 
 export const colors = [language, syntaxHighlighting(classHighlighter)];

@@ -1,6 +1,7 @@
 // The examples, the link and the help.
 
 import { assets } from './assets';
+import { colored } from './colors';
 import { button, notify, reasonOf, showDialog } from './frame';
 import { linkTo } from './link';
 import type { TextFile } from './models';
@@ -44,13 +45,23 @@ export async function showLink(files: TextFile[]): Promise<void> {
   field.select();
 }
 
+function showSyntax(): void {
+  const intro = make('p', { tabindex: -1 }, 'Each part is a whole model that you can copy. Names of actions and variables begin in lower case, and all others in upper case.');
+  showDialog('Syntax', [intro, assets.syntax.map(({ text }) => {
+    const [title, ...lines] = text.trimEnd().split('\n');
+    return make('section', { class: 'syntax' }, make('h3', {}, title.replace('// ', '')), make('pre', { tabindex: 0 }, colored(lines.join('\n'))));
+  })]);
+  intro.focus();
+}
+
 export function showHelp(): void {
   const keys = [['Ctrl+Enter', 'check now, and go to the results'], ['Tab, Shift+Tab', 'leave the editor, and go from button to button'], ['Escape', 'go back to the editor'],
     ['Ctrl+Space', 'complete a name'], ['F8', 'go to the next error'], ['Ctrl+F', 'find and replace'], ['Ctrl+/', 'turn lines into comments, and back'],
     ['Shift+Alt+F', 'format the text'], ['Ctrl+Z', 'undo, also a repair'], ['Ctrl+O, Ctrl+S', 'open files, save the model'], ['?', 'in the results: show their keys']];
   showDialog('Tenon’s workbench', [
-    make('p', { tabindex: -1, autofocus: true }, withCode('Write a model in FSP on the left, and Tenon checks it while you type. Ask with goals such as `check deadlockfree SYSTEM;` and ' +
+    make('p', { tabindex: -1, autofocus: true }, withCode('Write a model in the editor, and Tenon checks it while you type. Ask with goals such as `check deadlockfree SYSTEM;` and ' +
       '`check SYSTEM satisfies PROPERTY;`. A model without goals gets the checks of LTSA: safety, deadlock and progress.')),
+    make('p', {}, button('Syntax', showSyntax, { id: 'syntax', class: 'primary' }), ' shows threads, channels, processes and goals on one page.'),
     make('p', {}, 'Your models stay in this browser, and nothing is sent anywhere. Use Save for what you want to keep, because clearing the browser’s data removes them.'),
     make('table', {}, keys.map(([key, text]) => make('tr', {}, make('td', {}, make('kbd', {}, key)), make('td', {}, text)))),
     make('p', { class: 'quiet' }, 'On a Mac, press ⌘ for Ctrl, except in Ctrl+Space.'),

@@ -18,8 +18,17 @@ export function notify(text = ''): void {
 export function showDialog(title: string, content: unknown[], ...buttons: HTMLElement[]): HTMLDialogElement {
   const dialog = byId<HTMLDialogElement>('dialog');
   dialog.replaceChildren(make('h2', { id: 'dialog-title' }, title), make('div', {}, content), make('form', { method: 'dialog' }, buttons, make('button', {}, 'Close')));
-  dialog.showModal();
+  if (!dialog.open) dialog.showModal();
   return dialog;
+}
+
+/** In a narrow window, the pane with the focus gets most of the height. That waits for the end of a click, so that its target stays put. */
+export function followFocus(): void {
+  for (const type of ['click', 'keyup'])
+    addEventListener(type, () => setTimeout(() => {
+      const pane = document.activeElement?.closest('#text-pane, #result-pane');
+      if (pane) byId('panes').classList.toggle('reading', pane.id === 'result-pane');
+    }), true);
 }
 
 export function enableDivider(): void {

@@ -5,7 +5,7 @@ import { assistance, format } from './assist';
 import { Checker } from './checker';
 import { showExamples, showHelp, showLink } from './dialogs';
 import { editorState, showProblems } from './editor';
-import { byId, enableDivider, notify } from './frame';
+import { byId, enableDivider, followFocus, notify } from './frame';
 import { Library } from './library';
 import { Session } from './session';
 import { verdicts } from './verdicts';
@@ -60,7 +60,7 @@ function commandOf({ key, code, ctrlKey, metaKey, shiftKey, altKey, target }: Ke
   if (document.querySelector('dialog[open]')) return undefined;
   if (shiftKey && altKey && code === 'KeyF') return commands.format;
   // In the editor and in a field, Escape closes what is open there.
-  if (key === 'Escape' && !(target as Element).closest('.cm-editor, input[type=search], select')) return () => view.focus();
+  if (key === 'Escape' && !(target as Element).closest('.cm-editor, input[type=search], select, .filter[open]')) return () => view.focus();
   if (!(ctrlKey || metaKey) || shiftKey || altKey) return undefined;
   return { s: commands.save, o: commands.open, Enter: () => (checker.resume(), checker.results.focus()) }[key];
 }
@@ -74,4 +74,5 @@ addEventListener('keydown', (event) => {
 }, true);
 
 enableDivider();
+followFocus();
 library.start().then(() => view.focus());

@@ -13,6 +13,7 @@ export interface Result {
   kind: string;
   system: string;
   property: string;
+  namesCulprit?: boolean;
   verdict: 'holds' | 'violated' | 'unknown';
   wanted: boolean;
   title: string;

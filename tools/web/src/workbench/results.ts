@@ -1,18 +1,25 @@
 // The right pane: a line of status, and below it the page, the verdicts known so far, or repairs.
 
+import type { EditorView } from '@codemirror/view';
+import { reveal } from './editor';
 import { button, byId } from './frame';
+import { markStep } from './marks';
 import type { Result } from './protocol';
 import { lookOf } from './verdicts';
 
 export class Results {
-  private readonly page = new EmbeddedPage(byId('page'), (number) => (this.isPageCurrent ? this.offers(this.results[number]) : []));
+  private readonly page = new EmbeddedPage(byId('page'), {
+    offers: (number) => (this.isPageCurrent ? this.offers(this.results[number]) : []),
+    markLines: (lines, reveals) => markStep(this.view, this.isPageCurrent ? lines : [], reveals),
+    openLine: (line) => reveal(this.view, this.view.state.doc.line(Math.min(line, this.view.state.doc.lines)).from),
+  });
   private results: Result[] = [];
   private hasPage = false;
   private isPageCurrent = false;
   /** What is shown unless repairs are. */
   private below: 'page' | 'list' = 'list';
 
-  constructor(private readonly offers: (result: Result) => HTMLElement[]) {}
+  constructor(private readonly view: EditorView, private readonly offers: (result: Result) => HTMLElement[]) {}
 
   /** `action` is what the button of the status line does. */
   setStatus(text: string | HTMLElement[], action?: { text: string; act: () => void }): void {
@@ -28,7 +35,7 @@ export class Results {
   /** Forgets all, for another model. */
   clear(): void {
     this.hasPage = false;
-    this.page.hash = '#overview';
+    this.page.forget();
     this.showList([]);
   }
 

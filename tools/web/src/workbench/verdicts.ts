@@ -30,8 +30,8 @@ const placed = StateField.define<Placed[]>({
   },
 });
 
-function subjectOf({ kind, property }: Result): string {
-  return `${kindNames[kind as keyof typeof kindNames] ?? kind} ${property}`.trim();
+function subjectOf({ kind, property, namesCulprit }: Result): string {
+  return `${kindNames[kind as keyof typeof kindNames] ?? kind} ${namesCulprit ? '' : property}`.trim();
 }
 
 /** As in the page, a violation that the goal expects is neither green nor red. */

@@ -1,0 +1,32 @@
+//===- NeverRun.cpp - The statements that a page dims ---------------------===//
+
+#include "NeverRun.h"
+
+#include "tenon/Check/Goals/Coverage.h"
+#include "tenon/Lower/Lower.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<SMRange> findNeverRun(ArrayRef<Answer> results, Lowering &lowering) {
+  // The work is enough for about so many states, so a system that is known to have more is not tried.
+  constexpr Work MaxWork = 200 * WorkPerMillisecond;
+  constexpr uint64_t MaxStates = 10'000;
+  for (const Answer &result : results)
+    if (result.verdict == Verdict::Unknown || result.statistics.states > MaxStates)
+      return {};
+  Budget budget;
+  budget.inherit(lowering.theBudget());
+  budget.limitWork(MaxWork);
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  Lowering limited(lowering.theModel(), unheard, budget, lowering.language());
+  Coverage coverage = findCoverage(results, limited);
+  std::vector<SMRange> ranges;
+  if (coverage.obstacles.empty() && budget.exceeded() == Budget::Limit::None)
+    for (const Coverage::Gap &gap : coverage.gaps)
+      ranges.push_back(gap.source.range);
+  return ranges;
+}
+
+} // namespace tenon

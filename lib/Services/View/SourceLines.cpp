@@ -1,0 +1,56 @@
+//===- SourceLines.cpp - Where the transitions of a page are written ------===//
+
+#include "SourceLines.h"
+
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SMRange rangeOfAction(const WrittenState &state, StringRef label, const LabelTable &labels) {
+  if (all_of(state.offers, [&](const WrittenState::Offer &offer) { return offer.range.Start == state.range.Start; }))
+    return state.range;
+  std::string name = nameOfRule(label);
+  for (StringRef rest = name; !rest.empty(); rest = rest.split('.').second) {
+    LabelId own = LabelTable::Tau;
+    if (!labels.lookup(rest, own))
+      continue;
+    for (const WrittenState::Offer &offer : state.offers)
+      if (offer.label == own)
+        return offer.range;
+  }
+  return state.range;
+}
+
+void writeLines(ArrayRef<SMRange> ranges, const SourceMgr &sources, json::OStream &json) {
+  std::vector<uint32_t> files, lines;
+  for (SMRange range : ranges) {
+    unsigned id = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
+    files.push_back(id);
+    lines.push_back(id == 0 ? 0 : sources.FindLineNumber(range.Start, id));
+  }
+  json.attribute("files", packed(files));
+  json.attribute("lines", packed(lines));
+}
+
+json::Array spansOf(ArrayRef<SMRange> ranges, const SourceMgr &sources) {
+  json::Array spans;
+  for (SMRange range : ranges) {
+    unsigned id = sources.FindBufferContainingLoc(range.Start);
+    if (id == 0)
+      continue;
+    auto [line, column] = sources.getLineAndColumn(range.Start, id);
+    StringRef text(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
+    for (StringRef part : split(text, '\n')) {
+      spans.push_back(json::Array{id, line++, column - 1, column - 1 + part.rtrim().size()});
+      column = 1;
+    }
+  }
+  return spans;
+}
+
+} // namespace tenon
