@@ -30,6 +30,8 @@ static json::Value usesOf(const Program &user, const Program &provider, const Pr
     for (const ProgramAction::Store &store : access.action.stores)
       note(store.variable, writes);
   }
+  for (const std::string &name : writes)
+    reads.erase(name);
   return json::Object{{"reads", json::Array(reads)}, {"writes", json::Array(writes)}};
 }
 

@@ -13,7 +13,7 @@ namespace tenon {
 
 /// The `lane` of programAt(): its `role` if it is a buffer or provides shared variables, the `partners` that such a one
 /// serves, whether it is of the `library`, and its `variables`, whose names begin with `prefix`. For each
-/// partner, `uses` has the shared variables that it `reads` and `writes`.
+/// partner, `uses` has the shared variables that it only `reads`, and those that it `writes`.
 llvm::json::Value laneOf(const ProgramSystem &system, size_t number);
 
 /// Where the program of a C-like component stands in the source, or null for a component of another kind:

@@ -149,6 +149,17 @@ class Tab {
       await this.send("Input.dispatchMouseEvent", { type, x: x + width / 2, y: y + height / 2, button: "left", clickCount: 1 });
   }
 
+  /** The texts of the elements that fit a selector and are all in sight, once the page has been painted. */
+  inSight(selector) {
+    return this.evaluate(`new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => {
+      const elements = document.querySelectorAll(${JSON.stringify(selector)}), observer = new IntersectionObserver((entries) => {
+        observer.disconnect();
+        resolve(entries.filter((entry) => entry.intersectionRatio > 0.95).map((entry) => entry.target.textContent.trim()));
+      });
+      elements.length ? elements.forEach((element) => observer.observe(element)) : resolve([]);
+    })))`);
+  }
+
   async type(text) {
     for (const letter of text) await this.press(letter === "\n" ? "Enter" : letter);
   }

@@ -119,7 +119,7 @@ try {
   await visit("philosophers", async (page) => {
     await stepThrough(page, 8);
     expect((await page.evaluate(text(".outcome"))).includes("deadlock"), "the run says how it ends");
-    expect((await page.evaluate(`document.querySelectorAll(".remark.open").length`)) === 8, "each component says what it waits for");
+    expect((await page.evaluate(`document.querySelectorAll(".wait-cycle .thread").length`)) === 4, "the cycle has each philosopher");
     const hints = await page.evaluate(`[...document.querySelectorAll(".graph-cut")].filter((hint) => !hint.hidden).length`);
     expect(hints === 0, "small components are seen as a whole");
     await page.evaluate(`[...document.querySelectorAll("#links a")].find((link) => link.title === "TABLE").click()`);

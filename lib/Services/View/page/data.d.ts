@@ -47,7 +47,7 @@ interface ComponentData {
   property?: boolean;
   alphabet?: string[];
   lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string;
-    title?: string; titles?: Record<string, string> };
+    title?: string; titles?: Record<string, string>; elements?: Record<string, string[]> };
 }
 
 interface SteppingData {

@@ -144,7 +144,7 @@ class HandView implements Steering {
     const hasTwin = all.some((other) => other !== move && other.exchange.text === text);
     const buffered = new Set(story.lanes.flatMap(({ role, component }) => (role === "buffer" && component.lane?.variables) || []));
     const changes = Object.entries(this.changesBy(move, position)).filter(([name]) => !buffered.has(name) && story.showsVariable(name))
-      .map(([name, value]) => `${story.titleOf(name)} = ${shorten(story.textOfValue(name, value), 60)}`).join(", ");
+      .flatMap(([name, value]) => story.differences(name, story.moments[position].values.get(name), value)).join(", ");
     const breaks = this.newlyBroken(move.target, position);
     return make("button", { type: "button", class: "action", title: targets, click: () => this.take(move) },
       i < 9 ? make("kbd", {}, String(i + 1)) : null,

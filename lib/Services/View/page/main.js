@@ -49,6 +49,7 @@ class Page {
     for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run"])
       data[list] = data[list] || [];
     for (const number of data.naming_culprits || []) data.results[number].namesCulprit = true;
+    for (const number of data.foreign_counts || []) delete data.results[number].states;
     this.isProgram = !data.systems.length && !data.definitions.length;
   }
 

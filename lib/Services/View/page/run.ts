@@ -126,7 +126,7 @@ class RunView {
     const lanes = this.story.lanes.filter((lane) => this.filter.shows(lane)), shown = new Set(lanes.map(({ index }) => index));
     for (const { element, lane } of this.cards) element.hidden = !shown.has(lane.index);
     this.slider.max = String(this.story.last);
-    this.legend.textContent = chartLegend(this.story);
+    this.legend.title = this.legend.textContent = chartLegend(this.story);
     const teller = this.steering ?? this.story;
     this.standstill.replaceChildren(...standstillBlock(teller.standstill(), this.story));
     this.chart.show(lanes, teller.ending().map((remark) => (shown.has(remark.lane ?? -1) ? remark : { ...remark, lane: undefined })));

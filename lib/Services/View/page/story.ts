@@ -37,6 +37,12 @@ interface Remark {
   lane?: number;
 }
 
+/** Shared variables that are used together have one component, which has the name of the first. */
+function titleOfComponent({ name, lane }: ComponentData): string {
+  const others = lane?.role === "shared" && lane.variables.some((variable) => variable.split(/[.[]/)[0] !== lane.variables[0].split(/[.[]/)[0]);
+  return `${lane?.title ?? name}${others ? ", …" : ""}`;
+}
+
 class Story {
   readonly lanes: Lane[];
   readonly moments: Moment[];
@@ -49,7 +55,7 @@ class Story {
     const movers = [...new Set(run.steps.flatMap((step) => step.movers ?? []))];
     const components: ComponentData[] = run.components ?? (movers.length ? movers : [result.system]).map((name) => ({ name }));
     this.lanes = components.map((component, index) => ({ index, component, name: component.name,
-      title: run.short_names?.[component.name] ?? component.lane?.title ?? component.name, automaton: page.automaton(component.automaton),
+      title: run.short_names?.[component.name] ?? titleOfComponent(component), automaton: page.automaton(component.automaton),
       role: component.monitor || component.property ? "property" : component.lane?.role ?? "process" }));
     this.shownValues = [run.shown_values ?? {}];
     this.owners = new Map(this.lanes.flatMap((lane) => (lane.component.lane?.variables ?? []).map((name) => [name, lane] as const)));
@@ -137,6 +143,13 @@ class Story {
     return this.shownValues.map((all) => all[variable]?.[plain]).find((text) => typeof text === "string") ?? plain;
   }
 
+  /** What differs between two values of a variable. Of an array, these are the elements. */
+  differences(variable: string, before?: Value, after?: Value): string[] {
+    const names = this.owners.get(variable)?.component.lane?.elements?.[variable], [old, now] = [before, after].map((value) => elementsOf(printValue(value)));
+    const changed = names?.length === now.length && old.length === now.length ? names.flatMap((name, i) => (old[i] === now[i] ? [] : [`${name} = ${now[i]}`])) : [];
+    return changed.length ? changed : [`${this.titleOf(variable)} = ${shorten(this.textOfValue(variable, after), 60)}`];
+  }
+
   // Steps
 
   /** Where a step is written, for each process that takes part and is not of the library. Whoever begins it comes first. */
@@ -174,7 +187,7 @@ class Story {
     return Object.keys(step?.values ?? {})
       .filter((name) => (exchange?.kind === "local" || printValue(values.get(name)) !== printValue(before.get(name))) && this.showsVariable(name) &&
         !lanes.some(({ role, component: { lane } }) => (role === "buffer" || lane?.library) && lane?.variables.includes(name)))
-      .flatMap((name) => (step?.changed?.[name] ?? [`${this.titleOf(name)} = ${shorten(this.textOfValue(name, values.get(name)), 60)}`])
+      .flatMap((name) => (step?.changed?.[name] ?? this.differences(name, before.get(name), values.get(name)))
         .map((text) => (own.length === 1 && own[0] === this.owners.get(name) ? this.ownName(name, text) : text)));
   }
 
@@ -251,6 +264,18 @@ class Story {
 /** The statement that has failed or the condition that is met, with code in backquotes. It is empty for other runs. */
 function causeOf({ leaves, cycle, ending = [] }: RunData): string {
   return leaves?.length || cycle !== undefined ? "" : ending.join(" ");
+}
+
+/** The texts between the outermost commas of `{…}`. */
+function elementsOf(array: string): string[] {
+  const elements = [""];
+  let depth = 0;
+  for (const letter of array.slice(1, -1)) {
+    depth += Number(letter === "{") - Number(letter === "}");
+    if (letter === "," && !depth) elements.push("");
+    else elements[elements.length - 1] += letter;
+  }
+  return elements.map((element) => element.trim());
 }
 
 /** `a, b or c`, or the first of many. */

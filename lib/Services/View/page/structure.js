@@ -31,7 +31,7 @@ function groupsOf(system, isCollapsed) {
     ...(system.properties || []).map((component) => ({ component, isProperty: true }))];
   all.sort((a, b) => a.isProperty - b.isProperty).forEach(({ component, isProperty }, i) => {
     const key = isCollapsed && !isProperty ? kindOf(component) : `${i}`;
-    if (!groups.has(key)) groups.set(key, { key, name: component.lane?.title ?? (isCollapsed ? kindOf(component) : component.name), members: [], isProperty });
+    if (!groups.has(key)) groups.set(key, { key, name: isCollapsed && !component.lane ? kindOf(component) : titleOfComponent(component), members: [], isProperty });
     groups.get(key).members.push(component);
   });
   return [...groups.values()].map((group) => {
@@ -85,8 +85,7 @@ function structureGraph(system, isCollapsed, page) {
     });
   });
   for (const { user, provider, reads, writes } of usesOfVariables(system, groups)) {
-    const both = reads.filter((name) => writes.includes(name)), only = (names) => names.filter((name) => !both.includes(name));
-    const labels = [["reads and writes", both], ["reads", only(reads)], ["writes", only(writes)]].filter(([, names]) => names.length).map(([verb, names]) => `${verb} ${names.join(", ")}`);
+    const labels = [["writes", writes], ["reads", reads]].filter(([, names]) => names.length).map(([verb, names]) => `${verb} ${names.join(", ")}`);
     const [from, to] = writes.length ? [user, provider] : [provider, user];
     edge(`c${from}`, `c${to}`, labels, { kind: "uses" });
   }
