@@ -35,6 +35,14 @@ std::string packed(ArrayRef<uint32_t> numbers) {
   return std::to_string(width) + ":" + encodeBase64(bytes);
 }
 
+void noteShownValue(const Valuation &value, json::Object &shownValues) {
+  std::string plain = value.text(), shown = value.shownValue();
+  if (value.isScratch || shown == plain)
+    return;
+  json::Value &texts = shownValues.try_emplace(utf8(value.variable), json::Object()).first->second;
+  (*texts.getAsObject())[utf8(plain)] = utf8(shown);
+}
+
 /// The rule of rest, as conditions of which each lists components with the states that meet it.
 static json::Array restConditionsOf(const Network &network) {
   RestRule rule = network.restRule();
@@ -148,6 +156,7 @@ public:
                         {"open", packed(open)},
                         {"broken", std::move(breaches)},
                         {"variables", std::move(variables)},
+                        {"shown_values", std::move(shownValues)},
                         {"texts", json::Array(texts)},
                         {"columns", json::Array(map_range(columns, packed))}};
   }
@@ -214,6 +223,13 @@ private:
     return concrete;
   }
 
+  /// Returns the plain text of a variable's value, and notes what people are shown for it.
+  std::string noteValue(VariableId id, const Unpacked &state) {
+    Valuation value = valuationOf(system, id, layout.valueOf(id, state.row));
+    noteShownValue(value, shownValues);
+    return value.text();
+  }
+
   void addColumns(const Unpacked &state) {
     auto numberOfText = [&](StringRef text) {
       auto [known, isNew] = textNumbers.try_emplace(text, texts.size());
@@ -229,8 +245,7 @@ private:
       bool isShown = !variable.isScratch && states.isLive(state.place, id);
       auto [known, isNew] = textsOfValues[id].try_emplace(isShown ? Numbers(numbersOf(id, state)) : Numbers());
       if (isNew)
-        known->second =
-            numberOfText(isShown ? printValue(layout.valueOf(id, state.row), variable.enumeration.get()) : "");
+        known->second = numberOfText(isShown ? noteValue(id, state) : "");
       columns[width + id].push_back(known->second);
     }
   }
@@ -331,6 +346,7 @@ private:
   std::map<Place, std::vector<SystemStep>> stepsAt;
   json::Array labels;
   std::vector<std::string> texts;
+  json::Object shownValues;
   std::vector<std::vector<uint32_t>> columns, broken;
   StateNumbers numbers;
   bool isInTime = true;

@@ -16,6 +16,35 @@ using namespace llvm;
 
 namespace tenon {
 
+static void addTitles(const ProgramSystem &system, size_t number, json::Object &lane) {
+  constexpr size_t MaxElements = 1024;
+  json::Object titles, elements;
+  for (VariableId id = 0; id < system.variables.size(); ++id) {
+    const ProgramVariable &variable = system.variables[id];
+    if (variable.component != number || variable.isScratch || !variable.written)
+      continue;
+    Valuation valuation = valuationOf(system, id, leastValue(variable));
+    if (std::string title = valuation.shownName(); title != variable.name)
+      titles[utf8(variable.name)] = utf8(title);
+    size_t count = valuation.value.elements.size();
+    if (count > MaxElements || variable.written->isMutex)
+      continue;
+    // All flags of a set have its name.
+    std::vector<std::string> names;
+    for (size_t element = 0; element < count; ++element)
+      if (std::string name = utf8(valuation.shownName(element)); names.empty() || name != names.back())
+        names.push_back(std::move(name));
+    if (names.size() > 1)
+      elements[utf8(variable.name)] = names;
+  }
+  if (const std::string &title = programAt(system, number).shownName; !title.empty())
+    lane["title"] = utf8(title);
+  if (!titles.empty())
+    lane["titles"] = std::move(titles);
+  if (!elements.empty())
+    lane["elements"] = std::move(elements);
+}
+
 static json::Value usesOf(const Program &user, const Program &provider, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
@@ -42,6 +71,7 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
     if (variable.component == number && !variable.isScratch)
       variables.push_back(utf8(variable.name));
   json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : utf8(program.name + ".")}};
+  addTitles(system, number, lane);
   if (program.isLibrary)
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {

@@ -142,6 +142,16 @@ bool namesCulprit(const Answer &result, const Model &model) {
   return !model.goals.empty() || !isDeclaredProperty(result.property, model);
 }
 
+/// The results themselves are those of `tenon check`, so what only the page needs to know of them stands apart.
+static void writeNumbersOf(ArrayRef<Answer> results, StringRef key, json::OStream &json,
+                           function_ref<bool(const Answer &)> fits) {
+  json.attributeArray(key, [&] {
+    for (auto [number, result] : enumerate(results))
+      if (fits(result))
+        json.value(static_cast<int64_t>(number));
+  });
+}
+
 std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun) {
   std::vector<unsigned> buffers;
   for (const ast::SourceFile &source : frontend.files())
@@ -152,11 +162,9 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
       for (const Answer &result : results)
         writeJson(result, json);
     });
-    json.attributeArray("naming_culprits", [&] {
-      for (auto [number, result] : enumerate(results))
-        if (namesCulprit(result, lowering.theModel()))
-          json.value(static_cast<int64_t>(number));
-    });
+    writeNumbersOf(results, "naming_culprits", json,
+                   [&](const Answer &one) { return namesCulprit(one, lowering.theModel()); });
+    writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasForeignCounts));
     json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     Runs runs(systems);
     json.attributeArray("runs", [&] {

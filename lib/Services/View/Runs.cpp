@@ -22,6 +22,26 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string>
     writeTexts(json, key, names);
 }
 
+/// Only for arrays and sets is there more to say than the new value.
+static void writeChanged(const Run::Step &step, json::OStream &json) {
+  json::Object changed;
+  for (const Valuation &value : step.values)
+    if (!value.isScratch && (value.changed || value.queues))
+      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInner=*/true), utf8));
+  if (!changed.empty())
+    json.attribute("changed", std::move(changed));
+}
+
+static void writeShownValues(const Run &run, json::OStream &json) {
+  json::Object shown;
+  for (const Valuation &value : run.initialValues)
+    noteShownValue(value, shown);
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
+    for (const Valuation &value : step.values)
+      noteShownValue(value, shown);
+  json.attribute("shown_values", std::move(shown));
+}
+
 static void writeSteps(const Run &run, json::OStream &json) {
   writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
     json.attribute("action", utf8(step.shown()));
@@ -36,6 +56,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
     if (step.values.empty())
       return;
     json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
+    writeChanged(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);
     json.attributeEnd();
@@ -86,6 +107,7 @@ struct RunLanes {
   Lane &add(StringRef name, std::optional<size_t> automaton, bool isMonitor, bool isProperty);
   void addProcess(const Run &run, uint32_t number, bool isMonitor, Systems &systems);
   void write(const Run &run, json::OStream &json);
+  void writeWaits(const Run &run, json::OStream &json) const;
 };
 
 } // namespace
@@ -126,6 +148,35 @@ void RunLanes::addProcess(const Run &run, uint32_t number, bool isMonitor, Syste
   }
 }
 
+void RunLanes::writeWaits(const Run &run, json::OStream &json) const {
+  StringMap<size_t> numbers;
+  for (auto [number, lane] : enumerate(all))
+    numbers.try_emplace(lane.name, number);
+  json::Array waits;
+  for (const Run::Wait &wait : run.waits) {
+    auto hasLane = [&](const Run::Wait::Holder &holder) { return numbers.contains(holder.name); };
+    if (!numbers.contains(wait.thread) || !all_of(wait.holders, hasLane))
+      return;
+    json::Array holders;
+    for (const Run::Wait::Holder &holder : wait.holders)
+      holders.push_back(json::Object{{"lane", numbers.lookup(holder.name)}, {"step", holder.step + 1}});
+    auto leaf = find_if(run.leaves, [&](const Run::Leaf &one) {
+      return one.name == wait.thread && one.source.range.Start == wait.statement;
+    });
+    json::Object entry{{"lane", numbers.lookup(wait.thread)},
+                       {"statement", leaf == run.leaves.end() ? "" : utf8(leaf->statement)},
+                       {"resource", utf8(run.shown(wait.resource))},
+                       {"holders", std::move(holders)}};
+    if (numbers.contains(wait.resource))
+      entry["resource_lane"] = numbers.lookup(wait.resource);
+    waits.push_back(std::move(entry));
+  }
+  if (waits.empty())
+    return;
+  json.attribute("waits", std::move(waits));
+  json.attribute("wait_cycle", run.waitCycle);
+}
+
 void RunLanes::write(const Run &run, json::OStream &json) {
   static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
   json.attributeArray("components", [&] {
@@ -140,6 +191,7 @@ void RunLanes::write(const Run &run, json::OStream &json) {
       });
   });
   json.attribute("exchanges", json::Array(exchanges));
+  writeWaits(run, json);
   // Leaves are in the order of the components, whose names need not differ.
   json.attributeArray("leaves", [&] {
     auto next = all.begin();
@@ -189,6 +241,7 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
   for (uint32_t i = 0; i < searched.size() && !searched[i].origin; ++i)
     lanes.addProcess(run, i, /*isMonitor=*/true, systems);
   lanes.write(run, json);
+  writeShownValues(run, json);
   std::vector<Watcher> watchers;
   if (!system.monitor)
     watchers = watchersOf(result.system, systems.theLowering(), system.reading);

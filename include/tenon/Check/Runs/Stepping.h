@@ -17,6 +17,9 @@ std::string utf8(llvm::StringRef text);
 /// Numbers as `W:TEXT`: W bytes each (1, 2 or 4, little endian, as few as the largest needs), in base64.
 std::string packed(llvm::ArrayRef<uint32_t> numbers);
 
+/// If people are shown a value otherwise than by its text(), this stores that in `shownValues[variable][text]`.
+void noteShownValue(const Valuation &value, llvm::json::Object &shownValues);
+
 /// The page composes the automata of a network itself. Besides them it needs the labels that are `hidden`, those of
 /// `low` priority, and `ltsa_end`.
 llvm::json::Value steppingOf(const Network &network);
@@ -26,6 +29,7 @@ llvm::json::Value steppingOf(const Network &network);
 ///   table      an automaton whose `labels` are steps, and whose first `beginnings` states are initial
 ///   open       the states whose steps are not listed
 ///   columns    for each component and then each of the `variables`, a number in `texts` for each state, packed
+///   shown_values  see noteShownValue()
 ///   broken     for each watcher, its `name` and the `states` in which it is violated
 ///
 /// A system with watchers has no monitor.

@@ -165,7 +165,9 @@ class ChartPen {
     const clearOf = (from: number, to: number, one: string) => from + Math.sign(to - from) * Math.max(Math.abs(to - from) / 2, textWidth(one) / 2 + 7);
     const middleOf = (one: string) => (isTaken ? clearOf(start, end, one) : (start + end) / 2 + side * (textWidth(one) / 2 + 11));
     const answer = kind === "call" ? result : `reads ${result}`;
-    const y = side ? 10.5 : 21.5, reply = result && kind !== "read" ? 22 : 0;
+    // Of a step that reads more than a line can tell, the changes matter. Its tooltip has the rest.
+    const hasReply = result && kind !== "read" && (kind === "call" || textWidth(`reads ${result}`) < this.chart.sight - gutter);
+    const y = side ? 10.5 : 21.5, reply = hasReply ? 22 : 0;
     const below = y + reply + (side ? 4 : 2), height = Math.round(below + (notes.length + (arrivals.length ? 1 : 0)) * line + 5.5);
     // The label of a step whose lanes are all out of sight stands at the edge, and would seem to be another lane's.
     const isAway = () => Math.max(start, end) < this.chart.span.left + gutter || Math.min(start, end) > this.chart.span.right;

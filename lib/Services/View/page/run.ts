@@ -66,7 +66,7 @@ class RunView {
 
   build(): HTMLElement {
     const { page, result, steering, cards } = this, outcome = this.story.outcome(), cause = causeOf(this.run);
-    const save = make("button", { type: "button", title: "Save the chart as SVG (s)", click: () => savePicture(this.chart, "svg") }, "SVG");
+    const save = make("button", { type: "button", title: "Save the chart as SVG (s)", click: () => this.save() }, "SVG");
     // Buffers and shared variables need little room, so they come first.
     const stageOf = (...roles: Lane["role"][]) =>
       make("div", { class: "stage" }, roles.map((role) => cards.filter(({ lane }) => lane.role === role).map(({ element }) => element)));
@@ -121,15 +121,23 @@ class RunView {
     scrollWithin(this.stage, this.cards[lane].element);
   }
 
+  /** A file has nothing beside its chart, so there the chart itself says who waits. */
+  private async save(): Promise<void> {
+    const { cycle, others } = (this.steering ?? this.story).standstill();
+    this.retell(this.at, [...cycle.map((wait) => remarkOfWait(wait, this.story)), ...others]);
+    await savePicture(this.chart, "svg");
+    this.retell(this.at);
+  }
+
   /** The steps or the lanes have changed. */
-  retell(position: number): void {
+  retell(position: number, remarks: Remark[] = []): void {
     const lanes = this.story.lanes.filter((lane) => this.filter.shows(lane)), shown = new Set(lanes.map(({ index }) => index));
     for (const { element, lane } of this.cards) element.hidden = !shown.has(lane.index);
     this.slider.max = String(this.story.last);
     this.legend.title = this.legend.textContent = chartLegend(this.story);
     const teller = this.steering ?? this.story;
     this.standstill.replaceChildren(...standstillBlock(teller.standstill(), this.story));
-    this.chart.show(lanes, teller.ending().map((remark) => (shown.has(remark.lane ?? -1) ? remark : { ...remark, lane: undefined })));
+    this.chart.show(lanes, [...remarks, ...teller.ending()].map((remark) => (shown.has(remark.lane ?? -1) ? remark : { ...remark, lane: undefined })));
     this.goTo(position);
   }
 
@@ -143,7 +151,7 @@ class RunView {
     if (event.shiftKey && event.key in ways) this.chart.move(...ways[event.key]);
     else if (event.key in places) this.goTo(places[event.key]);
     else if (event.key === "c" && this.panesButton.isConnected) this.showPanes(this.panes + 1);
-    else if (event.key === "s") savePicture(this.chart, "svg");
+    else if (event.key === "s") this.save();
     else if (event.key === "v") this.filter.toggle();
     else if (event.key === "l") this.lines.querySelector("button")?.click();
     else return false;

@@ -1,6 +1,6 @@
 // Why nothing goes on: the cycle of waiting as a drawing, and the others who wait as a list.
 
-const waitSize = { width: 300, font: 11, line: 12, margin: 12, arrow: 44, gap: 17, mostRows: 6 };
+const waitSize = { width: 270, font: 11, line: 12, margin: 10, arrow: 38, gap: 17, mostRows: 6 };
 
 /** Who waits at the end of a run. */
 interface Standstill {
@@ -17,10 +17,14 @@ function describeWait(wait: WaitData, story: Story): string {
   return `${story.lanes[wait.lane].title} waits${wait.statement ? ` in ${wait.statement}` : ""} for ${wait.resource}, ${heldBy(wait, story)}`;
 }
 
+function remarkOfWait(wait: WaitData, story: Story): Remark {
+  return { lane: wait.lane, tone: "open", text: describeWait(wait, story) };
+}
+
 /** A lane that is held waits only to be given back, so nothing is said of it. */
 function standstillOf({ leaves = [], waits = [], wait_cycle = [] }: Partial<RunData>, story: Story): Standstill {
   const cycle = wait_cycle.map((number) => waits[number]);
-  const held = waits.filter((wait) => !cycle.includes(wait)).map((wait): Remark => ({ lane: wait.lane, tone: "open", text: describeWait(wait, story) }));
+  const held = waits.filter((wait) => !cycle.includes(wait)).map((wait) => remarkOfWait(wait, story));
   const rest = leaves.flatMap(({ lane, standing, statement, for: awaited }): Remark[] => {
     if (waits.some((wait) => wait.resource_lane === lane || (wait.lane === lane && wait.statement === statement))) return [];
     const where = statement ? ` in ${statement}` : "";
@@ -88,8 +92,9 @@ class CycleDrawing {
   /** The last holder is the thread of the first row. */
   private addHolder(step: number | undefined, isLast: boolean): void {
     const { margin, gap, width } = waitSize, x = margin + 16, y = this.top + gap / 2, end = this.top + gap;
-    this.marks.push(draw("path", { class: "held", d: `M${width - 20} ${this.top}V${y}${isLast ? `H1.5V10H${margin - 6}` : `H${x}V${end - 5}`}` }),
-      draw("text", { class: "held", x: width / 2, y: y + 3.5 }, step ? `held since step ${step} by` : "held by"));
+    const label = step ? `held since step ${step} by` : "held by", half = textWidth(label, waitSize.font - 1) / 2 + 2;
+    this.marks.push(draw("path", { class: "held", d: `M${width - 20} ${this.top}V${y}H${width / 2 + half}m${-2 * half} 0${isLast ? `H1.5V10H${margin - 6}` : `H${x}V${end - 5}`}` }),
+      draw("text", { class: "held", x: width / 2, y: y + 3.5 }, label));
     if (!isLast) this.marks.push(draw("path", { class: "held tip", d: `M${x} ${end}l-3.5 -6h7z` }));
     this.top = end;
   }
