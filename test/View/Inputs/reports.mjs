@@ -42,7 +42,7 @@ async function visit(name, act) {
   const outside = page.requests.filter((url) => !/^(file|blob|data):/.test(url));
   expect(outside.length === 0, `${name}: nothing from the network, but: ${outside.join(" ")}`);
   const unnamed = await page.evaluate(`[...document.querySelectorAll("button, a, input, select")].filter((e) =>
-    !(e.textContent.trim() || e.getAttribute("aria-label") || document.querySelector('label[for="' + e.id + '"]'))).length`);
+    !(e.textContent.trim() || e.getAttribute("aria-label") || e.labels?.[0]?.textContent.trim())).length`);
   expect(unnamed === 0, `${name}: every control has a name`);
   await page.close();
   const dark = await browser.open(file, { dark: true });
