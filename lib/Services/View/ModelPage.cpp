@@ -2,8 +2,10 @@
 
 #include "tenon/Services/View/ModelPage.h"
 
+#include "NeverRun.h"
 #include "PageData.h"
 #include "Runs.h"
+#include "SourceLines.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Services/Report/MutationOutput.h"
@@ -24,7 +26,7 @@ public:
         options(wanted), automata(lowering, wanted.maxTransitions, wanted.maxDrawnStates),
         systems(lowering, automata, wanted, workspace.options().check.meaning.reading) {}
 
-  std::string data(ArrayRef<Answer> results);
+  std::string data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun);
 
 private:
   void writeAssumptions(ArrayRef<Answer> results, json::OStream &json);
@@ -132,7 +134,25 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 // The page
 //===----------------------------------------------------------------------===//
 
-std::string ModelPageWriter::data(ArrayRef<Answer> results) {
+bool namesCulprit(const Answer &result, const Model &model) {
+  if (result.kind != CheckKind::Safety || !result.counterexample ||
+      !model.goalsAbout(result.system, result.property).empty())
+    return false;
+  // A default check asks for the properties within its system.
+  return !model.goals.empty() || !isDeclaredProperty(result.property, model);
+}
+
+/// The results themselves are those of `tenon check`, so what only the page needs to know of them stands apart.
+static void writeNumbersOf(ArrayRef<Answer> results, StringRef key, json::OStream &json,
+                           function_ref<bool(const Answer &)> fits) {
+  json.attributeArray(key, [&] {
+    for (auto [number, result] : enumerate(results))
+      if (fits(result))
+        json.value(static_cast<int64_t>(number));
+  });
+}
+
+std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun) {
   std::vector<unsigned> buffers;
   for (const ast::SourceFile &source : frontend.files())
     buffers.push_back(source.bufferId);
@@ -142,6 +162,10 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results) {
       for (const Answer &result : results)
         writeJson(result, json);
     });
+    writeNumbersOf(results, "naming_culprits", json,
+                   [&](const Answer &one) { return namesCulprit(one, lowering.theModel()); });
+    writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasForeignCounts));
+    json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     Runs runs(systems);
     json.attributeArray("runs", [&] {
       for (auto [number, result] : enumerate(results))
@@ -158,10 +182,11 @@ std::optional<Page> modelPage(Workspace &workspace, StringRef file, ArrayRef<Ans
                               const ModelPageOptions &options) {
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  std::string data = ModelPageWriter(workspace, file, options).data(results);
+  std::vector<SMRange> neverRun = findNeverRun(results, workspace.lowering());
+  std::string data = ModelPageWriter(workspace, file, options).data(results, neverRun);
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  return Page{sys::path::filename(file).str(), std::move(data)};
+  return Page{sys::path::filename(file).str(), std::move(data), std::move(neverRun)};
 }
 
 } // namespace tenon
