@@ -46,7 +46,7 @@ export async function showLink(files: TextFile[]): Promise<void> {
 }
 
 function showSyntax(): void {
-  const intro = make('p', { tabindex: -1 }, 'Each part is a whole model that you can copy. Names of actions and variables begin in lower case, and all others in upper case.');
+  const intro = make('p', { tabindex: -1 }, 'Each part is a whole model that you can copy. Names of actions and variables begin in lower case, and those of components, processes, constants and types in upper case.');
   showDialog('Syntax', [intro, assets.syntax.map(({ text }) => {
     const [title, ...lines] = text.trimEnd().split('\n');
     return make('section', { class: 'syntax' }, make('h3', {}, title.replace('// ', '')), make('pre', { tabindex: 0 }, colored(lines.join('\n'))));
