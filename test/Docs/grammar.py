@@ -1,4 +1,4 @@
-"""The productions that docs/language.md shows are those of the grammar.
+"""The productions that docs/semantics.md shows are those of the grammar.
 
 usage: grammar.py ROOT [--write]
 
@@ -139,7 +139,7 @@ def page(root):
 
 def main():
     root = pathlib.Path(sys.argv[1])
-    path = root / "docs/language.md"
+    path = root / "docs/semantics.md"
     text = path.read_text()
     if text.count(BEGIN) != 1 or text.count(END) != 1:
         print(f"{path}: the marks of the grammar are missing")

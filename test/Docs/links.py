@@ -1,4 +1,4 @@
-"""Links of README.md and docs/*.md lead somewhere, files that they name exist, and README.md names every page.
+"""Links of README.md and docs/*.md lead somewhere, files that they name exist, and the index names every page.
 
 usage: links.py ROOT
 """
@@ -12,8 +12,6 @@ import documents
 # Folders whose files the pages name in backquotes, and where names like `Lts/Lts.h` begin.
 FOLDERS = ("docs", "examples", "grammar", "include", "lib", "test", "tools", ".ci")
 STARTS = ("", "include/tenon/", "lib/", "include/tenon/*/", "lib/*/")
-# What every page about an engine says first, each in a row of a table.
-QUESTIONS = ("Proves", "Use it", "Costs", "Can go wrong")
 
 
 def without_blocks(text):
@@ -51,18 +49,13 @@ def names(root, page):
 
 
 def index(root):
-    """The index has every page, and the pages in its rows of engines answer the four questions."""
-    text = (root / "README.md").read_text()
+    text = (root / "docs/README.md").read_text()
     for page in sorted((root / "docs").glob("*.md")):
-        if page.name != "README.md" and f"(docs/{page.name}" not in text:
-            yield f"README.md does not name {page.name}"
-    engines = re.search(r"^\| \*\*Engines\*\*(.*?)(?=^\| \*\*|\Z)", text, re.DOTALL | re.MULTILINE)[1]
-    rows = "".join(re.findall(r"^\|.*$", engines, re.MULTILINE))
-    for name in sorted(set(re.findall(r"\(docs/([\w-]+\.md)(?:#[\w-]+)?\)", rows))):
-        said = (root / "docs" / name).read_text()
-        for question in QUESTIONS:
-            if not re.search(rf"^\| \*\*{question}\*\* \| .", said, re.MULTILINE):
-                yield f"docs/{name} does not say: {question}"
+        if page.name != "README.md" and f"({page.name})" not in text:
+            yield f"docs/README.md does not name {page.name}"
+    for example in sorted((root / "examples").glob("*.*")):
+        if f"(../examples/{example.name})" not in text:
+            yield f"docs/README.md does not name the example {example.name}"
 
 
 def main():

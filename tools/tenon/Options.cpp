@@ -126,7 +126,7 @@ cl::opt<unsigned>
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
-                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see docs/ltsa-differences.md")),
+                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see docs/other-tools.md")),
                   cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::list<std::string>
     definitions("D", cl::Prefix,

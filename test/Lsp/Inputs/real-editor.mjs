@@ -104,7 +104,7 @@ async function typeTutorial(person) {
   const blocksOf = (file) => blocks.filter((block) => block[1] === file).map((block) => block[2]);
   // Other editors let Enter take a completion, so the server alone has to leave these texts as they are.
   await person.open("tutorial", "P = STOP.\ncheck errorfree P;\n", { "[fsp]": { "editor.acceptSuggestionOnEnter": "on" } });
-  for (const model of [blocksOf("desk.fsp")[0], blocksOf("pool.fsp").slice(0, 2).join("\n")]) {
+  for (const model of [blocksOf("hits.fsp")[0], blocksOf("pool.fsp").slice(0, 2).join("\n")]) {
     assert.match(model, /^check /m);
     await person.write(model);
     assert.equal(await person.saved(), model);

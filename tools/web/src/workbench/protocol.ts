@@ -1,4 +1,4 @@
-// What the language server says, as far as the workbench reads it. docs/editors.md describes Tenon's own parts.
+// What the language server says, as far as the workbench reads it. docs/formats.md describes Tenon's own parts.
 
 import type { Text } from '@codemirror/state';
 
