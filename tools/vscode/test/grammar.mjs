@@ -123,8 +123,8 @@ assert.equal(scopeOf(after, 'while'), 'variable.other.fsp');
 const lexer = fs.readFileSync(path.join(here, '../../../grammar/TenonLexer.g4'), 'utf8');
 const reserved = [...lexer.matchAll(/^[A-Z]\w*\s*: '([a-z]+)' ;$/gm)].map((match) => match[1]);
 assert.ok(reserved.length > 20 && reserved.includes('deterministic'), String(reserved));
-// A token that ends in Mark has no text, and one that ends in Word stands for several words.
-const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !/Mark|Word/.test(name))
+// A token that ends in Mark has no text, and one that ends in Word stands for several words. SetEnd and SizeOf are signs.
+const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !/Mark|Word|SetEnd|SizeOf/.test(name))
   .map((name) => name.trim().toLowerCase().replace(/type$/, ''));
 assert.ok(contextual.includes('deadlockfree') && contextual.includes('bits'), String(contextual));
 const known = new Set(grammarText.match(/[a-z]\w*/g).map((word) => word.toLowerCase().replace('_', '')));

@@ -99,7 +99,7 @@ public:
       const auto &c = llvm::cast<ast::ComponentDefinition>(d);
       parameters(c.parameters);
       statements(c.items);
-      os << c.isAutomaton << c.crash.isValid();
+      os << c.isAutomaton << c.crash.isValid() << c.restarts;
       locals(c.locals);
       set(c.extension);
       break;
@@ -200,7 +200,7 @@ private:
       exprs(llvm::cast<ast::CallExpr>(e)->arguments);
       break;
     case Kind::Quantifier:
-      os << llvm::cast<ast::QuantifierExpr>(e)->universal;
+      os << llvm::cast<ast::QuantifierExpr>(e)->spelling();
       indices(llvm::cast<ast::QuantifierExpr>(e)->indices);
       expr(llvm::cast<ast::QuantifierExpr>(e)->operand);
       break;
@@ -312,6 +312,8 @@ private:
   }
 
   void type(const ast::TypeName &t) {
+    if (t.member)
+      type(*t.member);
     os << "(t" << int(t.kind) << ' ' << t.name.name;
     for (const ast::Expr *e : {t.width, t.low, t.high})
       expr(e);
@@ -414,6 +416,13 @@ private:
     case Kind::When:
       expr(llvm::cast<ast::WhenStatement>(s)->condition);
       statement(llvm::cast<ast::WhenStatement>(s)->step);
+      break;
+    case Kind::Choose:
+      indices(llvm::cast<ast::ChooseStatement>(s)->indices);
+      statement(llvm::cast<ast::ChooseStatement>(s)->body);
+      break;
+    case Kind::Unfair:
+      statement(llvm::cast<ast::UnfairStatement>(s)->body);
       break;
     case Kind::Idle:
       statement(llvm::cast<ast::IdleStatement>(s)->marked);
