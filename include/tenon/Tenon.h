@@ -147,6 +147,19 @@ struct Options {
   std::function<bool()> shouldCancel;
 };
 
+/// Lines of JSON, as `tenon follow` reads them. Without a text, the file of that name is read.
+struct Log {
+  std::string name;
+  std::optional<std::string> text;
+};
+
+/// The names and meanings are those of the options of `tenon follow`.
+struct LogOptions {
+  std::vector<std::string> unlogged, ignore;
+  Values fields; ///< As in `{{"action", "event.name"}}`.
+  bool merge = false, coverage = false;
+};
+
 /// The text of a model in any format that `tenon check` reads, except C. It never changes, and is cheap to copy. Files
 /// that it includes or imports are read again by each call. A text may be in UTF-16 with a byte order mark, but all
 /// that a Report has is in UTF-8.
@@ -170,6 +183,9 @@ public:
   Report checkGoalsAbout(std::string_view system, const Options &options = {}) const;
   /// Repairs the model for its `repair` goals and its violated checks. Included files stay as they are.
   Report repair(const Options &options = {}) const;
+  /// Asks whether each log is a run of Options::system, or of the last composite. Its Result has the kind `log`, its
+  /// name as the property, and the last steps before a failure as the trace.
+  Report follow(const std::vector<Log> &logs, const LogOptions &how = {}, const Options &options = {}) const;
 
 private:
   struct Source;

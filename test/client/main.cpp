@@ -1,6 +1,6 @@
 //===- main.cpp - A program that uses the library -------------------------===//
 //
-// usage: tenon-client check|repair FILE [NAME=VALUE...]
+// usage: tenon-client check|repair|follow FILE [NAME=VALUE...]
 //
 // It prints the members of the report, or the one that `print=` names, and exits with its status. The other names are
 // those of the options and of Settings below. A name in upper case is a constant of the model.
@@ -44,6 +44,7 @@ namespace {
 struct Settings {
   std::string command, file, print;
   std::string name;       ///< If it is not empty, the file is given as a text of this name.
+  std::string log;        ///< The file to follow.
   std::string about;      ///< If it is not empty, only the goals about this system are checked.
   size_t threads = 1;     ///< So many make the call at once, each on a small stack, and have to agree.
   size_t ballast = 0;     ///< The MiB that this program holds itself.
@@ -61,6 +62,7 @@ Settings readSettings(const std::vector<std::string> &words) {
   std::map<std::string, std::string *> texts{{"print", &s.print},
                                              {"name", &s.name},
                                              {"about", &s.about},
+                                             {"log", &s.log},
                                              {"system", &s.options.system},
                                              {"property", &s.options.property},
                                              {"component", &s.options.component}};
@@ -154,6 +156,8 @@ Report call(const Settings &s) {
       return count == s.cancelAfter;
     };
   try {
+    if (s.command == "follow")
+      return model.follow({{s.log, std::nullopt}}, {}, options);
     if (!s.about.empty())
       return model.checkGoalsAbout(s.about, options);
     return s.command == "repair" ? model.repair(options) : model.check(options);

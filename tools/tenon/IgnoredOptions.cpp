@@ -33,7 +33,8 @@ static void remarkOnOutputOptions(const Session &session) {
   else if (options.inPlace || options.checkFormat)
     remarkIfGiven(session, {"o"}, options.inPlace ? "-i rewrites the files themselves" : "--check writes nothing");
 
-  bool printsVerdicts = isOneOf(options, {Check, Test, Verify, Interface, Repair, Synthesize, Compare, Grade});
+  bool printsVerdicts =
+      isOneOf(options, {Check, Test, Verify, Interface, Repair, Synthesize, Compare, Follow, Drive, Grade});
   if (!printsVerdicts && !options.checkFormat)
     remarkIfGiven(session, {"quiet"}, "this call prints no verdicts that it could leave out");
   else if (printsVerdicts && (options.json || options.csv))

@@ -118,14 +118,15 @@ Error checkOutputFiles(const Options &options) {
                    (isRepair && isReport ? "; --emit-source writes the repaired source" : ""));
   if (Error error = checkReplaceable(options.emitSource, source))
     return error;
-  if (Error error = checkReplaceable(options.junit))
-    return error;
+  for (const std::string *file : {&options.junit, &options.page, &options.save})
+    if (Error error = checkReplaceable(*file))
+      return error;
   if (Error error = checkReplaceable(options.emitAssumption))
     return error;
   if (Error error = checkReplaceable(options.emitContracts))
     return error;
-  for (StringRef emitted :
-       {StringRef(options.emitContracts), StringRef(options.emitSource), StringRef(options.emitAssumption)})
+  for (StringRef emitted : {StringRef(options.emitContracts), StringRef(options.emitSource),
+                            StringRef(options.emitAssumption), StringRef(options.page), StringRef(options.save)})
     if (Error error = emitted.empty() ? Error::success() : checkWritable(emitted))
       return error;
   return Error::success();
@@ -150,6 +151,7 @@ static bool checkOutput(const Options &options) {
   for_each(options.arguments, noteInput);
   noteInput(options.assumptionFile);
   noteInput(options.given);
+  noteInput(options.drive.repeat);
   noteInput(options.reference.value_or(""));
   if (options.json) // The session refuses the call instead, so that the JSON tells why.
     return true;
@@ -220,6 +222,23 @@ static bool checkView(const Options &options) {
   return true;
 }
 
+static bool checkLogs(const Options &options) {
+  bool isFollow = options.command == Command::Follow;
+  if (options.arguments.size() < 2 || isCFile(options.arguments.front()))
+    return usageError(isFollow ? "a model is needed, and then logs ('-' is standard input)"
+                               : "a model is needed, and then -- and the command that starts the program");
+  if (isFollow && count(options.arguments, "-") > 1)
+    return usageError("standard input can be read only once");
+  if (options.drive.calls == 0 || !(options.replySeconds > 0))
+    return usageError("--calls and --reply-timeout take positive numbers");
+  StringRef files[] = {options.page, options.save, options.junit, options.output};
+  for (auto [position, file] : enumerate(files))
+    for (StringRef other : drop_begin(files, position + 1))
+      if (!file.empty() && isSameFile(file, other))
+        return usageError("two of -o, --junit, --page and --save name the same file");
+  return true;
+}
+
 static bool checkMan(const Options &options) {
   ArrayRef<std::string> names = options.arguments;
   if (options.markdown && !names.empty())
@@ -272,6 +291,9 @@ static bool checkUsage(const Options &options) {
     return checkAnimate(options);
   case Command::View:
     return checkView(options);
+  case Command::Follow:
+  case Command::Drive:
+    return checkLogs(options);
   case Command::Grade:
     if (count < 2 || is_contained(options.arguments, "-"))
       return usageError("the file of an exercise is needed, and then files or folders with submissions");

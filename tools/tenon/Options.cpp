@@ -50,6 +50,8 @@ cl::SubCommand compareCommand("compare", "Check whether two definitions are equi
 cl::SubCommand fmtCommand("fmt", "Format a model in the standard layout");
 cl::SubCommand animateCommand("animate", "Step through a system by hand; commands are read from standard input");
 cl::SubCommand viewCommand("view", "Write a web page with graphs, verdicts, runs and repairs");
+cl::SubCommand followCommand("follow", "Check whether the logs of a program are runs of a model");
+cl::SubCommand driveCommand("drive", "Test a running program against a model, through an adapter");
 cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
 cl::SubCommand lspCommand("lsp", "Run a language server on standard input and output");
 cl::SubCommand completionCommand("completion", "Print a completion script for bash, zsh or fish");
@@ -76,6 +78,8 @@ ArrayRef<CommandRow> commandTable() {
       {Command::Compare, runCompare, {&compareCommand, "FILE P Q | FILE FILE [--system NAME]", ""}},
       {Command::Animate, runAnimate, {&animateCommand, "FILE [SYSTEM]", ""}},
       {Command::View, runView, {&viewCommand, "FILE | PROGRAM.c...", ""}},
+      {Command::Follow, runFollow, {&followCommand, "MODEL LOG...", ""}},
+      {Command::Drive, runDrive, {&driveCommand, "MODEL -- COMMAND...", ""}},
       {Command::Grade, runGrade, {&gradeCommand, "EXERCISE SUBMISSION...", ""}},
       {Command::Fmt, runFmt, {&fmtCommand, "FILE...", ""}},
       {Command::Lsp, runLsp, {&lspCommand, "", ""}},
@@ -139,13 +143,14 @@ cl::list<std::string>
 
 /// `test` checks each file as `check` does.
 cl::SubCommandGroup checkingCommands{&checkCommand, &testCommand};
+cl::SubCommandGroup logCommands{&followCommand, &driveCommand};
 
 cl::opt<std::string> systemName("system",
                                 cl::desc("The process or composite to work on; check, test and view then ignore the "
                                          "goals and run the default checks on it"),
                                 cl::value_desc("name"), cl::sub(checkingCommands), cl::sub(verifyCommand),
                                 cl::sub(repairCommand), cl::sub(viewCommand), cl::sub(compareCommand),
-                                cl::cat(category));
+                                cl::sub(logCommands), cl::cat(category));
 cl::opt<bool> each("each",
                    cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
                             "invariants) on every definition"),
@@ -153,13 +158,14 @@ cl::opt<bool> each("each",
 cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; tenon test always does"),
                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                      cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
-                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::cat(category));
+                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands),
+                     cl::cat(category));
 cl::opt<bool> certify("certify",
                       cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
-                      cl::sub(repairCommand), cl::cat(category));
+                      cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> coverage("coverage", cl::desc("List the statements, alternatives and actions that no run reaches"),
-                       cl::sub(checkCommand), cl::cat(category));
+                       cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
 cl::SubCommandGroup askingCommands{&checkCommand,   &testCommand, &verifyCommand, &repairCommand,
@@ -191,10 +197,11 @@ ChoiceListOption<EnginePart>
                                   "symmetry reduction, which treats identical processes as interchangeable"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(askingCommands), cl::cat(category));
-cl::opt<uint64_t> seed("seed",
-                       cl::desc("The seed of the random runs of the method walk, and of the inputs for --reference; "
-                                "the same seed gives the same runs (default: 1)"),
-                       cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::cat(category));
+cl::opt<uint64_t>
+    seed("seed",
+         cl::desc("The seed of the random runs of drive and the method walk, and of the inputs for --reference; "
+                  "the same seed gives the same runs (default: 1)"),
+         cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::sub(driveCommand), cl::cat(category));
 
 cl::opt<unsigned>
     unwind("unwind", cl::desc("C: follow each loop for at most N iterations, and recursion to depth N (default: 5)"),
@@ -449,10 +456,31 @@ ChoiceOption<Relation>
 
 cl::opt<std::string> junit("junit",
                            cl::desc("Also write the results to this file as JUnit XML, which CI services show"),
-                           cl::value_desc("file"), cl::sub(testCommand), cl::cat(category));
+                           cl::value_desc("file"), cl::sub(testCommand), cl::sub(logCommands), cl::cat(category));
 cl::list<std::string>
     excluded("exclude", cl::desc("Leave out the files and folders whose name or path matches; * stands for any text"),
              cl::value_desc("pattern"), cl::sub(testCommand), cl::cat(category));
+
+cl::list<std::string> unlogged("unlogged", cl::desc("These actions may happen without an event"), cl::value_desc("a,b"),
+                               cl::CommaSeparated, cl::sub(logCommands), cl::cat(category));
+cl::list<std::string> ignored("ignore", cl::desc("Pass over the events with these actions"), cl::value_desc("a,b"),
+                              cl::CommaSeparated, cl::sub(logCommands), cl::cat(category));
+cl::list<std::string>
+    fields("field",
+           cl::desc("Read who, action, values, result, state or clock from another member, such as event.name"),
+           cl::value_desc("NAME=PATH"), cl::sub(followCommand), cl::cat(category));
+cl::opt<bool> mergeLogs("merge", cl::desc("The logs are parts of one run, and each keeps only its own order"),
+                        cl::sub(followCommand), cl::cat(category));
+cl::opt<std::string> page("page", cl::desc("Also write a web page that draws the run up to a failure"),
+                          cl::value_desc("file"), cl::sub(logCommands), cl::cat(category));
+cl::opt<uint64_t> calls("calls", cl::desc("Send about N inputs in all (default: 100000)"), cl::value_desc("N"),
+                        cl::init(logs::DriveOptions().calls), cl::sub(driveCommand), cl::cat(category));
+cl::opt<double> replyTimeout("reply-timeout", cl::desc("The program hangs if a reply takes longer (default: 5)"),
+                             cl::value_desc("seconds"), cl::init(5), cl::sub(driveCommand), cl::cat(category));
+cl::opt<std::string> save("save", cl::desc("Write a failing test to this file, as a log"), cl::value_desc("file"),
+                          cl::sub(driveCommand), cl::cat(category));
+cl::opt<std::string> repeatedLog("repeat", cl::desc("Send only the inputs of this log"), cl::value_desc("file"),
+                                 cl::sub(driveCommand), cl::cat(category));
 
 cl::opt<unsigned> hints("hints",
                         cl::desc("How much a report gives away: 0 only verdicts, 1 also a failing run (default), 2 "
@@ -702,6 +730,17 @@ static void readOutputOptions(Options &options) {
   options.excluded = excluded;
 }
 
+static void readLogOptions(Options &options) {
+  options.follow = {options.system, unlogged, ignored, fields, certify, coverage};
+  options.drive = {calls, seed, repeatedLog};
+  if (!save.empty())
+    options.drive.testName = save;
+  options.merge = mergeLogs;
+  options.page = page;
+  options.save = save;
+  options.replySeconds = replyTimeout;
+}
+
 /// For the commands that work on each file in a process of its own.
 static void readLimitsOfFiles(Options &options) {
   if (options.command != Command::Grade && options.command != Command::Test)
@@ -752,6 +791,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   readProofOptions(options);
   readRepairOptions(options);
   readOutputOptions(options);
+  readLogOptions(options);
   readLimitsOfFiles(options);
   parseInterface(options);
   if (!checkNumbers() || !parseDefinitions(options) || !checkArguments(options))

@@ -7,6 +7,7 @@
 #include "tenon/Core/Formats/LabelNames.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Simulation.h"
+#include "tenon/Services/Logs/Drive.h"
 #include "tenon/Services/Workspace/Workspace.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/InputFormat.h"
@@ -39,6 +40,8 @@ enum class Command {
   Fmt,
   Animate,
   View,
+  Follow,
+  Drive,
   Grade,
   Lsp,
   Completion,
@@ -116,6 +119,12 @@ struct Options {
   std::string junit;                 ///< Test: the file for the XML, or empty.
   std::vector<std::string> excluded; ///< Test: patterns of paths.
   bool markdown = false;
+
+  logs::FollowOptions follow;
+  logs::DriveOptions drive;
+  bool merge = false;
+  std::string page, save; ///< Follow and drive: the files for the page and for a failing test, or empty.
+  double replySeconds = 0;
 
   /// Whether the engine divides a system into sides, and finds assumptions about them.
   static bool isRule(const Engine &engine) {

@@ -89,6 +89,8 @@ ExitCode runFmt(Session &session);
 ExitCode runAnimate(Session &session);
 ExitCode runLsp(Session &session);
 ExitCode runView(Session &session);
+ExitCode runFollow(Session &session);
+ExitCode runDrive(Session &session);
 ExitCode runGrade(Session &session);
 ExitCode runCompletion(Session &session);
 ExitCode runMan(Session &session);

@@ -96,13 +96,13 @@ static void protectFromOutputs(const Options &options, const std::string &input)
 }
 
 /// In `--junit *.fsp`, the first model is not an input, and would be lost.
-static Error checkIsEarlierXml(StringRef path) {
-  if (!fileIdentity(path) || path == "-" || path.ends_with_insensitive(".xml"))
+Error checkIsEarlierMarkup(StringRef option, StringRef path, StringRef format) {
+  if (!fileIdentity(path) || path == "-" || path.ends_with_insensitive("." + format.str()))
     return Error::success();
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFileSlice(path, 1, 0);
   if (old && is_contained({'<', '\0'}, (*old)->getBuffer().front())) // An empty file is read as zeros.
     return Error::success();
-  return problem("--junit would replace '" + path + "', which is not XML");
+  return problem(option + " would replace '" + path + "', which is not " + format);
 }
 
 static bool checkSuiteOutputs(const Session &session) {
@@ -111,7 +111,7 @@ static bool checkSuiteOutputs(const Session &session) {
     return false;
   if (options.junit.empty())
     return true;
-  Error error = joinErrors(checkIsEarlierXml(options.junit), checkWritable(options.junit));
+  Error error = joinErrors(checkIsEarlierMarkup("--junit", options.junit, "XML"), checkWritable(options.junit));
   return session.finish(std::move(error)) == ExitCode::Success;
 }
 

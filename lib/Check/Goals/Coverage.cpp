@@ -4,9 +4,10 @@
 
 #include "CoverageGaps.h"
 
-#include "tenon/Check/Goals/SourceSteps.h"
+#include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -35,13 +36,13 @@ public:
   explicit CoverageSearch(Lowering &lowering) : lowering(lowering), model(lowering.theModel()) {}
 
   void addSystem(StringRef name);
+  void addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<BareRun> runs);
   Coverage finish();
 
 private:
   /// For each leaf that is a process, where its states are written.
   using WrittenLeaves = std::vector<std::vector<WrittenState>>;
 
-  std::optional<SystemModel> leavesOf(StringRef name) const;
   WrittenLeaves listDefinitions(const SystemModel &system);
   void skip(StringRef definition);
   /// Returns why it has not seen all states, or nothing if it has or need not.
@@ -58,7 +59,8 @@ private:
 
 } // namespace
 
-std::optional<SystemModel> CoverageSearch::leavesOf(StringRef name) const {
+std::optional<SystemModel> sourceLeavesOf(StringRef name, Lowering &lowering) {
+  const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(name))
     return *data;
   const CompositeModel *composite = model.findComposite(name);
@@ -151,7 +153,7 @@ std::string CoverageSearch::search(const SystemModel &system, const WrittenLeave
 }
 
 void CoverageSearch::addSystem(StringRef name) {
-  std::optional<SystemModel> system = leavesOf(name);
+  std::optional<SystemModel> system = sourceLeavesOf(name, lowering);
   if (!system)
     return skip(name);
   const CompositeModel *composite = model.findComposite(name);
@@ -193,6 +195,25 @@ Coverage CoverageSearch::finish() {
         process && skipped.contains(process->name.name) && !process->modifiers.property)
       coverage.skipped.push_back(process->name.name.str());
   return coverage;
+}
+
+void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<BareRun> runs) {
+  WrittenLeaves written = listDefinitions(system);
+  auto noteStep = [&](const reference::Step &step) { note(step, written); };
+  size_t followed = count_if(runs, [&](const BareRun &run) {
+    std::optional<reference::Replay> replayed =
+        replayInSource(system, lowering, programs, run, {.notesStatements = true}, noteStep);
+    return replayed && replayed->outcome == reference::Replay::Outcome::Followed;
+  });
+  obstacles.push_back("this counts " + countOf(followed, "run") +
+                      (followed == runs.size() ? "" : "; the others could not be traced to the source"));
+}
+
+Coverage coverageOfRuns(const SystemModel &system, Lowering &lowering, const ProgramSystem &programs,
+                        ArrayRef<BareRun> runs) {
+  CoverageSearch search(lowering);
+  search.addRuns(system, programs, runs);
+  return search.finish();
 }
 
 Coverage findCoverage(ArrayRef<Answer> answers, Lowering &lowering) {

@@ -2,6 +2,7 @@
 
 #include "SourceCertificate.h"
 
+#include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -76,58 +77,14 @@ std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &a
 
 /// There is no result if the run does not say what the components do, or if the interpreter gives up.
 std::optional<reference::Replay> SourceCertifier::replay(const Run &run, reference::SystemOptions options) const {
-  if (!run.programs || run.programs->components.size() != system.leaves.size())
+  if (!run.programs)
     return std::nullopt;
-  const ProgramSystem &programs = *run.programs;
-  ConcreteState now{initialPlace(programs), {}};
+  BareRun bare;
   for (const Valuation &valuation : run.initialValues)
-    now.values.push_back(valuation.value);
-
-  // A function has variables of its own for each call, so a declaration may stand for several.
-  options.initialValues = [&programs, initial = now.values](const reference::Slot &slot) {
-    std::vector<Rational> values;
-    for (auto [variable, value] : zip(programs.variables, initial))
-      if (variable.range.Start == slot.declaration && slot.leaf.value_or(variable.component) == variable.component &&
-          slot.element < value.elements.size() && !is_contained(values, value.elements[slot.element]))
-        values.push_back(value.elements[slot.element]);
-    return values;
-  };
-  std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(system, lowering, std::move(options)).moveInto(source)))
-    return std::nullopt;
-
-  SourceVariables variables(programs);
-  std::map<Place, std::vector<SystemStep>> stepsAt;
-  auto steps = concat<const Run::Step>(run.trace, run.cycle);
-  auto position = steps.begin();
-  bool isLost = false;
-  auto next = [&]() -> std::optional<reference::SeenStep> {
-    while (position != steps.end()) {
-      const ConcreteMove &move = position->inPrograms;
-      ++position;
-      if (move.movers.empty())
-        continue;
-      auto [known, isNew] = stepsAt.try_emplace(now.place);
-      if (isNew)
-        known->second = stepsFrom(programs, now.place);
-      std::optional<ConcreteState> after = expectedToOptional(replayMove(programs, now, move));
-      auto step = find_if(known->second, [&](const SystemStep &one) {
-        return after && one.target == after->place && moveOf(programs, one, move.inputs) == move;
-      });
-      if ((isLost = step == known->second.end()))
-        break;
-      reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
-      seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
-        const Rational *own = variables.valueIn(now.values, slot);
-        return !own || *own == value;
-      };
-      if (!seen.leaves.empty() || seen.fails)
-        return seen;
-    }
-    return std::nullopt;
-  };
-  reference::Replay result = reference::replay(*source, next, lowering.theBudget());
-  return isLost || result.outcome == reference::Replay::Outcome::GivenUp ? std::nullopt : std::optional(result);
+    bare.initialValues.push_back(valuation.value);
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
+    bare.moves.push_back(step.inPrograms);
+  return replayInSource(system, lowering, *run.programs, bare, std::move(options));
 }
 
 bool SourceCertifier::mayHaveRun(const Answer &answer) const {

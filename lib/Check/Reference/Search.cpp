@@ -2,7 +2,7 @@
 
 #include "tenon/Check/Reference/Search.h"
 
-#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/MapVector.h"
 
 using namespace llvm;
 
@@ -22,21 +22,28 @@ Explored explore(System &system, size_t maxStates, const Budget &budget,
   return isPartial ? Explored::Some : Explored::All;
 }
 
+/// States, each with the number of the step that has led to it. The steps count from 1.
+using Arrivals = MapVector<State, size_t>;
+
 /// The states with all that they can get to while no leaf moves. There is nothing if they are too many.
-static std::optional<std::vector<Expansion>> closureOf(System &system, SetVector<State> states,
+/// `origins` gets the number of the step for each.
+static std::optional<std::vector<Expansion>> closureOf(System &system, Arrivals states, std::vector<size_t> &origins,
                                                        std::optional<ArrayRef<Rational>> inputs) {
   constexpr size_t MaxStates = 4096;
   std::vector<Expansion> all;
   for (size_t next = 0; next < states.size(); ++next) {
-    Expansion expansion = system.expand(states[next], inputs);
+    auto [state, origin] = *(states.begin() + next);
+    Expansion expansion = system.expand(state, inputs);
     if (states.size() > MaxStates || (expansion.isPartial && !expansion.choices.empty()))
       return std::nullopt;
-    states.insert(expansion.choices.begin(), expansion.choices.end());
+    for (State choice : expansion.choices)
+      states.insert({choice, origin});
     for (const Step &step : expansion.steps)
       if (step.leaves.empty())
-        states.insert(step.target);
+        states.insert({step.target, origin});
     if (expansion.choices.empty())
       all.push_back(std::move(expansion));
+    origins.resize(all.size(), origin);
   }
   return all;
 }
@@ -51,33 +58,38 @@ static bool fits(System &system, const Step &step, const SeenStep &seen) {
   return isSame;
 }
 
-Replay replay(System &system, function_ref<std::optional<SeenStep>()> next, const Budget &budget) {
+Replay replay(System &system, function_ref<std::optional<SeenStep>()> next, const Budget &budget,
+              function_ref<void(const Step &)> onStep) {
   Replay result;
-  SetVector<State> states;
+  Arrivals states;
+  std::vector<std::pair<Step, size_t>> taken;
   if (system.initial() == ErrorState)
     return result;
-  states.insert(system.initial());
+  states.insert({system.initial(), 0});
   for (;; ++result.steps) {
     std::optional<SeenStep> seen = next();
-    std::optional<std::vector<Expansion>> here =
-        closureOf(system, std::exchange(states, {}), seen ? std::optional(ArrayRef(seen->inputs)) : std::nullopt);
+    std::vector<size_t> origins;
+    std::optional<std::vector<Expansion>> here = closureOf(system, std::exchange(states, {}), origins,
+                                                           seen ? std::optional(ArrayRef(seen->inputs)) : std::nullopt);
     if (!here || budget.exceeded() != Budget::Limit::None) {
       result.outcome = Replay::Outcome::GivenUp;
       return result;
     }
     if (!seen) {
+      for (size_t last = onStep && !origins.empty() ? origins.front() : 0; last != 0; last = taken[last - 1].second)
+        onStep(taken[last - 1].first);
       result.ends = std::move(*here);
       return result;
     }
     bool hasFailed = false;
-    for (const Expansion &expansion : *here)
+    for (auto [expansion, origin] : zip(*here, origins))
       for (const Step &step : expansion.steps) {
         if (!fits(system, step, *seen))
           continue;
         hasFailed = seen->fails;
         result.breaksWatcher |= step.breaksWatcher;
-        if (!seen->fails)
-          states.insert(step.target);
+        if (!seen->fails && states.insert({step.target, taken.size() + 1}).second && onStep)
+          taken.emplace_back(step, origin);
       }
     if (states.empty()) {
       result.outcome = hasFailed ? Replay::Outcome::Followed : Replay::Outcome::Refused;

@@ -22,7 +22,7 @@ endforeach()
 target_link_libraries(tenonApi PRIVATE -Wl,--pop-state)
 
 # Its host is GuestHost.cpp with these two parts of the full host. The part that forks and takes signals is left out.
-tenon_use_libraries(tenonApi PRIVATE Support Edits Workspace)
+tenon_use_libraries(tenonApi PRIVATE Support Edits Workspace Logs)
 target_link_libraries(tenonApi PRIVATE tenonLinux tenonZ3)
 target_link_options(tenonApi PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/Exports.map
                     LINKER:--gc-sections LINKER:--wrap=exit)

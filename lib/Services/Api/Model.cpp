@@ -42,6 +42,7 @@ public:
   api::Report check();
   api::Report checkGoalsAbout(StringRef system);
   api::Report repair();
+  api::Report follow(ArrayRef<api::Log> given, const api::LogOptions &how);
 
 private:
   Error setLimits();
@@ -207,6 +208,29 @@ api::Report ApiCall::repair() {
   return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
 }
 
+api::Report ApiCall::follow(ArrayRef<api::Log> given, const api::LogOptions &how) {
+  if (!open())
+    return reporter.report();
+  if (Error wrong = given.empty() ? problem("follow() needs a log") : checkScopeOfCheck())
+    return conclude(std::move(wrong)).report();
+  logs::FollowOptions wanted{scope.system, how.unlogged, how.ignore, {}, options.certify, how.coverage};
+  for (const auto &[name, path] : how.fields)
+    wanted.fields.push_back((Twine(name) + "=" + path).str());
+  auto follower = logs::Follower::create(workspace->lowering(), std::move(wanted));
+  if (!follower)
+    return conclude(follower.takeError()).report();
+  std::vector<logs::LogSource> sources;
+  for (const api::Log &log : given)
+    sources.push_back({log.name == "-" ? "./-" : log.name, log.text}); // Never standard input.
+  logs::LogReport report;
+  report.model = model.path;
+  size_t together = how.merge ? sources.size() : 1;
+  for (size_t first = 0; first < sources.size(); first += together)
+    report.logs.push_back((*follower)->follow(ArrayRef(sources).slice(first, together)));
+  report.coverage = (*follower)->coverage();
+  return conclude().report(report);
+}
+
 using ApiWork = function_ref<api::Report(ApiCall &)>;
 
 /// Where there is not even the memory for a reason, the status alone says that the call is undecided.
@@ -290,6 +314,10 @@ api::Report api::Model::check(const Options &options) const {
 
 api::Report api::Model::checkGoalsAbout(std::string_view system, const Options &options) const {
   return Source::answer(*this, options, [&](ApiCall &call) { return call.checkGoalsAbout(canonicalName(system)); });
+}
+
+api::Report api::Model::follow(const std::vector<Log> &logs, const LogOptions &how, const Options &options) const {
+  return Source::answer(*this, options, [&](ApiCall &call) { return call.follow(logs, how); });
 }
 
 api::Report api::Model::repair(const Options &options) const {

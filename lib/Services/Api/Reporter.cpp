@@ -157,4 +157,19 @@ api::Report Reporter::report(ArrayRef<MutationReport> mutations) const {
   return result;
 }
 
+api::Report Reporter::report(const logs::LogReport &followed) {
+  for (const logs::LogResult &log : followed.logs)
+    if (log.error) {
+      printed += logs::errorText(*log.error);
+      diagnostics.push_back(*log.error);
+    }
+  api::Report result = begin(followed.exitCode());
+  for (const logs::LogResult &log : followed.logs)
+    result.results.emplace_back(published(logs::answerOf(log))).kind = "log";
+  raw_string_ostream text(result.text), json(result.json);
+  logs::writeLogText(followed, style(), text);
+  logs::writeLogJson(followed, diagnostics, watch.seconds(), json);
+  return result;
+}
+
 } // namespace tenon

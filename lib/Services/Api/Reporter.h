@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_SERVICES_API_REPORTER_H
 #define TENON_LIB_SERVICES_API_REPORTER_H
 
+#include "tenon/Services/Logs/LogReport.h"
 #include "tenon/Services/Workspace/Workspace.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Tenon.h"
@@ -23,6 +24,7 @@ public:
   /// Errors among the diagnostics outweigh the results.
   api::Report report(std::vector<Answer> answers) const;
   api::Report report(llvm::ArrayRef<MutationReport> mutations) const;
+  api::Report report(const logs::LogReport &followed);
 
 private:
   api::Report begin(ExitCode code) const;

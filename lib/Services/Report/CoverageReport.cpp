@@ -1,6 +1,6 @@
 //===- CoverageReport.cpp - What no run reaches, in text and JSON ---------===//
 
-#include "CoverageReport.h"
+#include "tenon/Services/Report/ReportParts.h"
 
 #include "llvm/ADT/StringExtras.h"
 

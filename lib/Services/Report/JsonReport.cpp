@@ -2,8 +2,8 @@
 
 #include "tenon/Services/Report/Report.h"
 
-#include "CoverageReport.h"
 #include "RunJson.h"
+#include "tenon/Services/Report/ReportParts.h"
 
 #include "tenon/Config/Version.h"
 #include "tenon/Support/Budget.h"
@@ -135,7 +135,7 @@ void writeEnding(json::OStream &json, const Run &run) {
     writeTexts(json, "starving", run.starving);
 }
 
-static void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
+void writeCounterexample(json::OStream &json, const Run &counterexample, bool withFluents) {
   bool hasCycle = !counterexample.cycle.empty();
   writeSteps(json, "trace", counterexample.trace);
   if (hasCycle)

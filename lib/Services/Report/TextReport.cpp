@@ -2,7 +2,7 @@
 
 #include "tenon/Services/Report/Report.h"
 
-#include "CoverageReport.h"
+#include "tenon/Services/Report/ReportParts.h"
 
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
@@ -177,7 +177,7 @@ static std::string valuationText(ArrayRef<Valuation> values, bool withInner) {
   return join(describeValues(values, withInner), ", ");
 }
 
-static void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
+void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os) {
   // The columns are the action, the movers, fluents and values, and the lines. A longer cell pushes the rest aside.
   constexpr std::array<size_t, 4> MaxWidths{60, 40, 40, 0};
   std::vector<SmallVector<std::string, MaxWidths.size()>> rows;

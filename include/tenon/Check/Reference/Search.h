@@ -39,8 +39,9 @@ struct Replay {
 
 /// Follows the steps that `next` gives, until it gives none. The watcher moves as it can. A run may leave open what the
 /// local variables do, so it keeps all states that fit, and gives up if these get too many. The time is linear in the
-/// length of the run.
-Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget);
+/// length of the run. If all steps were followed, `onStep` gets those of one run that fits, the last one first.
+Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget,
+              llvm::function_ref<void(const Step &)> onStep = {});
 
 } // namespace tenon::reference
 

@@ -71,6 +71,7 @@ interface ResultData {
   property?: string;
   verdict?: string;
   reason?: string;
+  method?: string;
 }
 
 /** The id of a source, a line, and the bytes of that line from where and up to where. */

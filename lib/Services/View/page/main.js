@@ -68,7 +68,7 @@ class Page {
   shortTitle(number) {
     if (!this.shortTitles) {
       const { results } = this.data;
-      this.questions = results.map((result) => [kindNames[result.kind], result.system, result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
+      this.questions = results.map((result) => [result.method === "follow" ? "log" : kindNames[result.kind], result.system, result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
       this.shortTitles = numbered(numbered(this.questions, (i) => results[i].method), (i, position) => `${position + 1}`);
     }
     return this.shortTitles[number];

@@ -143,7 +143,7 @@ class Story {
   outcome(): Remark | null {
     const { run, result, last } = this, bad = (text: string): Remark => ({ text, tone: "bad" }), after = `after ${count(last, "step")}`;
     if (result.kind === "reachability") return { text: `${result.property} is reached ${after}${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`, tone: "good" };
-    if (this.page.isProgram) return result.reason ? bad(sentence(result.reason)) : null;
+    if (this.page.isProgram || result.method === "follow") return result.reason ? bad(sentence(result.reason)) : null;
     if (result.kind === "stuck") return bad(`A thread is stuck for ever after ${count(run.cycle ?? last, "step")}.`);
     const missing = run.missing ? `, without ${fewOf(run.missing)}` : "";
     if (run.cycle !== undefined) return bad(`${run.cycle + 1 === last ? `Step ${last} repeats` : `Steps ${run.cycle + 1} to ${last} repeat`} for ever${missing}.`);

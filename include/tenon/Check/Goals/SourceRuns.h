@@ -1,0 +1,33 @@
+//===- tenon/Check/Goals/SourceRuns.h - Given runs, in the source ---------===//
+
+#ifndef TENON_CHECK_GOALS_SOURCERUNS_H
+#define TENON_CHECK_GOALS_SOURCERUNS_H
+
+#include "tenon/Check/Goals/Coverage.h"
+#include "tenon/Check/Goals/SourceSteps.h"
+
+namespace tenon {
+
+/// A run of a translated system, without what people are told about it.
+struct BareRun {
+  std::vector<DataValue> initialValues;
+  std::vector<ConcreteMove> moves;
+};
+
+/// Follows a run of `programs`, which are the translation of `system`, as reference::replay() does. There is no result
+/// if the reference interpreter cannot take the system or gives up.
+std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
+                                                const ProgramSystem &programs, const BareRun &run,
+                                                reference::SystemOptions options = {},
+                                                llvm::function_ref<void(const reference::Step &)> onStep = {});
+
+/// The leaves that the reference interpreter needs for a definition, with or without data.
+std::optional<SystemModel> sourceLeavesOf(llvm::StringRef name, Lowering &lowering);
+
+/// Finds the parts of the source that none of these runs exercises, in time linear in their lengths.
+Coverage coverageOfRuns(const SystemModel &system, Lowering &lowering, const ProgramSystem &programs,
+                        llvm::ArrayRef<BareRun> runs);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_SOURCERUNS_H

@@ -1,0 +1,54 @@
+//===- tenon/Services/Logs/Drive.h - Testing a program against the model --===//
+
+#ifndef TENON_SERVICES_LOGS_DRIVE_H
+#define TENON_SERVICES_LOGS_DRIVE_H
+
+#include "tenon/Services/Logs/Follow.h"
+
+namespace tenon::logs {
+
+/// The program under test. Its errors are clauses, such as "the program has exited with the code 3".
+class Adapter {
+public:
+  virtual ~Adapter() = default;
+  /// Ends the program if it runs, and starts it anew.
+  virtual llvm::Error restart() = 0;
+  /// Sends a line and returns the reply. If none comes in time, the code of the error is `timed_out`.
+  virtual llvm::Expected<std::string> exchange(llvm::StringRef line) = 0;
+};
+
+struct DriveOptions {
+  uint64_t calls = 100'000; ///< No test begins after so many inputs.
+  uint64_t seed = 1;
+  std::string repeat;            ///< If this names a log, its inputs are the only test.
+  std::string testName = "test"; ///< What messages call the log of a failing test.
+};
+
+struct DriveResult {
+  enum class Answer { Passed, Differs, Hangs, Dies, Nonsense, Unknown };
+
+  std::string system;
+  Answer answer = Answer::Passed;
+  std::string reason;
+  uint64_t tests = 0, calls = 0; ///< Those that only shorten a test do not count.
+  /// The size of the model between inputs, or 0 if it is too large, and the transitions that got a test of their own.
+  uint64_t states = 0, transitions = 0, tested = 0;
+  std::string test; ///< The failing test as a log.
+  std::vector<std::string> notes;
+  std::optional<LogResult> explanation; ///< What Follower::follow() says about a test that Differs.
+
+  ExitCode exitCode() const {
+    return answer == Answer::Passed    ? ExitCode::Success
+           : answer == Answer::Unknown ? ExitCode::Undecided
+                                       : ExitCode::Failure;
+  }
+};
+
+/// Runs tests until one fails, and shortens that. In a small model, each transition gets tests that go on with inputs
+/// which tell its target from the other states, as in the Wp-method. The other calls go to random runs. It fails if the
+/// model has no inputs, if the program cannot be started, or if the log to repeat does not fit.
+llvm::Expected<DriveResult> drive(Follower &follower, Adapter &adapter, const DriveOptions &options);
+
+} // namespace tenon::logs
+
+#endif // TENON_SERVICES_LOGS_DRIVE_H

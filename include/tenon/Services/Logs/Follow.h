@@ -1,0 +1,79 @@
+//===- tenon/Services/Logs/Follow.h - Is a log a run of the model? --------===//
+//
+// This is trace validation, as docs/logs.md describes it. The log is data for a search over its position and the state.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_SERVICES_LOGS_FOLLOW_H
+#define TENON_SERVICES_LOGS_FOLLOW_H
+
+#include "tenon/Check/Goals/Coverage.h"
+#include "tenon/Support/ExitCode.h"
+#include "tenon/Support/PlacedDiagnostic.h"
+
+namespace tenon::logs {
+
+struct FollowOptions {
+  std::string system; ///< If it is empty, the last composite is taken, or else the only definition, or DEFAULT.
+  std::vector<std::string> unlogged, ignored; ///< These are names of actions.
+  std::vector<std::string> fields;            ///< Each is like `action=event.name`.
+  bool certify = false, coverage = false;     ///< Either keeps the whole run in memory.
+};
+
+/// A file, or standard input for `-`. If there is a text, the name only stands in messages.
+struct LogSource {
+  std::string name;
+  std::optional<llvm::StringRef> text = {};
+};
+
+struct LogResult {
+  /// A log is Violating if each run that explains it breaks an invariant or a property.
+  enum class Answer { Run, NoRun, Violating, Unknown, Unreadable };
+
+  std::string name, system;
+  Answer answer = Answer::Unknown;
+  std::string reason; ///< It is empty for a run.
+  uint64_t events = 0, ignored = 0,
+           states = 0; ///< The events that are explained, those passed over, the states searched.
+  std::string file;    ///< This and `line` say where the event is that the reason is about, if there is one.
+  uint64_t line = 0;
+  std::vector<std::string> allowed; ///< What the model could do instead.
+  std::string refusal;              ///< What keeps the event from happening,
+  SourcePlace statement;            ///< and where that is written.
+  std::vector<std::string> notes;
+  std::optional<tenon::Run> run; ///< The last steps of a run that gets that far.
+  std::optional<bool> certified;
+  bool isAfterTranslation = false;
+  std::optional<PlacedDiagnostic> error; ///< Why it is Unreadable.
+  double seconds = 0;
+
+  ExitCode exitCode() const;
+};
+
+/// Follows logs in one system, and keeps the steps that it has compiled for the next log.
+class Follower {
+public:
+  /// It fails if an option does not fit the model, if the system has reals, or if it cannot be lowered. With `isOpen`,
+  /// the environment may call the operations that no component does. The lowering must outlive the result.
+  static llvm::Expected<std::unique_ptr<Follower>> create(Lowering &lowering, FollowOptions options,
+                                                          bool isOpen = false);
+  ~Follower();
+
+  /// Decides whether some run has the events of these sources, each of which keeps only its own order. Time and memory
+  /// are linear in the states that fit the log, of which there can be exponentially many. One source without clocks is
+  /// read bit by bit, and its past is forgotten.
+  LogResult follow(llvm::ArrayRef<LogSource> sources);
+  /// With FollowOptions::coverage, what the runs of the accepted logs have not exercised.
+  std::optional<Coverage> coverage() const;
+
+  struct Subject;
+  Subject &subject() { return *parts; }
+
+private:
+  explicit Follower(std::unique_ptr<Subject> made);
+  std::unique_ptr<Subject> parts;
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_SERVICES_LOGS_FOLLOW_H

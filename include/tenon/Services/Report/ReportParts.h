@@ -1,0 +1,21 @@
+//===- tenon/Services/Report/ReportParts.h - What several reports have ----===//
+
+#ifndef TENON_SERVICES_REPORT_REPORTPARTS_H
+#define TENON_SERVICES_REPORT_REPORTPARTS_H
+
+#include "tenon/Services/Report/Report.h"
+
+namespace tenon {
+
+/// Writes a line for each of these steps of a run.
+void writeSteps(const Run &run, llvm::ArrayRef<Run::Step> steps, const ReportOptions &options, llvm::raw_ostream &os);
+/// Writes the members that a result of docs/schema.json has for its run.
+void writeCounterexample(llvm::json::OStream &json, const Run &counterexample, bool withFluents);
+
+void writeCoverage(const Coverage &coverage, llvm::raw_ostream &os);
+/// Writes the members of the object `coverage` of docs/schema.json.
+void writeCoverage(const Coverage &coverage, llvm::StringRef file, llvm::json::OStream &json);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_REPORT_REPORTPARTS_H

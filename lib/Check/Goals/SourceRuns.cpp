@@ -1,0 +1,66 @@
+//===- SourceRuns.cpp - Given runs, in the source -------------------------===//
+
+#include "tenon/Check/Goals/SourceRuns.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
+                                                const ProgramSystem &programs, const BareRun &run,
+                                                reference::SystemOptions options,
+                                                function_ref<void(const reference::Step &)> onStep) {
+  if (programs.components.size() != system.leaves.size())
+    return std::nullopt;
+  ConcreteState now{initialPlace(programs), run.initialValues};
+  // A function has variables of its own for each call, so a declaration may stand for several.
+  options.initialValues = [&programs, initial = now.values](const reference::Slot &slot) {
+    std::vector<Rational> values;
+    for (auto [variable, value] : zip(programs.variables, initial))
+      if (variable.range.Start == slot.declaration && slot.leaf.value_or(variable.component) == variable.component &&
+          slot.element < value.elements.size() && !is_contained(values, value.elements[slot.element]))
+        values.push_back(value.elements[slot.element]);
+    return values;
+  };
+  std::unique_ptr<reference::System> source;
+  if (errorToBool(interpret(system, lowering, std::move(options)).moveInto(source)))
+    return std::nullopt;
+
+  SourceVariables variables(programs);
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  auto position = run.moves.begin();
+  bool isLost = false;
+  auto next = [&]() -> std::optional<reference::SeenStep> {
+    while (position != run.moves.end()) {
+      const ConcreteMove &move = *position++;
+      if (move.movers.empty())
+        continue;
+      auto [known, isNew] = stepsAt.try_emplace(now.place);
+      if (isNew)
+        known->second = stepsFrom(programs, now.place);
+      std::optional<ConcreteState> after = expectedToOptional(replayMove(programs, now, move));
+      auto step = find_if(known->second, [&](const SystemStep &one) {
+        return after && one.target == after->place && moveOf(programs, one, move.inputs) == move;
+      });
+      if ((isLost = step == known->second.end()))
+        break;
+      reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
+      seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
+        const Rational *own = variables.valueIn(now.values, slot);
+        return !own || *own == value;
+      };
+      if (!seen.leaves.empty() || seen.fails)
+        return seen;
+    }
+    return std::nullopt;
+  };
+  reference::Replay result = reference::replay(*source, next, lowering.theBudget(), onStep);
+  if (onStep) {
+    reference::Step beginning;
+    beginning.ran = source->ranOutsideOfSteps();
+    onStep(beginning);
+  }
+  return isLost || result.outcome == reference::Replay::Outcome::GivenUp ? std::nullopt : std::optional(result);
+}
+
+} // namespace tenon

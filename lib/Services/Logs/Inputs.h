@@ -1,0 +1,46 @@
+//===- Inputs.h - What a test may send ------------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_INPUTS_H
+#define TENON_LIB_SERVICES_LOGS_INPUTS_H
+
+#include "Subject.h"
+
+namespace tenon::logs {
+
+/// The number of an action with its arguments.
+using Input = uint32_t;
+using Test = std::vector<Input>;
+
+class Inputs {
+public:
+  Inputs(Subject &system, uint64_t seed);
+
+  /// Whether tests send it. The library and the clearing of buffers are inner parts of a model.
+  bool isSent(const StepRule &rule) const;
+  /// What follows the arguments in `message` does not count.
+  Input numberOf(const NamedAction &action, llvm::ArrayRef<int64_t> message);
+  const NamedAction &actionOf(Input input) const { return *all[input].first; }
+  const Numbers &argumentsOf(Input input) const { return all[input].second; }
+  llvm::json::Object lineOf(Input input) const;
+
+  struct Offers {
+    std::vector<Input> inputs; ///< They are sorted, and the model takes them whichever of the states it is in.
+    std::string dueOutput;     ///< If the model cannot be silent, this is one thing that it could say.
+  };
+  /// It is valid until the next call.
+  const Offers &offersIn(llvm::ArrayRef<NodeRef> states);
+
+  Stepper stepper; ///< It tries a sample where there are many values.
+
+private:
+  Offers findOffers(llvm::ArrayRef<NodeRef> states);
+
+  Subject &subject;
+  std::vector<std::pair<const NamedAction *, Numbers>> all;
+  std::map<std::pair<const NamedAction *, Numbers>, Input> numbers;
+  llvm::StringMap<Offers> known;
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_INPUTS_H

@@ -1,0 +1,281 @@
+//===- JsonValues.cpp - Values of the model in JSON -----------------------===//
+
+#include "JsonValues.h"
+
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Plural.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+Expected<json::Value> parseLine(StringRef line, size_t &column) {
+  constexpr int MaxDepth = 500; // The parser recurses.
+  int depth = 0;
+  bool isQuoted = false;
+  for (size_t i = 0; line.size() > MaxDepth && i < line.size(); ++i) {
+    char c = line[i];
+    i += c == '\\';
+    isQuoted ^= c == '"';
+    depth += isQuoted ? 0 : (c == '[' || c == '{') - (c == ']' || c == '}');
+    if (depth > MaxDepth) {
+      column = i + 1;
+      return problem("this JSON is nested too deeply");
+    }
+  }
+  Expected<json::Value> value = json::parse(line);
+  if (value)
+    return value;
+  std::string message = toString(value.takeError());
+  if (!json::isUTF8(line)) // Members that do not matter may be in any encoding.
+    return parseLine(json::fixUTF8(line), column);
+  auto [place, reason] = StringRef(message).split("]: ");
+  if (!to_integer(place.split("byte=").second, column, 10) || column == 0)
+    column = 1;
+  return problem("this line is not JSON: " + reason.take_front().lower() + reason.substr(1));
+}
+
+std::string jsonText(const json::Value &value) {
+  std::string text;
+  raw_string_ostream(text) << value;
+  return text;
+}
+
+std::string plainText(const json::Value &value) {
+  if (std::optional<int64_t> number = value.getAsInteger())
+    return std::to_string(*number);
+  return value.getAsString() ? value.getAsString()->str() : jsonText(value);
+}
+
+static bool isScalar(const DataType &type) {
+  return !type.isArray() && type.kind != DataType::Kind::Record;
+}
+
+static std::vector<DataType> partTypes(const DataType &type) {
+  return type.isArray() ? std::vector(type.size, type.element()) : type.named->types;
+}
+
+static Error noMember(const NamedType &type, StringRef name) {
+  return problem("'" + name + "' is no member of " + type.name +
+                 suggestion(name, SmallVector<StringRef>(type.members.begin(), type.members.end())));
+}
+
+static Error readScalar(bool isBool, const NamedType *enumeration, const json::Value &value, Numbers &numbers) {
+  std::optional<int64_t> number = value.getAsInteger();
+  if (enumeration) {
+    number = enumeration->find(plainText(value));
+    if (!number)
+      return noMember(*enumeration, plainText(value));
+  } else if (isBool && number != 0 && number != 1) {
+    number = value.getAsBoolean();
+  }
+  if (!number || number == Open)
+    return problem(jsonText(value) + " is not " + (isBool ? "a bool" : "an integer of 64 bits"));
+  numbers.push_back(*number);
+  return Error::success();
+}
+
+static Error readValue(const DataType &type, const json::Value &value, Numbers &numbers);
+
+static Error readSet(const NamedType &set, const json::Value &value, Numbers &numbers) {
+  if (!value.getAsArray())
+    return problem("a set is an array of its members, and not " + jsonText(value));
+  size_t first = numbers.size();
+  numbers.append(set.types.front().size, 0);
+  std::vector<DataType> scalars = set.setOf->scalars();
+  for (const json::Value &member : *value.getAsArray()) {
+    Numbers parts;
+    if (Error error = readValue(*set.setOf, member, parts))
+      return error;
+    DynamicAPInt flag(0);
+    for (auto [type, part] : zip(scalars, parts)) {
+      if (type.low > part || type.low + valueCountOf(type) <= part)
+        return problem(jsonText(member) + " cannot be in a set of " + toString(*set.setOf));
+      flag = flag * valueCountOf(type) + part - type.low;
+    }
+    numbers[first + static_cast<int64_t>(flag)] = 1;
+  }
+  return Error::success();
+}
+
+static Error readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
+  if (value.getAsNull()) {
+    numbers.append(type.scalars().size(), Open);
+    return Error::success();
+  }
+  if (isScalar(type))
+    return readScalar(type.kind == DataType::Kind::Bool, type.named.get(), value, numbers);
+  if (type.isSet())
+    return readSet(*type.named, value, numbers);
+  std::vector<DataType> types = partTypes(type);
+  std::vector<json::Value> parts(types.size(), nullptr);
+  if (const json::Array *array = value.getAsArray(); array && array->size() == types.size()) {
+    copy(*array, parts.begin());
+  } else if (value.getAsObject() && !type.isArray()) {
+    for (const auto *member : json::sortedElements(*value.getAsObject())) {
+      std::optional<uint32_t> position = type.named->find(member->first);
+      if (!position)
+        return noMember(*type.named, member->first);
+      parts[*position] = member->second;
+    }
+  } else {
+    return problem(jsonText(value) + " is no value of the type " + toString(type));
+  }
+  for (auto [partType, part] : zip(types, parts))
+    if (Error error = readValue(partType, part, numbers))
+      return error;
+  return Error::success();
+}
+
+/// Takes a value off a list, in which the parts of a record or an array may stand one after the other.
+static Error readSpread(const DataType &type, bool isSpread, ArrayRef<json::Value> &values, Numbers &numbers) {
+  if (values.empty())
+    return readValue(type, nullptr, numbers);
+  if (isScalar(type) || type.isSet() || !isSpread)
+    return readValue(type, std::exchange(values, values.drop_front()).front(), numbers);
+  for (const DataType &part : partTypes(type))
+    if (Error error = readSpread(part, !values.empty() && values.front().kind() < json::Value::Array, values, numbers))
+      return error;
+  return Error::success();
+}
+
+Error readMessage(const MessageType &type, ArrayRef<json::Value> values, const json::Value *result, Numbers &numbers) {
+  bool areMany = values.size() > type.parameters.size();
+  for (const DataType &parameter : type.parameters) {
+    bool isWhole = values.empty() || values.front().getAsNull() || values.front().kind() >= json::Value::Array;
+    if (Error error = readSpread(parameter, areMany || !isWhole, values, numbers))
+      return error;
+  }
+  if (!values.empty())
+    return problem("the event has " + countOf(values.size(), "value") + " too many");
+  if (result && !type.result)
+    return problem("the event has a result, but the model has none");
+  return result ? readValue(*type.result, *result, numbers) : Error::success();
+}
+
+json::Value takeJson(const DataType &type, ArrayRef<int64_t> &numbers) {
+  auto take = [&] { return std::exchange(numbers, numbers.drop_front()).front(); };
+  if (isScalar(type))
+    return type.named                          ? json::Value(type.named->members[take()])
+           : type.kind == DataType::Kind::Bool ? json::Value(take() != 0)
+                                               : json::Value(take());
+  json::Array elements;
+  if (type.isSet()) {
+    for (uint32_t flag = 0; flag < type.named->types.front().size; ++flag)
+      if (take() != 0) {
+        Numbers member;
+        for (const Rational &part : memberAt(*type.named, flag))
+          member.push_back(static_cast<int64_t>(part.numerator));
+        ArrayRef<int64_t> rest = member;
+        elements.push_back(takeJson(*type.named->setOf, rest));
+      }
+    return elements;
+  }
+  for (const DataType &part : partTypes(type))
+    elements.push_back(takeJson(part, numbers));
+  if (type.isArray())
+    return elements;
+  json::Object record;
+  for (auto [name, element] : zip(type.named->members, elements))
+    record[name] = std::move(element);
+  return record;
+}
+
+static std::string takeOpenText(const DataType &type, ArrayRef<int64_t> &numbers) {
+  ArrayRef<int64_t> own = numbers.take_front(type.scalars().size());
+  numbers = numbers.drop_front(own.size());
+  if (all_of(own, [](int64_t number) { return number == Open; }))
+    return "_";
+  if (is_contained(own, Open)) {
+    std::vector<std::string> parts;
+    for (const DataType &part : partTypes(type))
+      parts.push_back(takeOpenText(part, own));
+    return "{" + join(parts, ", ") + "}";
+  }
+  std::vector<Rational> scalars;
+  for (int64_t number : own)
+    scalars.emplace_back(DynamicAPInt(number));
+  ArrayRef<Rational> rest = scalars;
+  return takeText(type, rest);
+}
+
+std::string describeCall(const NamedAction &action, ArrayRef<int64_t> numbers) {
+  std::vector<std::string> values;
+  for (const DataType &parameter : action.type->parameters)
+    values.push_back(takeOpenText(parameter, numbers));
+  std::string text = writtenName(action.parts);
+  if (!values.empty() || action.type->isOperation)
+    text += "(" + join(values, ", ") + ")";
+  return numbers.empty() || !action.type->result ? text : text + " = " + takeOpenText(*action.type->result, numbers);
+}
+
+//===----------------------------------------------------------------------===//
+// States
+//===----------------------------------------------------------------------===//
+
+ArrayRef<VariableId> StateReader::find(const std::string &name) {
+  auto [known, isNew] = found.try_emplace(prefix + " " + name);
+  if (!isNew)
+    return known->second;
+  std::vector<VariableId> own, exact, others;
+  for (auto [id, variable] : enumerate(rules.system.variables)) {
+    NameParts parts = partsOf(variable.name);
+    if (!variable.isScratch)
+      if (parts == partsOf(name) || variable.name.ends_with("." + name))
+        (parts == partsOf(name) ? exact : parts == partsOf(prefix + "." + name) ? own : others).push_back(id);
+  }
+  return known->second = !own.empty() ? own : !exact.empty() ? exact : others;
+}
+
+Error StateReader::read(const json::Value &state, StringRef owner, SlotValues &values) {
+  prefix = owner;
+  return state.getAsObject() ? readPart(state, "", 0, 1, values)
+                             : problem("the state has to be an object with variables");
+}
+
+Error StateReader::readPart(const json::Value &value, const std::string &name, uint64_t index, uint64_t count,
+                            SlotValues &values) {
+  if (const json::Object *object = value.getAsObject())
+    for (const auto *member : json::sortedElements(*object))
+      if (Error error =
+              readPart(member->second, (name.empty() ? "" : name + ".") + member->first.str(), index, count, values))
+        return error;
+  if (value.getAsNull() || value.getAsObject())
+    return Error::success();
+  ArrayRef<ProgramVariable> variables = rules.system.variables;
+  ArrayRef<VariableId> ids = find(name);
+  const NamedType *named = ids.empty() ? nullptr : variables[ids.front()].enumeration.get();
+  bool isSet = named && named->setOf;
+  uint64_t size = isSet ? named->types.front().size : 1;
+  uint64_t length = ids.empty() ? 0 : std::max<uint64_t>(variables[ids.front()].sort.length, 1) / size;
+  if (const json::Array *array = value.getAsArray(); array && !array->empty() && !(isSet && count == length)) {
+    for (auto [position, element] : enumerate(*array))
+      if (Error error = readPart(element, name, index * array->size() + position, count * array->size(), values))
+        return error;
+    return Error::success();
+  }
+  if (ids.empty()) {
+    std::vector<StringRef> names;
+    for (const ProgramVariable &variable : variables)
+      names.insert(names.end(), {variable.name, StringRef(variable.name).split('.').second});
+    return problem("the model has no variable '" + name + "'" + suggestion(name, names));
+  }
+  if (ids.size() > 1)
+    return problem("'" + name + "' could be " + variables[ids[0]].name + " or " + variables[ids[1]].name);
+  if (count != length)
+    return problem("'" + name + "' has " + countOf(length, "value") + ", and not " + Twine(count));
+  Numbers numbers;
+  const Sort &sort = variables[ids.front()].sort;
+  if (Error error =
+          isSet ? readSet(*named, value, numbers)
+                : readScalar(sort.kind == SortKind::Bool || sort.element == SortKind::Bool, named, value, numbers))
+    return problem("in '" + name + "', " + toString(std::move(error)));
+  for (auto [offset, number] : enumerate(numbers))
+    values.emplace_back(rules.slots.slotOf(ids.front()) + index * size + offset, number);
+  return Error::success();
+}
+
+} // namespace tenon::logs

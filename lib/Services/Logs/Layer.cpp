@@ -1,0 +1,129 @@
+//===- Layer.cpp - The states at one position of a log --------------------===//
+
+#include "Layer.h"
+
+#include "llvm/Support/Endian.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+static constexpr char LongNumber = static_cast<char>(INT8_MIN);
+static constexpr size_t NumberBytes = 1 + sizeof(int64_t);
+
+/// A small number takes one byte.
+static inline char *packNumber(int64_t number, char *out) {
+  if (number > INT8_MIN && number <= INT8_MAX) {
+    *out = static_cast<char>(number);
+    return out + 1;
+  }
+  *out = LongNumber;
+  std::memcpy(out + 1, &number, sizeof number);
+  return out + NumberBytes;
+}
+
+KeyMaker::KeyMaker(const Rules &table, const BitVector &kept) : others(table.slots.size()) {
+  for (auto [number, component] : enumerate(table.components)) {
+    bool isWatched =
+        kept[number] || kept.find_first_in(table.slots.slotOf(component.first), table.slots.slotOf(component.end)) >= 0;
+    bool mayRetire = !isWatched && any_of(component.at, std::mem_fn(&Rules::AtLocation::hasEnded));
+    std::vector<AtLocation> &locations = components.emplace_back();
+    for (const Rules::AtLocation &at : component.at) {
+      AtLocation &own = locations.emplace_back(AtLocation{{static_cast<unsigned>(number)}, false, at.hasEnded});
+      for (VariableId id = component.first; id < component.end; ++id)
+        for (unsigned slot = table.slots.slotOf(id); slot < table.slots.slotOf(id + 1); ++slot)
+          if (at.live[id - component.first] || kept[slot])
+            own.slots.push_back(slot);
+      own.isRetired = mayRetire && at.isRetired && own.slots.size() * NumberBytes <= UINT16_MAX;
+    }
+  }
+}
+
+/// The bytes of a retired component begin with their number, which is 0 if it has ended.
+void KeyMaker::make(const Row &row, StateKey &key) {
+  head.resize(row.size() * NumberBytes);
+  tail.resize(row.size() * (NumberBytes + sizeof(uint16_t)));
+  char *active = head.data(), *retired = tail.data();
+  const int64_t *values = row.data();
+  key.ended = 0;
+  for (size_t i = 0, count = components.size(); i < count; ++i) {
+    const AtLocation &at = components[i][values[i]];
+    if (!at.isRetired) {
+      for (unsigned slot : at.slots)
+        active = packNumber(values[slot], active);
+      continue;
+    }
+    active = packNumber(-1, active);
+    char *start = retired += sizeof(uint16_t);
+    if (at.hasEnded)
+      key.ended |= uint64_t(1) << i % 64;
+    else
+      for (unsigned slot : at.slots)
+        retired = packNumber(values[slot], retired);
+    support::endian::write16le(start - sizeof(uint16_t), retired - start);
+  }
+  for (size_t slot = others; slot < row.size(); ++slot)
+    active = packNumber(values[slot], active);
+  key.bytes.assign(head.data(), active);
+  key.head = key.bytes.size();
+  key.bytes.append(tail.data(), retired);
+}
+
+Node::Node(const Row &row) : width(row.size()) {
+  SmallString<4096> bytes;
+  bytes.resize_for_overwrite(row.size() * NumberBytes);
+  char *end = bytes.data();
+  for (int64_t number : row)
+    end = packNumber(number, end);
+  packed.assign(bytes.data(), end);
+}
+
+/// A long run would overflow the stack if each node released the one before it.
+Node::~Node() {
+  while (parent && parent->UseCount() == 1)
+    parent = NodeRef(std::move(parent->parent));
+}
+
+void Node::unpack(Row &row) const {
+  row.resize(width);
+  const auto *in = reinterpret_cast<const int8_t *>(packed.data());
+  for (int64_t &number : row)
+    if (*in != INT8_MIN) {
+      number = int64_t{*in++};
+    } else {
+      std::memcpy(&number, in + 1, sizeof number);
+      in += NumberBytes;
+    }
+}
+
+static bool isCoveredBy(const StateKey &key, const StateKey &other) {
+  StringRef own = key.bytes.substr(key.head), theirs = other.bytes.substr(key.head);
+  auto take = [](StringRef &bytes) {
+    size_t size = sizeof(uint16_t) + support::endian::read16le(bytes.data());
+    return std::exchange(bytes, bytes.substr(size)).slice(sizeof(uint16_t), size);
+  };
+  while (!own.empty() && !theirs.empty())
+    if (StringRef mine = take(own), its = take(theirs); !mine.empty() && mine != its)
+      return false;
+  return true;
+}
+
+bool Layer::hasBetter(const StateKey &key) const {
+  constexpr size_t MaxRivals = 4096;
+  auto rivals = key.ended == 0 ? byHead.end() : byHead.find(CachedHashStringRef(key.bytes.substr(0, key.head)));
+  if (rivals == byHead.end())
+    return false;
+  return any_of(ArrayRef(rivals->second).take_front(MaxRivals), [&](const auto &rival) {
+    return (rival.first & ~key.ended) == 0 && rival.second != &key && isCoveredBy(key, *rival.second);
+  });
+}
+
+void Layer::add(NodeRef node) {
+  const StateKey &key = node->key;
+  keys.insert(CachedHashStringRef(key.bytes));
+  if (key.head < key.bytes.size())
+    byHead[CachedHashStringRef(key.bytes.substr(0, key.head))].emplace_back(key.ended, &key);
+  nodes.push_back(std::move(node));
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,179 @@
+//===- LogReport.cpp - Logs and tests, in text and JSON -------------------===//
+
+#include "tenon/Services/Logs/LogReport.h"
+
+#include "tenon/Services/Report/ReportParts.h"
+#include "tenon/Services/Workspace/ExitCodes.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+/// These are in the order of the two enumerations.
+static constexpr StringRef LogAnswers[] = {"run", "no run", "violating", "unknown", "unreadable"};
+static constexpr StringRef TestAnswers[] = {"passed", "differs", "hangs", "dies", "nonsense", "unknown"};
+
+ExitCode LogReport::exitCode() const {
+  ExitCode code = tests ? tests->exitCode() : ExitCode::Success;
+  for (const LogResult &log : logs) {
+    if (log.error)
+      return ExitCode::BadInput;
+    code = worseOf(code, log.exitCode());
+  }
+  return code;
+}
+
+static std::string placedReason(const LogResult &result) {
+  return (result.line == 0 ? "" : result.file + ":" + std::to_string(result.line) + ": ") + result.reason;
+}
+
+std::string errorText(const PlacedDiagnostic &error) {
+  if (error.file.empty())
+    return "tenon: " + error.message + "\n";
+  return formatv("{0}:{1}:{2}: error: {3}\n", error.file, error.begin.line, error.begin.column, error.message);
+}
+
+Answer answerOf(const LogResult &result) {
+  Answer answer;
+  answer.kind = CheckKind::Safety;
+  answer.method = "follow";
+  answer.system = result.system;
+  answer.property = result.name;
+  ExitCode code = result.exitCode();
+  answer.verdict = code == ExitCode::Success   ? Verdict::Holds
+                   : code == ExitCode::Failure ? Verdict::Violated
+                                               : Verdict::Unknown;
+  answer.reason =
+      (result.line == 0 ? "" : "at ") + placedReason(result) + (result.refusal.empty() ? "" : "; " + result.refusal);
+  answer.counterexample = result.run;
+  return answer;
+}
+
+static void writeExplanation(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
+  constexpr size_t Few = 12;
+  size_t most = options.verbose ? SIZE_MAX : Few;
+  if (!result.reason.empty() && !result.error)
+    os << "  " << placedReason(result) << '\n';
+  if (!result.refusal.empty())
+    os << "  " << result.refusal << '\n';
+  if (!result.allowed.empty())
+    os << "  the model allows: " << join(ArrayRef(result.allowed).take_front(most), ", ")
+       << (result.allowed.size() > most ? ", ...\n" : "\n");
+  for (const std::string &note : result.notes)
+    os << "  " << note << '\n';
+  if (!result.run || result.run->trace.empty())
+    return;
+  os << "  the last steps of a run that gets that far:\n";
+  writeSteps(*result.run, ArrayRef(result.run->trace).take_back(most), options, os);
+}
+
+void writeResult(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
+  os << result.name << "  " << LogAnswers[static_cast<size_t>(result.answer)] << "  " << result.system << " explains "
+     << countOf(result.events, "event");
+  if (result.ignored != 0)
+    os << "; " << result.ignored << " ignored";
+  if (result.certified)
+    os << (!*result.certified          ? "; NOT CERTIFIED: the independent check disagrees"
+           : result.isAfterTranslation ? "; certified after translation"
+                                       : "; certified");
+  if (options.verbose)
+    os << formatv("; {0}; {1:F3} s", countOf(result.states, "state"), result.seconds);
+  os << '\n';
+  writeExplanation(result, options, os);
+}
+
+void writeResult(const DriveResult &result, const ReportOptions &options, raw_ostream &os) {
+  os << result.system << "  " << TestAnswers[static_cast<size_t>(result.answer)] << "  "
+     << countOf(result.tests, "test") << ", " << countOf(result.calls, "call");
+  if (result.transitions != 0)
+    os << "; tests were aimed at " << result.tested << " of " << countOf(result.transitions, "transition");
+  os << '\n';
+  if (!result.test.empty()) {
+    os << "  the failing test:\n";
+    size_t number = 0;
+    for (StringRef line : split(StringRef(result.test).rtrim(), '\n'))
+      os << formatv("    {0,4}  {1}\n", ++number, line);
+  }
+  if (result.explanation)
+    writeExplanation(*result.explanation, options, os);
+  else if (!result.reason.empty())
+    os << "  " << result.reason << '\n';
+  for (const std::string &note : result.notes)
+    os << "  " << note << '\n';
+}
+
+void writeLogText(const LogReport &report, const ReportOptions &options, raw_ostream &os) {
+  size_t good = 0;
+  for (const LogResult &log : report.logs) {
+    good += log.exitCode() == ExitCode::Success;
+    if (!options.quiet || log.exitCode() != ExitCode::Success)
+      writeResult(log, options, os);
+  }
+  if (report.tests && (!options.quiet || report.exitCode() != ExitCode::Success))
+    writeResult(*report.tests, options, os);
+  if (report.coverage)
+    writeCoverage(*report.coverage, os);
+  if (report.logs.size() > 1 && !options.quiet)
+    os << countOf(report.logs.size(), "log") << ": " << good << " accepted" << warningTally(options) << '\n';
+}
+
+static void writeMembers(const LogResult &result, json::OStream &json) {
+  json.attribute("log", utf8(result.name));
+  json.attribute("system", utf8(result.system));
+  json.attribute("answer", LogAnswers[static_cast<size_t>(result.answer)]);
+  json.attribute("events", result.events);
+  json.attribute("ignored", result.ignored);
+  json.attribute("states", result.states);
+  if (!result.reason.empty())
+    json.attribute("reason", utf8(result.reason));
+  if (result.line != 0)
+    json.attribute("event", json::Object{{"file", utf8(result.file)}, {"line", result.line}});
+  if (!result.refusal.empty())
+    json.attribute("refusal", utf8(result.refusal));
+  if (result.statement.line != 0)
+    json.attribute("statement", json::Object{{"file", utf8(result.statement.file)}, {"line", result.statement.line}});
+  writeTexts(json, "allowed", result.allowed);
+  writeTexts(json, "notes", result.notes);
+  if (result.certified) {
+    json.attribute("certified", *result.certified);
+    json.attribute("after_translation", result.isAfterTranslation);
+  }
+  if (result.run)
+    json.attributeObject("last_steps", [&] { writeCounterexample(json, *result.run, /*withFluents=*/false); });
+}
+
+static void writeMembers(const DriveResult &result, json::OStream &json) {
+  json.attribute("system", utf8(result.system));
+  json.attribute("answer", TestAnswers[static_cast<size_t>(result.answer)]);
+  json.attribute("tests", result.tests);
+  json.attribute("calls", result.calls);
+  json.attribute("states", result.states);
+  json.attribute("transitions", result.transitions);
+  json.attribute("tested_transitions", result.tested);
+  if (!result.reason.empty())
+    json.attribute("reason", utf8(result.reason));
+  if (!result.test.empty())
+    json.attribute("test", utf8(result.test));
+  writeTexts(json, "notes", result.notes);
+  if (result.explanation)
+    json.attributeObject("explanation", [&] { writeMembers(*result.explanation, json); });
+}
+
+void writeLogJson(const LogReport &report, ArrayRef<PlacedDiagnostic> diagnostics, double seconds, raw_ostream &os) {
+  writeDocument(os, [&](json::OStream &json) {
+    json.attribute("model", utf8(report.model));
+    if (report.tests)
+      json.attributeObject("drive", [&] { writeMembers(*report.tests, json); });
+    else
+      writeObjects(json, "logs", report.logs, [&](const LogResult &log) { writeMembers(log, json); });
+    if (report.coverage)
+      json.attributeObject("coverage", [&] { writeCoverage(*report.coverage, report.model, json); });
+    writeDiagnostics(diagnostics, json);
+    json.attribute("run", json::Object{{"seconds", seconds}, {"memory_bytes", Budget::peakResidentBytes()}});
+  });
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,230 @@
+//===- NeededSteps.cpp - Only the steps that the next event needs ---------===//
+
+#include "NeededSteps.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+NeededSteps::NeededSteps(Subject &system, EventOrder &events)
+    : comparing(system.rules.width), subject(system), rules(system.rules), order(events),
+      chainOf(rules.components.size(), events.chains.size() == 1 ? 0 : Nobody), touched(rules.noAccess()),
+      heldComponents(rules.components.size()), heldChains(events.chains.size()) {
+  if (order.chains.size() > 1)
+    describeChains();
+}
+
+void NeededSteps::describeChains() {
+  for (int chain = 0; chain < std::ssize(order.chains); ++chain) {
+    StepAccess &reach = reachOfChain.emplace_back(rules.noAccess());
+    DenseSet<const Reading *> seen;
+    for (const Event &event : order.chains[chain])
+      for (const Event::Way &way : event.ways)
+        if (seen.insert(way.reading).second)
+          for (uint32_t rule : way.reading->rules)
+            addAccess(reach, rules.all[rule].access);
+    BitVector moved = reach.writes;
+    for (size_t component = 0; component < chainOf.size(); ++component)
+      if (moved[component]) {
+        chainOf[component] = chainOf[component] == Nobody ? chain : Several;
+        for (const Rules::AtLocation &at : rules.components[component].at)
+          addAccess(reach, at.quiet);
+      }
+  }
+}
+
+size_t NeededSteps::firstChain(const Row &state) {
+  size_t first = 0;
+  for (size_t chain = 1; chain < order.chains.size(); ++chain)
+    if (const Event *event = nextOf(state, chain), *best = nextOf(state, first);
+        event && (!best || event->rank < best->rank))
+      first = chain;
+  return first;
+}
+
+std::optional<size_t> NeededSteps::awaited(const Row &state, const Event &event) const {
+  std::optional<size_t> other;
+  for (size_t chain = 0; chain < event.needs.size(); ++chain)
+    if (state[comparing + 1 + chain] < event.needs[chain] && (!other || heldChains[chain]))
+      other = chain;
+  return other;
+}
+
+void NeededSteps::clear() {
+  found = 0;
+  undecided.reset();
+  for (BitVector *set : {&touched.reads, &touched.writes, &heldComponents, &heldChains})
+    set->reset();
+}
+
+NeededSteps::Successor &NeededSteps::add(const Row &state) {
+  if (found == pool.size())
+    pool.emplace_back();
+  Successor &successor = pool[found++];
+  successor.row = state;
+  successor.step = nullptr;
+  successor.event = nullptr;
+  return successor;
+}
+
+/// If the log leaves a choice, steps that change the state come first, since a program seldom logs for nothing.
+void NeededSteps::addRule(const StepRule &rule, const Event *event, size_t chain, ArrayRef<int64_t> wanted) {
+  if (!undecided)
+    undecided = Stepper::firstOpen(rule.access.reads, *row);
+  if (undecided)
+    return;
+  size_t before = found, changing = found;
+  subject.stepper.take(rule, *row, wanted, [&](const Move &move) {
+    if (move.step.fails)
+      return;
+    subject.watch.follow(*row, move);
+    Successor &successor = add(move.next);
+    successor.step = &move.step;
+    successor.message = move.message;
+    successor.event = event;
+  });
+  if (event && found > before + 1) {
+    StateKey old, key;
+    subject.keys.make(*row, old);
+    for (size_t i = before; i < found; ++i)
+      if (subject.keys.make(pool[i].row, key); key.bytes != old.bytes && changing++ != i)
+        std::swap(pool[changing - 1], pool[i]);
+  }
+  for (size_t i = before; event && i < found; ++i)
+    if (event->state.empty())
+      ++pool[i].row[comparing + 1 + chain];
+    else
+      pool[i].row[comparing] = static_cast<int64_t>(chain) + 1;
+  touched.reads |= rule.access.reads;
+  if (found != before)
+    touched.writes |= rule.access.writes;
+}
+
+/// The event that a component has to lead before any other event moves it, if it can get there.
+const EventKind *NeededSteps::aimOf(uint32_t component) {
+  const Event *event = chainOf[component] < 0 || (*row)[comparing] != 0 ? nullptr : nextOf(*row, chainOf[component]);
+  const EventKind *kind = event ? event->kind : nullptr;
+  return kind && kind->leaders.size() == 1 && kind->leaders.front() == component && kind->approaches[(*row)[component]]
+             ? kind
+             : nullptr;
+}
+
+void NeededSteps::holdComponent(uint32_t component) {
+  if (heldComponents[component])
+    return;
+  heldComponents.set(component);
+  touched.reads.set(component);
+  const EventKind *aim = aimOf(component);
+  for (uint32_t number : rules.components[component].at[(*row)[component]].led) {
+    const StepRule &rule = rules.all[number];
+    if (Location to = rule.transition->to; rule.isUnseen && to != ErrorLocation && (!aim || aim->approaches[to]))
+      addRule(rule);
+  }
+}
+
+void NeededSteps::holdChain(size_t chain) {
+  if (heldChains[chain])
+    return;
+  heldChains.set(chain);
+  const Event &event = *nextOf(*row, chain);
+  if (std::optional<size_t> other = awaited(*row, event))
+    return holdChain(*other);
+  for (const Event::Way &way : event.ways) {
+    ArrayRef<uint32_t> own = way.reading->rules;
+    for (uint32_t leader : event.kind->leaders)
+      if (ArrayRef<uint32_t> led = rules.components[leader].at[(*row)[leader]].led; !led.empty())
+        for (const uint32_t *rule = lower_bound(own, led.front()); rule != own.end() && *rule <= led.back(); ++rule)
+          addRule(rules.all[*rule], &event, chain, way.message);
+  }
+  for (uint32_t leader : event.kind->leaders)
+    holdComponent(leader);
+}
+
+/// No other event may come between an event and its state, so a log with states has no independent events.
+bool NeededSteps::mayInterfere(size_t chain) {
+  return !heldChains[chain] && nextOf(*row, chain) &&
+         (order.observedCount != 0 || reachOfChain[chain].conflictsWith(touched));
+}
+
+/// Holds all who have to be held. It returns false if there are some although the set may not grow.
+bool NeededSteps::close(bool mayGrow) {
+  for (bool hasGrown = true; std::exchange(hasGrown, false) && !undecided;) {
+    for (uint32_t component = 0; component < chainOf.size(); ++component)
+      if (!heldComponents[component] &&
+          rules.components[component].at[(*row)[component]].quiet.conflictsWith(touched)) {
+        if (!mayGrow)
+          return false;
+        holdComponent(component);
+        hasGrown = true;
+      }
+    for (size_t chain = 0; chain < reachOfChain.size(); ++chain)
+      if (mayInterfere(chain)) {
+        if (!mayGrow)
+          return false;
+        holdChain(chain);
+        hasGrown = true;
+      }
+  }
+  return true;
+}
+
+/// Tries the set that begins with the next event of a chain, or with the steps that its leader has to take first.
+bool NeededSteps::tryAlone(size_t chain) {
+  const Event *event = nextOf(*row, chain);
+  if (!event || event->kind->leaders.size() != 1)
+    return false;
+  uint32_t leader = event->kind->leaders.front();
+  if (!awaited(*row, *event)) {
+    holdChain(chain);
+  } else if (std::cmp_equal(chainOf[leader], chain) && !event->kind->sources[(*row)[leader]]) {
+    heldChains.set(chain);
+    holdComponent(leader);
+  }
+  if (found != 0 && !undecided && close(/*mayGrow=*/false))
+    return true;
+  clear();
+  return false;
+}
+
+void NeededSteps::compare(size_t chain) {
+  bool fits = true;
+  Row &next = add(*row).row;
+  for (auto [slot, value] : nextOf(*row, chain)->state) {
+    touched.reads.set(slot);
+    fits &= next[slot] == Open ? subject.stepper.admits(slot, value) : next[slot] == value;
+    next[slot] = value;
+  }
+  next[comparing] = 0;
+  ++next[comparing + 1 + chain];
+  found = fits;
+  heldChains.set();
+  // Whatever is unseen can as well happen after a comparison that chooses nothing.
+  if (!fits || Stepper::firstOpen(touched.reads, *row))
+    close(/*mayGrow=*/true);
+}
+
+bool NeededSteps::expand(const Row &state, bool mayPutOff) {
+  row = &state;
+  clear();
+  if (!subject.watch.hasBegun(state)) {
+    undecided = Stepper::firstOpen(rules.watched, state);
+    if (!undecided)
+      subject.watch.begin(add(state).row);
+  } else if (state[comparing] != 0) {
+    compare(state[comparing] - 1);
+  } else {
+    for (size_t chain = 0; mayPutOff && order.observedCount == 0 && chain < reachOfChain.size(); ++chain)
+      if (tryAlone(chain))
+        return true;
+    holdChain(firstChain(state));
+    close(/*mayGrow=*/true);
+  }
+  if (undecided) {
+    found = 0;
+    for (int64_t value : subject.stepper.choicesAt(*undecided))
+      add(state).row[*undecided] = value;
+  }
+  return false;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,245 @@
+//===- Refusal.cpp - Why the model cannot do an event ---------------------===//
+
+#include "Refusal.h"
+
+#include "Surroundings.h"
+#include "Witness.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+namespace {
+
+/// Looks for the state in which the model comes nearest to an event.
+class RefusalFinder {
+public:
+  RefusalFinder(Subject &system, const Event &refused, LogResult &outcome)
+      : subject(system), programs(system.programs), event(refused), result(outcome) {}
+
+  void visit(const NodeRef &state, const Row &values);
+  std::vector<std::string> allowed() const;
+
+  NodeRef nearest;
+
+private:
+  enum class Nearness { None, Elsewhere, Waits, FailsBefore, Guard, OtherValue, Fails, OtherState };
+
+  void note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause);
+  void noteFailure(Nearness how, const FlatStep &step);
+  void compareState();
+  void tryRule(const StepRule &rule, const Event::Way &way);
+  void blameGuard(const StepRule &rule);
+  std::string valueText(unsigned slot, int64_t value) const;
+  std::string valuesRead(const StepRule &rule) const;
+
+  Subject &subject;
+  const ProgramSystem &programs;
+  const Event &event;
+  LogResult &result;
+  NodeRef node;
+  const Row *row = nullptr;
+  Nearness nearness = Nearness::None;
+  std::vector<std::pair<const NamedAction *, std::set<Numbers>>> offers;
+};
+
+} // namespace
+
+void RefusalFinder::note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause) {
+  constexpr size_t LongStatement = 80;
+  if (how <= nearness)
+    return;
+  nearness = how;
+  nearest = node;
+  result.statement = {statement};
+  locate(result.statement, subject.lowering);
+  result.refusal = programs.components[component].name;
+  if (statement.isValid()) {
+    SmallVector<StringRef> words;
+    SplitString(StringRef(statement.Start.getPointer(), statement.End.getPointer() - statement.Start.getPointer()),
+                words);
+    std::string text = join(words, " ");
+    result.refusal = "`" + text.substr(0, LongStatement) + (text.size() > LongStatement ? "...` of " : "` of ") +
+                     result.refusal + " at " + result.statement.text();
+  }
+  result.refusal += " " + clause();
+}
+
+std::string RefusalFinder::valueText(unsigned slot, int64_t value) const {
+  VariableId id = subject.stepper.variableAt(slot);
+  const ProgramVariable &variable = programs.variables[id];
+  const NamedType *named = variable.enumeration.get();
+  unsigned element = slot - subject.rules.slots.slotOf(id);
+  if (named && named->setOf) {
+    std::vector<Rational> member = memberAt(*named, element % named->types.front().size);
+    ArrayRef<Rational> rest = member;
+    return takeText(*named->setOf, rest) + (value != 0 ? " in " : " not in ") + variable.name;
+  }
+  bool isArray = variable.sort.kind == SortKind::Array;
+  return variable.name + (isArray ? "[" + std::to_string(element) + "] = " : " = ") +
+         printValue({isArray ? variable.sort.elementSort() : variable.sort, {DynamicAPInt(value)}}, named);
+}
+
+std::string RefusalFinder::valuesRead(const StepRule &rule) const {
+  constexpr size_t Few = 6;
+  ConcreteState state = subject.stepper.concrete(*row);
+  const StepSlots &slots = subject.rules.slots;
+  std::vector<std::string> texts;
+  for (auto [id, variable] : enumerate(programs.variables))
+    if (!variable.isScratch && texts.size() < Few &&
+        rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) >= 0)
+      texts.push_back(variable.name + " = " + printValue(state.values[id], variable.enumeration.get()));
+  return texts.empty() ? "" : ", with " + join(texts, ", ");
+}
+
+void RefusalFinder::noteFailure(Nearness how, const FlatStep &step) {
+  for (auto mover : step.original.movers)
+    if (step.original.target[mover.first] == ErrorLocation)
+      note(how, programs.components[mover.first].isShared ? step.rule->leader() : mover.first,
+           transitionAt(programs, mover).range, [&] { return "goes to ERROR" + valuesRead(*step.rule); });
+}
+
+void RefusalFinder::compareState() {
+  for (const auto &given : event.state)
+    if (int64_t own = (*row)[given.first];
+        own != given.second && (own != Open || !subject.stepper.admits(given.first, given.second))) {
+      const Node *last = node.get();
+      while (!last->step)
+        last = last->parent.get();
+      const StepRule &rule = *last->step->rule;
+      nearness = Nearness::None; // A later state has done more of what follows the event.
+      return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
+        return "leaves " + (own == Open ? "another value" : valueText(given.first, own)) + ", but the log has " +
+               valueText(given.first, given.second);
+      });
+    }
+}
+
+void RefusalFinder::blameGuard(const StepRule &rule) {
+  auto holds = [&](const ProgramTransition &one) {
+    return subject.stepper.evaluator.holds(one.action.guard, subject.stepper.valuesIn(*row));
+  };
+  std::pair culprit(rule.leader(), rule.transition);
+  for (uint32_t partner : drop_begin(rule.partners)) {
+    if (programs.components[partner].isShared || !holds(*culprit.second))
+      continue;
+    ArrayRef<ProgramTransition> own = programs.components[partner].from((*row)[partner]);
+    const auto *same =
+        find_if(own, [&](const ProgramTransition &one) { return one.action.label == rule.transition->action.label; });
+    if (same == own.end())
+      return note(Nearness::Waits, partner, own.empty() ? SMRange() : own.front().range,
+                  [] { return "does not take part"; });
+    if (!holds(*same) || same->action.guardAfter)
+      culprit = {partner, same};
+  }
+  note(Nearness::Guard, culprit.first, culprit.second->range, [&] { return "refuses it" + valuesRead(rule); });
+}
+
+/// The environment gives what the event has, and the model gives what it will.
+void RefusalFinder::tryRule(const StepRule &rule, const Event::Way &way) {
+  ArrayRef<int64_t> given = ArrayRef(way.message).take_front(rule.isInput ? rule.action->type->argumentScalars : 0);
+  subject.stepper.take(rule, *row, given, [&](const Move &move) {
+    if (move.step.fails)
+      return noteFailure(Nearness::Fails, move.step);
+    bool isResult = rule.reader && ArrayRef(move.message)
+                                       .take_front(rule.action->type->argumentScalars)
+                                       .equals(ArrayRef(way.message).take_front(rule.action->type->argumentScalars));
+    auto mover = move.step.original.movers[isResult];
+    note(Nearness::OtherValue, mover.first, transitionAt(programs, mover).range,
+         [&] { return "gives " + describeCall(*rule.action, move.message) + valuesRead(rule); });
+  });
+  if (nearness < Nearness::Guard)
+    blameGuard(rule);
+}
+
+void RefusalFinder::visit(const NodeRef &state, const Row &values) {
+  constexpr size_t ManyMessages = 1024;
+  node = state;
+  row = &values;
+  ArrayRef<uint32_t> leaders = event.kind->leaders;
+  if (values[subject.rules.width] != 0) {
+    if (nearness < Nearness::OtherState ||
+        (state->parent == nearest && state->step && is_contained(leaders, state->step->rule->leader())))
+      compareState();
+    return;
+  }
+  for (const StepRule *rule : rulesAt(subject.rules, values)) {
+    if (!leaders.empty() && none_of(rule->partners, [&](uint32_t partner) { return is_contained(leaders, partner); }))
+      continue;
+    for (const Event::Way &way : event.ways)
+      if (binary_search(way.reading->rules, rule - subject.rules.all.data()))
+        tryRule(*rule, way);
+    auto offer = find_if(offers, [&](const auto &one) { return one.first == rule->action; });
+    if (offer == offers.end())
+      offer = offers.insert(offer, {rule->action, {}});
+    if (offer->second.size() > ManyMessages)
+      continue;
+    bool isPossible = false;
+    subject.stepper.take(*rule, values, {}, [&](const Move &move) {
+      isPossible = true;
+      if (move.step.fails && rule->isUnseen)
+        noteFailure(Nearness::FailsBefore, move.step);
+      else if (!move.step.fails && rule->action)
+        offer->second.insert(move.message);
+    });
+    const ProgramTransition &transition = *rule->transition;
+    if (!is_contained(leaders, rule->leader()))
+      continue;
+    if (!rule->isUnseen)
+      note(Nearness::Elsewhere, rule->leader(), transition.range,
+           [&] { return transition.range.isValid() ? "is where it stands instead" : "does not offer it"; });
+    else if (!isPossible && leaders.size() == 1 && transition.to != ErrorLocation &&
+             event.kind->approaches[transition.to])
+      note(Nearness::Waits, rule->leader(), transition.range, [&] { return "bars the way to it" + valuesRead(*rule); });
+  }
+  for (uint32_t leader : leaders)
+    if (subject.rules.components[leader].at[values[leader]].hasEnded)
+      note(Nearness::Elsewhere, leader, {}, [] { return "has ended"; });
+}
+
+/// An action with many messages is listed once, without its values.
+std::vector<std::string> RefusalFinder::allowed() const {
+  constexpr size_t Few = 6;
+  std::vector<std::string> texts;
+  for (const auto &[action, messages] : offers)
+    if (messages.size() > Few)
+      texts.push_back(describeCall(*action, {}));
+    else
+      for (const Numbers &message : messages)
+        texts.push_back(describeCall(*action, message));
+  return texts;
+}
+
+void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sources, LogResult &result) {
+  constexpr size_t MaxStates = 256;
+  NeededSteps &steps = search.steps;
+  Row best, other;
+  search.best->unpack(best);
+  size_t chain = steps.firstChain(best);
+  const Event &event = *steps.nextOf(best, chain);
+  result.file = sources[event.source].name;
+  result.line = event.line;
+  result.reason = "no run explains " + event.text();
+  std::vector<NodeRef> starts;
+  for (const NodeRef &node : search.furthest()) {
+    node->unpack(other);
+    if (search.explainedIn(other) == search.explainedIn(best) &&
+        (other[steps.comparing] == 0 || std::cmp_equal(other[steps.comparing], chain + 1)))
+      starts.push_back(node);
+  }
+  RefusalFinder finder(subject, event, result);
+  bool isComplete = visitSurroundings(subject, starts, MaxStates,
+                                      [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
+  result.allowed = finder.allowed();
+  if (!isComplete)
+    result.notes.emplace_back("many states fit the log so far, and others of them may allow more");
+  for (size_t rival = 0; steps.comparing + 1 + rival < best.size(); ++rival)
+    if (const Event *next = steps.nextOf(best, rival); next && rival != chain && !steps.awaited(best, *next))
+      result.notes.push_back("the order leaves open whether " + sources[next->source].name + ":" +
+                             std::to_string(next->line) + " comes first, with " + next->text());
+  result.run = shownRunTo(finder.nearest ? *finder.nearest : *search.best, subject);
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,15 @@
+//===- Refusal.h - Why the model cannot do an event -----------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_REFUSAL_H
+#define TENON_LIB_SERVICES_LOGS_REFUSAL_H
+
+#include "LogSearch.h"
+
+namespace tenon::logs {
+
+/// Says which event a failed search is stuck at, what refuses it, what the model allows instead, and how it gets there.
+void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSource> sources, LogResult &result);
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_REFUSAL_H

@@ -1,0 +1,222 @@
+//===- Rules.cpp - Who can move together, and what that touches -----------===//
+
+#include "Rules.h"
+
+#include "tenon/Support/LabelMaps.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+NameParts partsOf(StringRef name) {
+  SmallVector<StringRef, 4> parts;
+  SplitString(name, parts, ".[]");
+  return {parts.begin(), parts.end()};
+}
+
+std::string writtenName(ArrayRef<std::string> parts) {
+  std::string name;
+  for (const std::string &part : parts)
+    name += isDigit(part.front()) || part.front() == '-' ? "[" + part + "]" : name.empty() ? part : "." + part;
+  return name;
+}
+
+bool mentions(const NameParts &label, const NameParts &name) {
+  return !name.empty() && std::search(label.begin(), label.end(), name.begin(), name.end()) != label.end();
+}
+
+void addAccess(StepAccess &sum, const StepAccess &part) {
+  sum.reads |= part.reads;
+  sum.writes |= part.writes;
+}
+
+Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef<std::string> unlogged)
+    : system(programs), slots(programs), width(slots.size() + watchers.size()), components(programs.components.size()),
+      watched(width) {
+  findUsers();
+  for (auto [number, program] : enumerate(system.components)) {
+    components[number].at.resize(program.locations.size());
+    components[number].alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action;
+      const auto &[ofChannel, ofEvent] = users[action.label];
+      if (action.communicates() ? ofChannel.size() < 2
+                                : ofChannel.empty() && (ofEvent.empty() || ofEvent.begin()->first == number))
+        addRule(number, transition, std::nullopt);
+      else if (action.kind == ActionKind::Write)
+        for (const auto &[reader, reads] : ofChannel)
+          if (reader != number && !reads.empty())
+            addRule(number, transition, reader);
+    }
+  }
+  for (auto [number, watcher] : enumerate(watchers))
+    addWatcher(watcher.programs->monitor->program, slots.size() + number);
+  DenseSet<LabelId> led, unseen;
+  for (StepRule &rule : all) {
+    rule.isUnseen =
+        !rule.action || any_of(unlogged, [&](StringRef name) { return mentions(rule.action->parts, partsOf(name)); });
+    led.insert(rule.transition->action.label);
+    if (rule.isUnseen)
+      unseen.insert(rule.transition->action.label);
+  }
+  for (const auto &[label, user] : users) // An action that never happens is still one of the model.
+    if (!led.contains(label))
+      actionOf(label, {});
+  for (auto [id, variable] : enumerate(system.variables)) {
+    OfComponent &owner = components[variable.component];
+    owner.first = owner.end == 0 ? id : owner.first;
+    owner.end = id + 1;
+  }
+  for (uint32_t component = 0; component < components.size(); ++component)
+    describeLocations(component, unseen);
+}
+
+void Rules::findUsers() {
+  for (auto [number, program] : enumerate(system.components)) {
+    for (LabelId label : program.channels)
+      users[label].ofChannel.try_emplace(number);
+    for (LabelId label : program.events)
+      users[label].ofEvent.try_emplace(number);
+    for (const ProgramTransition &transition : program.transitions)
+      if (transition.action.kind == ActionKind::Read)
+        users[transition.action.label].ofChannel[number].push_back(&transition);
+      else if (transition.action.kind == ActionKind::Event)
+        users[transition.action.label].ofEvent[number].push_back(&transition);
+  }
+  users.erase(LabelTable::Tau);
+}
+
+static std::shared_ptr<const MessageType> messageTypeOf(const ProgramAction &action) {
+  if (action.message && action.communicates())
+    return action.message;
+  std::vector<DataType> parameters;
+  if (action.communicates() && action.sent.size() + action.inputs.size() != 0) {
+    const Sort &sort = (action.sent.empty() ? action.inputs.front().name : action.sent.front())->sort();
+    DataType &type = parameters.emplace_back();
+    type.kind =
+        sort.kind == SortKind::Bool || sort.element == SortKind::Bool ? DataType::Kind::Bool : DataType::Kind::Int;
+    type.size = sort.length;
+  }
+  return std::make_shared<const MessageType>(false, std::move(parameters), std::nullopt);
+}
+
+NamedAction *Rules::actionOf(LabelId label, const ProgramAction &action) {
+  LabelId seen = system.visible(label);
+  if (seen == LabelTable::Tau)
+    return nullptr;
+  std::string name = nameOfRule(system.labels->text(seen));
+  NamedAction named{partsOf(name), messageTypeOf(action)};
+  for (const DataType &scalar : named.type->scalars) // Relabelling can give one name to several types.
+    name += " " + toString(scalar);
+  return &actions.try_emplace(name, std::move(named)).first->second;
+}
+
+void Rules::addRule(uint32_t leader, const ProgramTransition &transition, std::optional<uint32_t> reader) {
+  StepRule rule{&transition, {leader}, reader, nullptr, true, transition.action.kind == ActionKind::Read, noAccess()};
+  touch(rule.access, leader, transition);
+  auto join = [&](uint32_t partner, ArrayRef<const ProgramTransition *> transitions) {
+    if (is_contained(rule.partners, partner))
+      return;
+    rule.partners.push_back(partner);
+    for (const ProgramTransition *own : transitions)
+      touch(rule.access, partner, *own);
+  };
+  Users &others = users[transition.action.label];
+  if (reader)
+    join(*reader, others.ofChannel[*reader]);
+  for (const auto &[follower, transitions] : others.ofEvent)
+    join(follower, transitions);
+  if (NamedAction *action = actionOf(transition.action.label, transition.action)) {
+    action->rules.push_back(all.size());
+    rule.action = action;
+  }
+  components[leader].at[transition.from].led.push_back(all.size());
+  all.push_back(std::move(rule));
+}
+
+void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransition &transition) {
+  TermContext &terms = *system.terms;
+  const ProgramAction &action = transition.action;
+  access.reads.set(component);
+  if (transition.from != transition.to)
+    access.writes.set(component);
+  SystemStep part;
+  for (const ProgramAction::Store &store : action.stores) {
+    Term whole = terms.variable(store.variable, system.variables[store.variable].sort);
+    part.updates.push_back({store.variable, store.index ? terms.store(whole, store.index, store.value) : store.value});
+  }
+  SmallVector<Term, 8> read{action.guard ? action.guard : terms.boolean(true), action.defined, action.guardAfter,
+                            action.definedAfter};
+  append_range(read, action.sent);
+  for (Term term : read)
+    if (term) {
+      part.guard = term;
+      addAccess(access, slots.accessOf(part));
+      part.updates.clear();
+    }
+}
+
+void Rules::addWatcher(const Program &monitor, unsigned slot) {
+  BitVector read(width);
+  for (const ProgramTransition &transition : monitor.transitions)
+    for (VariableId id : transition.action.variablesRead())
+      read.set(slots.slotOf(id), slots.slotOf(id + 1));
+  for (auto [number, component] : enumerate(components))
+    read[number] = !component.alwaysAccepts;
+  watched |= read;
+  for (StepRule &rule : all) {
+    LabelId seen = system.visible(rule.transition->action.label);
+    if (rule.access.writes.anyCommon(read) || is_contained(monitor.events, seen) ||
+        is_contained(monitor.channels, seen))
+      rule.access.writes.set(slot);
+  }
+}
+
+void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unseen) {
+  const Program &program = system.components[component];
+  OfComponent &own = components[component];
+  BitVector speaks(own.at.size());
+  for (const ProgramTransition &transition : program.transitions)
+    if (!unseen.contains(transition.action.label))
+      speaks.set(transition.from);
+    else if (transition.to != ErrorLocation && transition.to != transition.from)
+      own.at[transition.to].quietlyFrom.push_back(transition.from);
+  speaks = leadingTo(component, std::move(speaks));
+  std::vector<BitVector> live = liveVariables(program, system.variables.size());
+  std::vector<Location> changed;
+  for (auto [location, at] : enumerate(own.at)) {
+    at.isRetired = !speaks[location];
+    at.hasEnded = program.from(location).empty();
+    for (VariableId id = own.first; id < own.end; ++id)
+      at.live.push_back(live[location][id]);
+    for (uint32_t rule : at.led)
+      if (all[rule].isUnseen)
+        addAccess(at.quiet, all[rule].access);
+    changed.push_back(location);
+  }
+  while (!changed.empty()) {
+    const AtLocation &later = own.at[changed.back()];
+    changed.pop_back();
+    for (Location from : later.quietlyFrom)
+      if (StepAccess &quiet = own.at[from].quiet;
+          later.quiet.reads.test(quiet.reads) || later.quiet.writes.test(quiet.writes)) {
+        addAccess(quiet, later.quiet);
+        changed.push_back(from);
+      }
+  }
+}
+
+BitVector Rules::leadingTo(uint32_t component, BitVector marked) const {
+  SmallVector<Location> pending(marked.set_bits());
+  while (!pending.empty())
+    for (Location from : components[component].at[pending.pop_back_val()].quietlyFrom)
+      if (!marked[from]) {
+        marked.set(from);
+        pending.push_back(from);
+      }
+  return marked;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,102 @@
+//===- Subject.cpp - A system that is ready for logs ----------------------===//
+
+#include "Subject.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+static Error errorOf(const LoweringFailure &failure, Lowering &lowering) {
+  return lowering.theDiagnostics().hasErrors()
+             ? problem("the model has errors")
+             : createStringError(std::make_error_code(std::errc::operation_canceled), failure.reason);
+}
+
+static Error translateProcesses(StringRef system, Lowering &lowering, Translation &result) {
+  Lowered<Network> network = lowering.networkNamed(system);
+  if (!network)
+    return errorOf(network.failure(), lowering);
+  if (network->priority) { // Programs have none, so the system is composed first.
+    LoweredLts whole = lowering.ltsNamed(system);
+    if (!whole)
+      return errorOf(whole.failure(), lowering);
+    network = networkOfOne(whole);
+  }
+  ProgramSystem &programs = result.programs;
+  programs.terms = std::make_shared<TermContext>();
+  programs.labels = network->table;
+  for (const Component &component : network->components)
+    programs.components.push_back(programOf(*component.lts, component.name));
+  for (Alphabet rules = network->rules(); LabelId rule : rules.labels())
+    if (network->visible(rule) == LabelTable::Tau)
+      programs.hidden.push_back(rule);
+    else if (network->visible(rule) != rule)
+      programs.seenAs[rule] = network->visible(rule);
+  llvm::sort(programs.hidden);
+  for (Watcher &watcher : result.watchers) {
+    auto watched = std::make_shared<ProgramSystem>(programs);
+    watched->monitor = monitorOf(*watcher.lts, *programs.terms);
+    watcher.programs = std::move(watched);
+  }
+  result.network = std::make_shared<const Network>(std::move(*network));
+  return Error::success();
+}
+
+static std::vector<Rational> constantsOf(const ProgramSystem &system) {
+  DenseSet<Term> seen;
+  SmallVector<Term> pending;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions)
+      append_range(pending, transition.action.terms());
+  std::vector<Rational> numbers;
+  while (!pending.empty())
+    if (Term term = pending.pop_back_val(); seen.insert(term).second) {
+      append_range(pending, term->operands());
+      if (isConstant(term))
+        numbers.push_back(term->constant());
+    }
+  return numbers;
+}
+
+Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpen) {
+  Translation result;
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  if (data) {
+    if (const CompositeModel *composite = lowering.theModel().findComposite(system);
+        composite && composite->prioritySet)
+      return problem("'" + system + "' has both data and priority, so logs cannot be followed in it");
+    Lowered<ProgramSystem> programs = lowerSystem(*data, lowering, {.isOpen = isOpen});
+    if (!programs)
+      return errorOf(programs.failure(), lowering);
+    result.programs = std::move(*programs);
+  }
+  result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent);
+  if (Error error = data ? Error::success() : translateProcesses(system, lowering, result))
+    return error;
+  for (const ProgramVariable &variable : result.programs.variables)
+    if (variable.sort.kind == SortKind::Real || variable.sort.element == SortKind::Real)
+      return problem("'" + variable.name +
+                     "' is a real, which a log cannot give exactly; count in smaller units with an int");
+  result.numbers = constantsOf(result.programs);
+  return result;
+}
+
+std::optional<SystemModel> Subject::leaves() const {
+  std::optional<SystemModel> system = sourceLeavesOf(options.system, lowering);
+  if (system)
+    system->isAlone |= isOpen;
+  return system;
+}
+
+bool Subject::keep(const BitVector &slots) {
+  if (!slots.test(kept))
+    return false;
+  kept |= slots;
+  keys = KeyMaker(rules, kept);
+  return true;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,51 @@
+//===- TestPlan.h - Tests for each transition of a small model ------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_TESTPLAN_H
+#define TENON_LIB_SERVICES_LOGS_TESTPLAN_H
+
+#include "Inputs.h"
+
+namespace tenon::logs {
+
+/// The model as a Mealy machine. Where it has a choice after an input, the plan takes one way. That can only make a
+/// test less useful, since the replies are judged by the model itself.
+class TestPlan {
+public:
+  /// The plan is empty if the machine has more than `maxTransitions`.
+  TestPlan(Subject &system, Inputs &table, size_t maxTransitions);
+
+  struct Edge {
+    uint32_t from, to;
+    Input input;
+    std::string output;
+  };
+  /// A shortest way to a transition, with its input.
+  Test wayThrough(const Edge &edge) const;
+  /// Short sequences of inputs, whose outputs together tell a state from the others, as far as a bounded search can.
+  llvm::ArrayRef<Test> identifiers(uint32_t state);
+  size_t stateCount() const { return states.size(); }
+
+  std::vector<Edge> edges; ///< They are in breadth-first order.
+
+private:
+  struct State {
+    NodeRef node;
+    size_t arrival; ///< The edge by which it was found.
+    std::map<Input, size_t> edges = {};
+    std::optional<std::vector<Test>> identifiers = {};
+  };
+
+  uint32_t settle(Row row, std::string &output);
+  const Edge *edgeOf(uint32_t state, Input input) const;
+  Test separator(uint32_t first, uint32_t second) const;
+  bool separates(const Test &test, uint32_t first, uint32_t second) const;
+
+  Subject &subject;
+  Inputs &inputs;
+  std::vector<State> states;
+  llvm::StringMap<uint32_t> numbers;
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_TESTPLAN_H

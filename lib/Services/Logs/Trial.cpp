@@ -1,0 +1,143 @@
+//===- Trial.cpp - One test of the running program ------------------------===//
+
+#include "Trial.h"
+
+#include "LogSearch.h"
+#include "Surroundings.h"
+
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+Trial::Trial(Subject &system, Inputs &table, Adapter &program)
+    : subject(&system), inputs(&table), adapter(&program), states{makeIntrusiveRefCnt<Node>(system.stepper.initial())} {
+  exchange(json::Object{{"reset", true}}, nullptr);
+}
+
+ArrayRef<Input> Trial::offers() {
+  return passes() ? ArrayRef(inputs->offersIn(states).inputs) : ArrayRef<Input>();
+}
+
+bool Trial::takes(Input input) {
+  constexpr size_t MaxStates = 4096;
+  bool isTaken = false;
+  visitSurroundings(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
+    for (const StepRule *rule : rulesAt(subject->rules, row))
+      if (rule->action == &inputs->actionOf(input))
+        inputs->stepper.take(*rule, row, inputs->argumentsOf(input),
+                             [&](const Move &move) { isTaken |= !move.step.fails; });
+  });
+  return isTaken;
+}
+
+void Trial::send(Input input) {
+  sent.push_back(input);
+  exchange(inputs->lineOf(input), &inputs->actionOf(input));
+}
+
+void Trial::sendAll(ArrayRef<Input> test) {
+  for (Input input : test)
+    if (binary_search(offers(), input))
+      send(input);
+}
+
+/// An object with another action is an output. Any other one has the result and the state of the input.
+Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
+  size_t column = 0;
+  Expected<json::Value> value = parseLine(reply, column);
+  if (!value)
+    return value.takeError();
+  json::Array *several = value->getAsArray();
+  std::vector<json::Value> lines;
+  for (json::Value &part : several ? MutableArrayRef(several->data(), several->size()) : MutableArrayRef(*value)) {
+    json::Object *object = part.getAsObject();
+    if (!object)
+      return problem("a reply is an object, or an array of objects");
+    object->erase("clock");
+    if (object->get("action") && object->getString("action") != line.getString("action")) {
+      lines.push_back(std::move(part));
+      continue;
+    }
+    for (const char *name : {"result", "state"})
+      if (json::Value *member = object->get(name))
+        line[name] = std::move(*member);
+  }
+  if (const json::Value *result = line.get("result");
+      action && action->type->result && (!result || result->getAsNull()))
+    return problem("it has no result");
+  if (action)
+    lines.insert(lines.begin(), json::Value(std::move(line)));
+  std::string text;
+  for (const json::Value &one : lines) {
+    if (Error error = subject->parser.parse(one, events.emplace_back()))
+      return error;
+    if (events.back().kind->isIgnored)
+      events.pop_back();
+    else
+      text += jsonText(one) + "\n";
+  }
+  log += text;
+  return Error::success();
+}
+
+void Trial::exchange(json::Object line, const NamedAction *action) {
+  constexpr size_t LongReply = 200;
+  std::string request = jsonText(json::Object(line)), reply;
+  std::vector<Event> events;
+  if (Error silence = adapter->exchange(request).moveInto(reply)) {
+    handleAllErrors(std::move(silence), [&](const ErrorInfoBase &error) {
+      using enum DriveResult::Answer;
+      std::error_code code = error.convertToErrorCode();
+      answer = code == std::errc::timed_out ? Hangs : code == std::errc::operation_canceled ? Unknown : Dies;
+      reason = error.message() + (answer == Unknown ? "" : ", after it was sent " + request);
+    });
+  } else if (Error nonsense = readReply(reply, std::move(line), action, events)) {
+    answer = DriveResult::Answer::Nonsense;
+    reply.resize(std::min(reply.size(), LongReply));
+    std::replace_if(reply.begin(), reply.end(), std::not_fn(isPrint), '?');
+    reason = "the reply `" + reply + "` to " + request + " makes no sense: " + toString(std::move(nonsense));
+  } else {
+    return advance(std::move(events));
+  }
+  if (action)
+    log += request + "\n";
+}
+
+/// Whether these slots are all that matters in a state.
+static bool areAllLive(const BitVector &given, const Rules &rules) {
+  return all_of(rules.components, [&](const Rules::OfComponent &component) {
+    return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {
+             unsigned first = rules.slots.slotOf(component.first + variable),
+                      end = rules.slots.slotOf(component.first + variable + 1);
+             return end <= given.size() && given.find_first_unset_in(first, end) < 0;
+           });
+  });
+}
+
+void Trial::advance(std::vector<Event> events) {
+  std::vector<Row> rows;
+  for (const NodeRef &node : std::exchange(states, {}))
+    node->unpack(rows.emplace_back());
+  EventOrder order(std::move(events));
+  LogSearch search(*subject, order, LogSearch::Aim::AllStates);
+  search.run(rows);
+  showsState = areAllLive(order.observed, subject->rules);
+  if (search.limit != Budget::Limit::None) {
+    answer = DriveResult::Answer::Unknown;
+    reason = subject->lowering.theBudget().describe(search.limit);
+    return;
+  }
+  if (search.end) {
+    copy_if(search.furthest(), std::back_inserter(states), [](const NodeRef &node) { return !node->breach; });
+    if (const std::string &due = inputs->offersIn(states).dueOutput; !due.empty())
+      reason = "the last reply lacks an output that is due, such as " + due;
+  }
+  if (!search.end || !reason.empty())
+    answer = DriveResult::Answer::Differs;
+}
+
+} // namespace tenon::logs

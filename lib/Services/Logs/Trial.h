@@ -1,0 +1,47 @@
+//===- Trial.h - One test of the running program --------------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_TRIAL_H
+#define TENON_LIB_SERVICES_LOGS_TRIAL_H
+
+#include "Inputs.h"
+
+#include "tenon/Services/Logs/Drive.h"
+
+namespace tenon::logs {
+
+/// Sends inputs, and keeps the states of the model that fit the replies.
+class Trial {
+public:
+  /// It resets the program.
+  Trial(Subject &system, Inputs &table, Adapter &program);
+
+  /// What may be sent now. It is empty after a failure.
+  llvm::ArrayRef<Input> offers();
+  /// Whether the model can take an input now, which need not be among the samples that are offered.
+  bool takes(Input input);
+  void send(Input input);
+  /// Sends those inputs that are offered when their turn comes.
+  void sendAll(llvm::ArrayRef<Input> test);
+  bool passes() const { return answer == DriveResult::Answer::Passed; }
+
+  DriveResult::Answer answer = DriveResult::Answer::Passed;
+  std::string reason; ///< It is empty where the log itself is no run.
+  Test sent;
+  std::string log;
+  bool showsState = false; ///< The last reply has given all that tells the states of the model apart.
+
+private:
+  void exchange(llvm::json::Object line, const NamedAction *action);
+  llvm::Error readReply(llvm::StringRef reply, llvm::json::Object line, const NamedAction *action,
+                        std::vector<Event> &events);
+  void advance(std::vector<Event> events);
+
+  Subject *subject;
+  Inputs *inputs;
+  Adapter *adapter;
+  std::vector<NodeRef> states;
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_TRIAL_H

@@ -1,0 +1,74 @@
+//===- Watch.cpp - Invariants and properties along a log ------------------===//
+
+#include "Watch.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+void Watch::begin(Row &row) {
+  for (size_t i = 0; i < watchers.size() && !broken(row); ++i)
+    settle(i, {watchers[i].programs->monitor->program.initial}, row);
+}
+
+/// Takes the constraints that hold. They are urgent, except at the initial location.
+void Watch::settle(size_t watcher, Place locations, Row &row) {
+  const ProgramSystem &system = *watchers[watcher].programs;
+  const Program &monitor = system.monitor->program;
+  auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(row)); };
+  Place staying;
+  for (size_t next = 0; next < locations.size(); ++next) {
+    Location at = locations[next];
+    if (at == ErrorLocation || !monitor.locations[at].accepting) {
+      Place place(ValueRow{row}.take_front(system.components.size()));
+      place.push_back(at);
+      if (isViolation(system, place)) {
+        std::fill_n(&row[first], watchers.size(), ~static_cast<int64_t>(watcher));
+        return;
+      }
+    }
+    bool leaves = false;
+    for (const ProgramTransition &transition : monitor.from(at)) {
+      const ProgramAction &action = transition.action;
+      if (action.kind != ActionKind::Constraint || (holds(action.defined) && !holds(action.guard)))
+        continue;
+      leaves = at != monitor.initial;
+      if (Location to = holds(action.defined) ? transition.to : ErrorLocation; !is_contained(locations, to))
+        locations.push_back(to);
+    }
+    if (!leaves && !is_contained(staying, at))
+      staying.insert(lower_bound(staying, at), at);
+  }
+  auto [known, isNew] = numbers.try_emplace(staying, sets.size());
+  if (isNew)
+    sets.push_back(staying);
+  row[first + watcher] = known->second;
+}
+
+void Watch::follow(const Row &before, const Move &move) {
+  const StepRule &rule = *move.step.rule;
+  for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
+    if (!rule.access.writes[first + i])
+      continue;
+    const Monitor &monitor = *watchers[i].programs->monitor;
+    LabelId seen = stepper.rules.system.visible(rule.transition->action.label);
+    Place locations = sets[before[first + i]];
+    if (rule.action && (binary_search(monitor.program.events, seen) || binary_search(monitor.program.channels, seen))) {
+      std::vector<DataValue> message = valuesOf(move.step.original.message, move.message);
+      stepper.evaluator.setInputs(message);
+      auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(before)); };
+      for (Location at : std::exchange(locations, {})) {
+        size_t count = locations.size();
+        for (const ProgramTransition &transition : monitor.program.from(at))
+          if (transition.action.label == seen && holds(transition.action.guard) && holds(transition.action.guardAfter))
+            locations.push_back(transition.to);
+        if (locations.size() == count && !monitor.partial)
+          locations.push_back(ErrorLocation);
+      }
+      stepper.evaluator.setInputs({});
+    }
+    settle(i, std::move(locations), move.next);
+  }
+}
+
+} // namespace tenon::logs

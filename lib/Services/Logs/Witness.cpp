@@ -1,0 +1,154 @@
+//===- Witness.cpp - The run that a search has found ----------------------===//
+
+#include "Witness.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+/// The first of them only gives the state to begin in.
+static std::vector<const Node *> pathTo(const Node &end, size_t most = SIZE_MAX) {
+  std::vector<const Node *> path;
+  for (const Node *node = &end; node && path.size() < most; node = node->parent.get())
+    path.push_back(node);
+  std::reverse(path.begin(), path.end());
+  return path;
+}
+
+/// A value that is chosen on the way has been there from the start.
+static ConcreteState startOf(ArrayRef<const Node *> path, const Subject &subject) {
+  Row first, later;
+  path.front()->unpack(first);
+  for (const Node *node : path) {
+    if (!is_contained(first, Open))
+      break;
+    node->unpack(later);
+    for (auto [own, value] : zip(first, later))
+      own = own == Open ? value : own;
+  }
+  return subject.stepper.concrete(first);
+}
+
+static ConcreteMove moveTo(const Node &node, const ProgramSystem &system) {
+  const SystemStep &step = node.step->original;
+  std::vector<Term> names;
+  for (const StepInput &input : step.inputs)
+    names.push_back(input.name);
+  return moveOf(system, step,
+                valuesOf(names, ArrayRef(node.message).drop_front(names.empty() ? 0 : node.step->firstInput)));
+}
+
+BareRun bareRunTo(const Node &end, const Subject &subject) {
+  std::vector<const Node *> path = pathTo(end);
+  BareRun run{startOf(path, subject).values, {}};
+  for (const Node *node : path)
+    if (node->step)
+      run.moves.push_back(moveTo(*node, subject.programs));
+  return run;
+}
+
+static Run runInNetwork(ArrayRef<SystemStep> steps, const Subject &subject) {
+  std::vector<Step> trace;
+  for (const SystemStep &step : steps) {
+    LabelId rule = transitionAt(subject.programs, step.movers.front()).action.label;
+    Step &added = trace.emplace_back(Step{subject.network->visible(rule), rule, {}});
+    for (auto [component, transition] : step.movers) {
+      added.movers.push_back(component);
+      added.targets.push_back(step.target[component]);
+    }
+  }
+  return runOf(subject.network, trace);
+}
+
+Run shownRunTo(const Node &end, Subject &subject) {
+  constexpr size_t MaxSteps = 100;
+  std::vector<const Node *> path = pathTo(end, MaxSteps + 1);
+  ProgramRun found;
+  ConcreteState now = found.replay.initial = startOf(path, subject);
+  Place start = now.place;
+  for (const Node *node : drop_begin(path)) {
+    if (!node->step)
+      continue;
+    ConcreteMove move = moveTo(*node, subject.programs);
+    if (errorToBool(replayMove(subject.programs, now, move).moveInto(now)))
+      break;
+    found.moves.push_back(std::move(move));
+    found.steps.emplace_back(node->step->original).target = now.place;
+    found.replay.steps.push_back({now});
+  }
+  found.replay.problem = "the log does not say how the run ends";
+  Run run;
+  if (subject.network && start == initialPlace(subject.programs)) {
+    run = runInNetwork(found.steps, subject);
+  } else {
+    auto exchangeStart = [&] {
+      for (auto [program, location] : zip(subject.programs.components, start))
+        std::swap(program.initial, location);
+    };
+    exchangeStart(); // The run gets a copy of the system that begins where it does.
+    run = runOf(subject.programs, found);
+    exchangeStart();
+  }
+  locate(&run, subject.lowering);
+  return run;
+}
+
+/// Whether a move from a state has the name and the values of an event.
+static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &move, const ConcreteState &before) {
+  std::vector<Rational> message;
+  auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
+  for (Term part : node.step->original.message)
+    append_range(message, evaluate(part, valueOf).elements);
+  return any_of(event.ways, [&](const Event::Way &way) {
+    return way.reading->action == node.step->rule->action && way.message.size() <= message.size() &&
+           std::equal(
+               way.message.begin(), way.message.end(), message.begin(),
+               [](int64_t logged, const Rational &value) { return logged == Open || value.numerator == logged; });
+  });
+}
+
+static bool explainsLog(const Node &end, const BareRun &run, const EventOrder &order, const Subject &subject) {
+  ConcreteState now{initialPlace(subject.programs), run.initialValues};
+  std::vector<uint32_t> done(order.chains.size());
+  SlotValues awaited;
+  auto hasValue = [&](std::pair<unsigned, int64_t> given) {
+    VariableId id = subject.stepper.variableAt(given.first);
+    return now.values[id].elements[given.first - subject.rules.slots.slotOf(id)].numerator == given.second;
+  };
+  auto move = run.moves.begin();
+  uint64_t explained = 0;
+  for (const Node *node : pathTo(end)) {
+    if (!node->step)
+      continue;
+    bool isAllowed = node->line == 0 && node->step->rule->isUnseen;
+    for (size_t chain = 0; chain < done.size() && !isAllowed && awaited.empty(); ++chain) {
+      const Event *event = done[chain] < order.chains[chain].size() ? &order.chains[chain][done[chain]] : nullptr;
+      isAllowed = event && event->line == node->line && event->source == node->source &&
+                  isStepOf(*event, *node, *move, now) &&
+                  std::equal(event->needs.begin(), event->needs.end(), done.begin(), std::less_equal<>());
+      if (isAllowed) {
+        ++done[chain];
+        ++explained;
+        awaited = event->state;
+      }
+    }
+    if (!isAllowed || errorToBool(replayMove(subject.programs, now, *move++).moveInto(now)))
+      return false;
+    if (all_of(awaited, hasValue))
+      awaited.clear();
+  }
+  return awaited.empty() && explained == order.count && isInitialValuation(subject.programs, run.initialValues);
+}
+
+void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result) {
+  BareRun run = bareRunTo(end, subject);
+  result.certified = explainsLog(end, run, order, subject);
+  if (!*result.certified || subject.network)
+    return;
+  std::optional<reference::Replay> replayed =
+      replayInSource(*subject.leaves(), subject.lowering, subject.programs, run);
+  result.isAfterTranslation = !replayed;
+  result.certified = !replayed || replayed->outcome == reference::Replay::Outcome::Followed;
+}
+
+} // namespace tenon::logs

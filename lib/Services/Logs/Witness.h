@@ -1,0 +1,20 @@
+//===- Witness.h - The run that a search has found ------------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_WITNESS_H
+#define TENON_LIB_SERVICES_LOGS_WITNESS_H
+
+#include "EventOrder.h"
+#include "Subject.h"
+
+namespace tenon::logs {
+
+/// The last steps to a state, as people are shown them.
+Run shownRunTo(const Node &end, Subject &subject);
+/// All steps to a state, whose past must not have been forgotten.
+BareRun bareRunTo(const Node &end, const Subject &subject);
+/// Replays the run to a state without the compiled steps, compares it with the log, and then replays it in the source.
+void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result);
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_WITNESS_H

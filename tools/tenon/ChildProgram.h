@@ -1,0 +1,40 @@
+//===- ChildProgram.h - The program that drive tests ----------------------===//
+
+#ifndef TENON_TOOLS_TENON_CHILDPROGRAM_H
+#define TENON_TOOLS_TENON_CHILDPROGRAM_H
+
+#include "tenon/Services/Logs/Drive.h"
+
+namespace tenon::driver {
+
+/// A command in a process group of its own, which ends with this object, and also if Tenon is killed.
+class ChildProgram final : public logs::Adapter {
+public:
+  ChildProgram(std::vector<std::string> words, double replySeconds, const Budget &limits)
+      : command(std::move(words)), patience(replySeconds), budget(limits) {}
+  ~ChildProgram() override { stop(); }
+  ChildProgram(const ChildProgram &) = delete;
+  ChildProgram &operator=(const ChildProgram &) = delete;
+
+  llvm::Error restart() override;
+  llvm::Expected<std::string> exchange(llvm::StringRef line) override;
+
+private:
+  bool startKeeper();
+  /// Says whether the program ends within this time.
+  bool endsWithin(double seconds);
+  llvm::Error death();
+  void stop();
+
+  std::vector<std::string> command;
+  double patience;
+  const Budget &budget;
+  int child = 0, keeper = 0, status = 0;
+  int input = -1, output = -1, lifeline = -1;
+  std::string received;
+  uint64_t exchanges = 0;
+};
+
+} // namespace tenon::driver
+
+#endif // TENON_TOOLS_TENON_CHILDPROGRAM_H

@@ -1,0 +1,127 @@
+//===- LogCommands.cpp - tenon follow and tenon drive ---------------------===//
+
+#include "ChildProgram.h"
+#include "Session.h"
+#include "Suite.h"
+
+#include "tenon/Services/Logs/LogReport.h"
+#include "tenon/Services/View/ModelPage.h"
+#include "tenon/Support/Output.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+template <typename Result> static TestCase testCaseOf(const std::string &name, const Result &result, double seconds) {
+  TestCase test{name, static_cast<TestCase::Status>(result.exitCode()), result.reason};
+  raw_string_ostream details(test.details);
+  logs::writeResult(result, {}, details);
+  test.seconds = seconds;
+  return test;
+}
+
+static Error writeLogsAsJUnit(const Session &session, const logs::LogReport &report, raw_ostream &os) {
+  std::vector<TestCase> tests;
+  for (const logs::LogResult &log : report.logs)
+    tests.push_back(testCaseOf(log.name, log, log.seconds));
+  if (report.tests)
+    tests.push_back(testCaseOf(report.model, *report.tests, session.seconds()));
+  writeJUnit(tests, session.seconds(), os);
+  return Error::success();
+}
+
+static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report, raw_ostream &os) {
+  constexpr uint64_t SmallGraph = 2000; // The page is about runs, and should not wait for the graph of the system.
+  std::vector<Answer> answers;
+  append_range(answers, map_range(report.logs, logs::answerOf));
+  if (report.tests && report.tests->explanation)
+    answers.push_back(logs::answerOf(*report.tests->explanation));
+  ModelPageOptions how;
+  how.withRepairs = false;
+  how.maxPartTransitions = how.maxStates = SmallGraph;
+  std::optional<Page> page = modelPage(workspace, report.model, answers, how);
+  if (!page)
+    return problem("there is no page, because the model has errors that `tenon view` shows");
+  writePage(*page, os);
+  return Error::success();
+}
+
+static ExitCode writeLogReport(const Session &session, Workspace &workspace, const logs::LogReport &report) {
+  const Options &options = session.options();
+  ExitCode code = report.exitCode();
+  auto writeFile = [&](StringRef path, function_ref<Error(raw_ostream &)> content) {
+    if (!path.empty())
+      code = session.finish(writeOutput(path, content), code);
+  };
+  writeFile(options.junit, [&](raw_ostream &os) { return writeLogsAsJUnit(session, report, os); });
+  writeFile(options.page, [&](raw_ostream &os) { return writeLogsAsPage(workspace, report, os); });
+  if (report.tests && !report.tests->test.empty())
+    writeFile(options.save, [&](raw_ostream &os) {
+      os << report.tests->test;
+      return Error::success();
+    });
+  Error written = session.outcome().print([&](raw_ostream &os) {
+    if (options.json)
+      logs::writeLogJson(report, session.outcome().diagnostics(), session.seconds(), os);
+    else
+      logs::writeLogText(report, session.outcome().style(), os);
+  });
+  return session.finish(std::move(written), code);
+}
+
+static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower &, logs::LogReport &)> work) {
+  const Options &options = session.options();
+  // In `--junit *.jsonl`, the first log is not an input, and would be lost.
+  if (Error error = joinErrors(checkIsEarlierMarkup("--junit", options.junit, "XML"),
+                               checkIsEarlierMarkup("--page", options.page, "HTML")))
+    return session.fail(std::move(error));
+  logs::LogReport report;
+  report.model = options.arguments.front();
+  std::unique_ptr<Workspace> workspace = session.open(report.model);
+  if (!workspace)
+    return ExitCode::BadInput;
+  auto follower = logs::Follower::create(workspace->lowering(), options.follow, options.command == Command::Drive);
+  if (session.printDiagnostics(*workspace)) {
+    consumeError(follower.takeError());
+    return ExitCode::BadInput;
+  }
+  if (Error error = follower ? work(**follower, report) : follower.takeError())
+    return session.fail(std::move(error));
+  report.coverage = (*follower)->coverage();
+  return writeLogReport(session, *workspace, report);
+}
+
+ExitCode runFollow(Session &session) {
+  return withFollower(session, [&](logs::Follower &follower, logs::LogReport &report) {
+    std::vector<logs::LogSource> sources;
+    for (const std::string &file : drop_begin(session.options().arguments))
+      sources.push_back({file});
+    size_t together = session.options().merge ? sources.size() : 1;
+    for (size_t first = 0; first < sources.size(); first += together) {
+      const logs::LogResult &result =
+          report.logs.emplace_back(follower.follow(ArrayRef(sources).slice(first, together)));
+      if (result.error) {
+        errs() << logs::errorText(*result.error);
+        session.outcome().keep(*result.error);
+      }
+    }
+    return Error::success();
+  });
+}
+
+ExitCode runDrive(Session &session) {
+  const Options &options = session.options();
+  return withFollower(session, [&](logs::Follower &follower, logs::LogReport &report) -> Error {
+    ChildProgram program(ArrayRef(options.arguments).drop_front(), options.replySeconds, session.budget());
+    if (Error error = logs::drive(follower, program, options.drive).moveInto(report.tests))
+      return error;
+    if (!report.tests->test.empty() && options.drive.repeat.empty())
+      report.tests->notes.push_back(options.save.empty()
+                                        ? "--save=FILE writes the test to a file, and --repeat=FILE runs it again"
+                                        : "--repeat=" + options.save + " runs the test again");
+    return Error::success();
+  });
+}
+
+} // namespace tenon::driver
