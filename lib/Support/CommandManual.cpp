@@ -17,6 +17,17 @@ const CommandEntry *ProgramEntry::find(StringRef wanted) const {
   return found == commands.end() ? nullptr : &*found;
 }
 
+std::string ProgramEntry::exampleOf(const CommandEntry *command) const {
+  const CommandEntry &shown = command ? *command : commands.front();
+  return (name + " " + shown.command->getName() + " " + shown.example).str();
+}
+
+std::string OptionEntry::usage() const {
+  if (isFlag)
+    return spelling();
+  return spelling() + (isPrefix ? "" : isShort() ? " " : "=") + (all_of(value, isAlpha) ? value.upper() : value.str());
+}
+
 std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const cl::SubCommand &command) {
   std::vector<OptionEntry> entries;
   for (auto &registered : cl::getRegisteredOptions(const_cast<cl::SubCommand &>(command))) {
@@ -85,7 +96,8 @@ public:
     if (command && any_of(options, [](const OptionEntry &option) { return !option.isCommon; }))
       writeOptions("OPTIONS", options, false);
     writeOptions("OPTIONS OF ALL COMMANDS", options, true);
-    writeExitStatus();
+    writeExitStatus(command);
+    os << ".SH EXAMPLE\n" << roff(program.exampleOf(command)) << '\n';
     writeSeeAlso(command);
   }
 
@@ -115,9 +127,9 @@ private:
     }
   }
 
-  void writeExitStatus() {
+  void writeExitStatus(const CommandEntry *command) {
     os << ".SH EXIT STATUS\n";
-    for (StringRef line : split(program.exitStatus, '\n')) {
+    for (StringRef line : split(program.exitStatusOf(command), '\n')) {
       auto [code, text] = line.split(' ');
       os << ".TP\n\\fB" << code << "\\fR\n" << roff(text) << '\n';
     }

@@ -22,6 +22,8 @@ struct OptionEntry {
 
   bool isShort() const { return name.size() == 1; }
   std::string spelling() const { return (isShort() ? "-" : "--") + name.str(); }
+  /// The spelling with a placeholder for the value: `--timeout=SECONDS`.
+  std::string usage() const;
 };
 
 /// Sorted by name, without those about help.

@@ -21,7 +21,7 @@ static std::string markdownText(StringRef text) {
     std::string shown;
     if (core.size() > 1 && core.starts_with("-"))
       shown = ("`" + core + "`").str();
-    else if (core.consume_front("docs/"))
+    else if (core.ends_with(".md") || core.ends_with(".json"))
       shown = ("[" + core + "](" + core + ")").str();
     else
       for (char c : core)
@@ -36,11 +36,7 @@ static void writeOptionTable(ArrayRef<OptionEntry> options, raw_ostream &os) {
     return;
   os << "\n| option | meaning |\n|---|---|\n";
   for (const OptionEntry &option : options) {
-    std::string placeholder =
-        all_of(option.value, isAlpha) ? option.value.upper() : join(split(option.value, '|'), "\\|");
-    os << "| `" << option.spelling();
-    if (!option.isFlag)
-      os << (option.isPrefix ? "" : option.isShort() ? " " : "=") << placeholder;
+    os << "| `" << join(split(option.usage(), '|'), "\\|");
     os << "` | " << markdownText(option.text) << (option.choices.empty() ? '.' : ':');
     for (const auto &[value, text] : option.choices)
       os << "<br>`" << value << "`: " << markdownText(text);

@@ -83,8 +83,8 @@ def measure(tenon: str, model: pathlib.Path, goal: str, methods: list[str]) -> b
 def main() -> None:
     tenon = sys.argv[1]
     usage = subprocess.check_output([tenon, "check", "--help"], text=True)
-    choices = re.findall(r"--method=<value>.*\n((?: +=.*\n)+)", usage)[0]
-    methods = [name for name in re.findall(r"^ +=(\S+)", choices, re.M) if name != "auto"]
+    choices = re.findall(r"--method=VALUE.*\n((?: {6}.*\n)+)", usage)[0]
+    methods = [name for name in re.findall(r"^ {6}(\S+)", choices, re.M) if name != "auto"]
     places = [pathlib.Path(name) for name in sys.argv[2:]] or [pathlib.Path(__file__).resolve().parents[2] / "examples"]
     passed = []
     for source in (file for place in places for file in (sorted(place.rglob("*.fsp")) if place.is_dir() else [place])):

@@ -1,4 +1,4 @@
-//===- ManualCommands.cpp - tenon completion, tenon man -------------------===//
+//===- ManualCommands.cpp - tenon help, tenon completion, tenon man -------===//
 
 #include "Session.h"
 
@@ -18,6 +18,12 @@ static ExitCode print(const Session &session, StringRef path, function_ref<void(
     return Error::success();
   });
   return problem ? session.fail(std::move(problem)) : ExitCode::Success;
+}
+
+ExitCode runHelp(Session &session) {
+  const std::vector<std::string> &names = session.options().arguments;
+  const CommandEntry *command = names.empty() ? nullptr : programEntry().find(names.front());
+  return print(session, session.options().output, [&](raw_ostream &os) { writeHelp(programEntry(), command, os); });
 }
 
 ExitCode runCompletion(Session &session) {

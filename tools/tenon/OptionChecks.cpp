@@ -20,7 +20,7 @@ using namespace llvm;
 namespace tenon::driver {
 
 bool usageError(const Twine &message) {
-  errs() << "tenon: " << message << "\ntenon: 'tenon --help' shows the commands and options\n";
+  errs() << "tenon: " << message << "\ntenon: 'tenon help COMMAND' shows an example and the options\n";
   return false;
 }
 
@@ -306,6 +306,7 @@ static bool checkUsage(const Options &options) {
     if (count != 1 || !is_contained({"bash", "zsh", "fish"}, options.arguments.front()))
       return usageError("the name of a shell is needed: bash, zsh or fish");
     return true;
+  case Command::Help:
   case Command::Man:
     return checkMan(options);
   }

@@ -2,6 +2,7 @@
 
 #include "Options.h"
 
+#include "Help.h"
 #include "OptionChecks.h"
 #include "Session.h"
 #include "Version.h"
@@ -54,6 +55,7 @@ cl::SubCommand followCommand("follow", "Check whether the logs of a program are 
 cl::SubCommand driveCommand("drive", "Test a running program against a model, through an adapter");
 cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
 cl::SubCommand lspCommand("lsp", "Run a language server on standard input and output");
+cl::SubCommand helpCommand("help", "List the commands, or explain one of them");
 cl::SubCommand completionCommand("completion", "Print a completion script for bash, zsh or fish");
 cl::SubCommand manCommand("man", "Print the manual page of a command or of tenon, or a reference of all options");
 
@@ -83,6 +85,7 @@ ArrayRef<CommandRow> commandTable() {
       {Command::Grade, runGrade, {&gradeCommand, "EXERCISE SUBMISSION...", ""}},
       {Command::Fmt, runFmt, {&fmtCommand, "FILE...", ""}},
       {Command::Lsp, runLsp, {&lspCommand, "", ""}},
+      {Command::Help, runHelp, {&helpCommand, "[COMMAND]", "COMMAND"}},
       {Command::Completion, runCompletion, {&completionCommand, "SHELL", "bash zsh fish"}},
       {Command::Man, runMan, {&manCommand, "[COMMAND]", "COMMAND"}},
   };
@@ -99,7 +102,7 @@ enum class OutputFormat { Text, Json, Csv, Markdown };
 ChoiceOption<OutputFormat>
     format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
            cl::values(clEnumValN(OutputFormat::Text, "text", "for people (default)"),
-                      clEnumValN(OutputFormat::Json, "json", "for programs; see docs/schema.json"),
+                      clEnumValN(OutputFormat::Json, "json", "for programs; see the manual's schema.json"),
                       clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only"),
                       clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options; man only")),
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
@@ -130,7 +133,7 @@ cl::opt<unsigned>
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
-                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see docs/other-tools.md")),
+                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see the manual's other-tools.md")),
                   cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::list<std::string>
     definitions("D", cl::Prefix,
@@ -265,10 +268,11 @@ cl::opt<bool> explainRefutations(
 cl::opt<std::string> componentName("component", cl::desc("The component to find an interface for, or to repair"),
                                    cl::value_desc("name"), cl::sub(interfaceCommand), cl::sub(repairCommand),
                                    cl::cat(category));
-cl::opt<std::string> propertyName("property",
-                                  cl::desc("The property that must hold; verify and repair also take deadlockfree"),
-                                  cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand),
-                                  cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string> propertyName(
+    "property",
+    cl::desc("The property that must hold; verify and repair also take deadlockfree, errorfree and stuckfree"),
+    cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+    cl::cat(category));
 ChoiceOption<InterfaceOptions::Method> interfaceMethod(
     "method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
     cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct",
@@ -417,7 +421,7 @@ ChoiceOption<EmitFormat>
                     clEnumValN(EmitFormat::Dot, "dot", "a graph for Graphviz"),
                     clEnumValN(EmitFormat::Hoa, "hoa", "the Hanoi format for omega-automata"),
                     clEnumValN(EmitFormat::Svg, "svg", "a drawing"),
-                    clEnumValN(EmitFormat::Json, "json", "the LTS object of docs/schema.json"),
+                    clEnumValN(EmitFormat::Json, "json", "the LTS object of the manual's schema.json"),
                     clEnumValN(EmitFormat::Promela, "promela", "a model for Spin, which keeps the components apart")),
          cl::sub(ltsCommand), cl::cat(category));
 ChoiceOption<LabelStyle>
@@ -543,7 +547,7 @@ const ProgramEntry &programEntry() {
   static const ProgramEntry program = [] {
     ProgramEntry entry = {"tenon",
                           TENON_VERSION_STRING,
-                          "check and repair models and C programs",
+                          "check and repair models of concurrent systems, and C programs",
                           &category,
                           {},
                           "fsp|lts|aut|dot|gv|hoa|agr|c",
@@ -559,6 +563,7 @@ const ProgramEntry &programEntry() {
     for (CommandEntry &command : entry.commands)
       if (command.words == "COMMAND")
         command.words = names;
+    addGuidance(entry);
     return entry;
   }();
   return program;
@@ -779,9 +784,10 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   for (const CommandRow &row : commandTable())
     commands.push_back(row.entry.command);
   acceptOnly(category, commands);
-  for (const CommandRow &row : commandTable())
-    if (argc > 1 && row.entry.command->getName() == argv[1])
-      arguments.setDescription(row.entry.arguments); // For the usage line of its --help.
+  if (std::optional<ExitCode> answer = answerBeforeParsing(ArrayRef(argv, argc).drop_front())) {
+    exitCode = static_cast<int>(*answer);
+    return std::nullopt;
+  }
   cl::SetVersionPrinter(printVersion);
   if (!cl::ParseCommandLineOptions(argc, argv, "Tenon checks and repairs models and C programs\n", &errs()))
     return std::nullopt;

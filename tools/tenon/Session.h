@@ -93,6 +93,7 @@ ExitCode runFollow(Session &session);
 ExitCode runDrive(Session &session);
 ExitCode runGrade(Session &session);
 ExitCode runCompletion(Session &session);
+ExitCode runHelp(Session &session);
 ExitCode runMan(Session &session);
 
 /// The work of `tenon check`, without writing the reports. The result is its exit code apart from --strict.

@@ -12,7 +12,7 @@
 using namespace tenon;
 using namespace tenon::driver;
 
-/// Help and the version are printed by LLVM, whose stream aborts at exit if it could not write.
+/// Help and the version go to LLVM's stream, which aborts at exit if it could not write.
 static void reportUnwrittenOutput() {
   llvm::outs().flush();
   if (!llvm::outs().has_error())

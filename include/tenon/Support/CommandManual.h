@@ -1,7 +1,7 @@
 //===- tenon/Support/CommandManual.h - Manual pages and completions -------===//
 //
-// Manual pages and shell completions are generated from the declarations of the commands and options, so that they
-// cannot differ from what the program takes.
+// The help, manual pages and shell completions are generated from the declarations of the commands and options, so that
+// they cannot differ from what the program takes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,8 +23,17 @@ namespace tenon {
 /// A command of a program.
 struct CommandEntry {
   llvm::cl::SubCommand *command;
-  llvm::StringRef arguments; ///< What follows its name and options, as a manual shows it: `FILE P Q`.
-  std::string words;         ///< What its first argument can be, separated by spaces, where it is no file.
+  llvm::StringRef arguments;    ///< What follows its name and options, as a manual shows it: `FILE P Q`.
+  std::string words;            ///< What its first argument can be, separated by spaces, where it is no file.
+  llvm::StringRef example = ""; ///< What follows its name in a typical call.
+  std::string exitStatus = {};  ///< As that of the program.
+};
+
+/// Options that the help shows under one heading.
+struct OptionGroup {
+  llvm::StringRef title;
+  llvm::StringRef names; ///< Separated by spaces.
+  llvm::StringRef mark;  ///< An option whose description begins with this belongs here, too.
 };
 
 /// A program with commands, its options registered with LLVM in `category`.
@@ -34,10 +43,20 @@ struct ProgramEntry {
   std::vector<CommandEntry> commands;
   llvm::StringRef extensions; ///< The file extensions that it reads, separated by `|`: `fsp|c`.
   llvm::StringRef exitStatus; ///< A line for each code: the code, a space, what it means.
+  std::vector<OptionGroup> groups = {};
 
   /// The command of that name; null if there is none.
   const CommandEntry *find(llvm::StringRef name) const;
+  /// A whole call of the command, or of the first one where it is null.
+  std::string exampleOf(const CommandEntry *command) const;
+  llvm::StringRef exitStatusOf(const CommandEntry *command) const {
+    return command ? llvm::StringRef(command->exitStatus) : exitStatus;
+  }
 };
+
+/// The help of a command, or of the program where it is null, in 80 columns: what it does, an example, its options in
+/// groups or its commands, and its exit codes.
+void writeHelp(const ProgramEntry &program, const CommandEntry *command, llvm::raw_ostream &os);
 
 /// The manual page of a command, or of the program where it is null: roff with man(7) macros, section 1.
 void writeManPage(const ProgramEntry &program, const CommandEntry *command, llvm::raw_ostream &os);

@@ -43,8 +43,8 @@ def write(name, text):
 
 
 def methods_of(command):
-    listed = re.search(r"--method=.*\n((?: +=.*\n)+)", tenon(command, "--help", code=0))
-    return re.findall(r"^ +=([a-z-]+)", listed[1], re.M)
+    listed = re.search(r"--method=VALUE.*\n((?: {6}.*\n)+)", tenon(command, "--help", code=0))
+    return re.findall(r"^ {6}([a-z-]+)", listed[1], re.M)
 
 
 def in_editor(client, method, text):
