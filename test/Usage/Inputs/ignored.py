@@ -64,6 +64,6 @@ for call, ignored, used in CALLS:
 # The commands that read no model have a row for each of their options, so a new option of all commands is noticed.
 for call, ignored, used in CALLS[:2]:
     text = subprocess.run(["tenon", call.split()[0], "--help"], capture_output=True, text=True).stdout
-    offered = set(re.findall(r"^  (--[a-z-]+|-[A-Za-z])\b", text, re.M))
+    offered = set(re.findall(r"^  (--[a-z-]+|-[A-Za-z])", text, re.M))
     assert offered == set(map(name_of, f"{ignored} {used}".split())), (call, offered)
 print("passed")
