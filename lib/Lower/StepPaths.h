@@ -1,8 +1,8 @@
 //===- StepPaths.h - The paths of control that are steps ------------------===//
 //
-// This is where a component is cut into steps (docs/data.md, Steps). A step follows edges until one of them ends it, or
-// until its second access would begin. So passing arguments, keeping an operand and using a value take no step of their
-// own, and each place is marked by what can be done from it.
+// This is where a component is cut into steps (docs/semantics.md, Steps). A step follows edges until one of them ends
+// it, or until its second access would begin. So passing arguments, keeping an operand and using a value take no step
+// of their own, and each place is marked by what can be done from it.
 //
 //===----------------------------------------------------------------------===//
 

@@ -50,7 +50,7 @@ public:
   /// A definition as one LTS: a process as compiled, a composite composed (hiding, priority and modifiers applied),
   /// with default parameters.
   LoweredLts lts(const DefinitionRef &definition);
-  /// A definition as a network to explore, with a component for each leaf (docs/processes.md, Compositions).
+  /// A definition as a network to explore, with a component for each leaf (docs/semantics.md, Compositions).
   /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
   Lowered<Network> network(const DefinitionRef &definition);
   /// The components of network(), grouped by the operands of the composite that they come from. Where that is a single

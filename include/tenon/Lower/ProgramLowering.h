@@ -1,8 +1,8 @@
 //===- tenon/Lower/ProgramLowering.h - Model to communicating programs ----===//
 //
 // These functions lower components with data, in both forms, to communicating programs (Program/Program.h), and
-// composites of them to systems of programs (Program/ProgramSystem.h); docs/data.md defines their meaning. Processes of
-// FSP in a composite become programs without variables.
+// composites of them to systems of programs (Program/ProgramSystem.h); docs/semantics.md defines their meaning.
+// Processes of FSP in a composite become programs without variables.
 //
 //===----------------------------------------------------------------------===//
 

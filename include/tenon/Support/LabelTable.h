@@ -43,7 +43,7 @@ private:
 int compareLabels(llvm::StringRef a, llvm::StringRef b);
 
 /// Whether `prefix` is `label` or one of its dot-prefixes: `a.b` covers `a.b` and `a.b.c`, not `a.bc`.
-/// This is how hiding, relabelling and priority match (docs/language.md, Compositions).
+/// This is how hiding, relabelling and priority match (docs/processes.md, Compositions).
 bool isLabelPrefix(llvm::StringRef prefix, llvm::StringRef label);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- Certify.cpp - The independent checker ------------------------------===//
 //
-// What compositions do (docs/language.md, docs/processes.md) and when they satisfy progress tests and formulas
-// (docs/liveness.md), written down as directly as possible.
+// What compositions do (docs/processes.md, docs/semantics.md) and when they satisfy progress tests and formulas
+// (docs/goals.md), written down as directly as possible.
 //
 //===----------------------------------------------------------------------===//
 

@@ -15,7 +15,7 @@ namespace tenon::reference {
 
 class Definitions;
 
-/// What a function does, with all that it calls (docs/data.md, Functions).
+/// What a function does, with all that it calls (docs/semantics.md, Functions).
 struct Effects {
   bool acts = false;        ///< It communicates, has marks, or assigns a variable that is not its own.
   bool hasSteps = false;    ///< It has more than initialized declarations, assignments, `if` and `return`.

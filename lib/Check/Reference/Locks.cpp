@@ -1,6 +1,7 @@
 //===- Locks.cpp - Mutexes and `synchronized` -----------------------------===//
 //
-// The comments quote docs/data.md and docs/protocols.md. A mutex is a shared variable that is true while it is held.
+// The comments quote docs/semantics.md and docs/components.md. A mutex is a shared variable that is true while it is
+// held.
 //
 //===----------------------------------------------------------------------===//
 

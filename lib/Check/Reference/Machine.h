@@ -1,7 +1,7 @@
 //===- Machine.h - One component on its way through one step --------------===//
 //
-// This is docs/data.md as code. A machine works on the innermost frame of its thread, again and again, until the step
-// is over or needs a partner. Where the manual leaves a choice, the machine is copied.
+// This is docs/semantics.md as code. A machine works on the innermost frame of its thread, again and again, until the
+// step is over or needs a partner. Where the manual leaves a choice, the machine is copied.
 //
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
 // (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks (Locks.cpp), labels and sets (Labels.cpp),

@@ -1,6 +1,6 @@
 //===- Statements.cpp - The C-like form -----------------------------------===//
 //
-// The comments quote docs/language.md, docs/data.md and docs/protocols.md.
+// The comments quote docs/semantics.md and docs/components.md.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,8 @@
 //===- ComponentEffects.cpp - What a function does ------------------------===//
 //
-// How a call is translated depends on what the function does (docs/data.md, Functions). That has to be known before the
-// call is typed, because it decides where the steps of the statement around it end. So it is read off the syntax tree.
+// How a call is translated depends on what the function does (docs/semantics.md, Functions). That has to be known
+// before the call is typed, because it decides where the steps of the statement around it end. So it is read off the
+// syntax tree.
 //
 //===----------------------------------------------------------------------===//
 

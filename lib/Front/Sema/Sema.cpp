@@ -137,7 +137,7 @@ void Analyzer::declareUnique(StringMap<SMRange> &table, const ast::Identifier &n
     reportDuplicate(diagnostics, name, what, entry->second);
 }
 
-/// Enters the definition in its name space (docs/processes.md, Names).
+/// Enters the definition in its name space (docs/semantics.md, Names).
 void Analyzer::collect(const ast::Definition &definition) {
   const ast::Identifier &name = definition.name;
   auto enter = [&](auto &table, const auto *node, StringRef what) {

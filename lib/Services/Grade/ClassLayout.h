@@ -19,7 +19,7 @@ struct StudentShare {
 /// Whether a file is a model, or an archive that has not been read.
 bool mayBeSubmission(const SavedFile &file);
 
-/// Decides the layout of a class from all its files (docs/grading.md). Each file ends up in one share, or is noted in
+/// Decides the layout of a class from all its files (docs/teaching.md). Each file ends up in one share, or is noted in
 /// the book as skipped. The shares point into `files`, which are sorted for that.
 std::vector<StudentShare> divideClass(std::vector<SavedFile> &files, Gradebook &book);
 

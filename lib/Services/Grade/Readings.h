@@ -35,7 +35,7 @@ struct Reading {
   std::vector<std::string> assumed = {};
 };
 
-/// The readings of `--lenient` (docs/grading.md), the likeliest first. The others are worth trying only because they
+/// The readings of `--lenient` (docs/teaching.md), the likeliest first. The others are worth trying only because they
 /// may pass. The model that `load` returns is needed until its next call. `gaveUp` is as in findRenamings().
 std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string &text,
                                      llvm::function_ref<LoadedModel &(const Reading &)> load, bool &gaveUp);

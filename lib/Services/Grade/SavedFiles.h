@@ -58,8 +58,8 @@ llvm::Expected<std::vector<HandedFile>> findSubmissions(llvm::ArrayRef<std::stri
 /// Returns the paths of the files below a folder that findSubmissions() would take for models.
 std::vector<std::string> modelsBelow(const std::string &folder, llvm::ArrayRef<std::string> ofExercise);
 
-/// Reads exports of Moodle and Canvas, or a folder or file for each student (docs/grading.md). The result has one model
-/// of each student, or else a file whose problem says that there is none. Fails if there are no students.
+/// Reads exports of Moodle and Canvas, or a folder or file for each student (docs/teaching.md). The result has one
+/// model of each student, or else a file whose problem says that there is none. Fails if there are no students.
 llvm::Expected<std::vector<HandedFile>> findStudents(llvm::ArrayRef<HandedFile> listed,
                                                      llvm::ArrayRef<std::string> paths, Gradebook &book);
 

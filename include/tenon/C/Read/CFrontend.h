@@ -15,7 +15,7 @@
 
 namespace tenon {
 
-/// Owns everything that one run of the front end makes of C files (docs/c-subset.md), which are one program together.
+/// Owns everything that one run of the front end makes of C files (docs/c-programs.md), which are one program together.
 class CFrontend {
 public:
   /// `macros` overrides the values of macros in the files. `folders` are searched for headers that are not beside the

@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/Coverage.h - What no run reaches -----------------===//
 //
 // A goal may hold only because the part of the model that it is about never runs. Spin lists such statements after
-// every search; `check --coverage` does the same (docs/verdicts.md).
+// every search; `check --coverage` does the same (docs/results.md).
 //
 //===----------------------------------------------------------------------===//
 

@@ -18,7 +18,7 @@ namespace tenon {
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
 
 /// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
-/// (docs/data.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
+/// (docs/semantics.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
 /// variables have too many values for that, or if the budget ends. Both sides are composed.
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
                         llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare);

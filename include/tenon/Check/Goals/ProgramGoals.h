@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Whether a system uses the constructs of docs/protocols.md. Its default checks are then those that suit a protocol.
+/// Whether a system uses operations, buffers or the like. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
 
 /// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and

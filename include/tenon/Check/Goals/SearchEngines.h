@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/SearchEngines.h - The searches of a network, as engines -===//
 //
 // All three give the same verdicts, and runs of the network itself. Where a reduction would be unsound, that is its
-// obstacle; docs/liveness.md lists the cases. The reductions find one terminal set for each violated requirement.
+// obstacle; docs/engines.md lists the cases. The reductions find one terminal set for each violated requirement.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 //===- tenon/Check/Reference/Datum.h - Plain values and their types -------===//
 //
-// These are the values of the reference interpreter (docs/data.md, Types and values). A record or an array is a tree of
-// its parts, and numbers have any length.
+// These are the values of the reference interpreter (docs/semantics.md, Types and values). A record or an array is a
+// tree of its parts, and numbers have any length.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
 //===- tenon/Check/Reference/System.h - The reference interpreter ---------===//
 //
-// This is docs/data.md and docs/protocols.md as code. It walks the syntax tree of each component, one statement at a
-// time, with plain values and a stack of calls. From Sema it takes constants, the types of channels, the alphabets and
-// the resolved composition. It uses nothing that turns statements into steps, so it can tell whether that is done
+// This is docs/semantics.md and docs/components.md as code. It walks the syntax tree of each component, one statement
+// at a time, with plain values and a stack of calls. From Sema it takes constants, the types of channels, the alphabets
+// and the resolved composition. It uses nothing that turns statements into steps, so it can tell whether that is done
 // right. It decides what a construct means: a new one goes here first.
 //
 // It is much slower than the engines, and keeps all states that it has found.
@@ -71,10 +71,10 @@ struct Step {
   State target = 0;
   /// With the target ErrorState: the action itself has been done, and the watcher has seen it and failed, too.
   bool breaksWatcher = false;
-  /// The manual leaves open whether this ERROR comes here or waits (docs/data.md, Failures).
+  /// The manual leaves open whether this ERROR comes here or waits (docs/semantics.md, Failures).
   bool isDoubtful = false;
   llvm::SmallVector<uint32_t, 2> leaves; ///< Those that take part, in ascending order. None if only the watcher moves.
-  /// The threads that it is a move of, and those of them that do more than compute and read (docs/liveness.md).
+  /// The threads that it is a move of, and those of them that do more than compute and read (docs/goals.md).
   llvm::SmallVector<uint32_t, 2> movers, actors;
   bool isCrash = false;
   llvm::SmallVector<uint32_t, 2> unfair; ///< The leaves for which it belongs to an `unfair` statement.

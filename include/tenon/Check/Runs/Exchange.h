@@ -46,7 +46,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
 /// program moves. It takes as long as listing the steps of each place on the way.
 std::vector<std::optional<Exchange>> exchangesOf(const Run &run);
 
-/// docs/view.md describes the members.
+/// docs/formats.md describes the members.
 llvm::json::Value toJSON(const Exchange &exchange);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- tenon/Core/Lts/Network.h - Components in parallel ------------------===//
 //
 // A Network is a composition that has not been carried out: component LTSs that synchronize on common labels, then
-// priority, then hiding (docs/processes.md, Compositions).
+// priority, then hiding (docs/semantics.md, Compositions).
 //
 //===----------------------------------------------------------------------===//
 

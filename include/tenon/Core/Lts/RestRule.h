@@ -1,6 +1,6 @@
 //===- tenon/Core/Lts/RestRule.h - Where a system may stand still ---------===//
 //
-// This is the one place that says whether a state without steps is a deadlock (docs/processes.md, Idle states). It
+// This is the one place that says whether a state without steps is a deadlock (docs/semantics.md, Idle states). It
 // knows neither transition systems nor programs, only a profile of each leaf and how each leaf stands in the state.
 //
 //===----------------------------------------------------------------------===//

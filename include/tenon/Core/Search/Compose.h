@@ -74,11 +74,11 @@ struct SafetyOptions {
 /// If the search ends with a finding, the statistics count only the completed levels.
 ///
 /// The search takes O(transitions) time. It keeps no links to parents, so finding the traces may take as long again.
-/// With millions of states, each takes about 4 to 7 bytes; docs/engine.md says when a state costs more.
+/// With millions of states, each takes about 4 to 7 bytes; docs/engines.md says when a state costs more.
 SafetySearch searchSafety(const Network &network, const SafetyOptions &options, const Budget &budget);
 
 /// Builds the reachable product as an LTS, applying priority and then hiding. All states in which the composition has
-/// ended (docs/processes.md, Idle states) are merged into one END. States are numbered breadth first in action order.
+/// ended (docs/semantics.md, Idle states) are merged into one END. States are numbered breadth first in action order.
 /// Fails with the budget's message when the budget runs out.
 llvm::Expected<Lts> compose(const Network &network, const Budget &budget, SearchStatistics *statistics = nullptr,
                             unsigned jobs = 1);

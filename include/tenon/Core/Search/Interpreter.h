@@ -1,7 +1,7 @@
 //===- tenon/Core/Search/Interpreter.h - The rules of composition, plainly -===//
 //
 // The interpreter computes the moves of a network as directly as the definitions allow (Compositions in
-// docs/language.md and docs/processes.md). It shares only the rule of rest with the searches, so that what they find
+// docs/processes.md and docs/semantics.md). It shares only the rule of rest with the searches, so that what they find
 // can be checked with it.
 //
 //===----------------------------------------------------------------------===//

@@ -2,7 +2,7 @@
 //
 // This checker asks whether a composition of communicating programs can reach a violation or a deadlock, for data of
 // any size. The question is undecidable, so several engines try, and the first conclusive answer counts.
-// docs/data-checking.md describes them.
+// docs/engines.md describes them.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,8 +1,8 @@
 //===- tenon/Front/Sema/ComponentModel.h - Components with data, resolved -===//
 //
 // These types are the resolved forms of `channel`, `component`, `observer` and of properties with constraints
-// (docs/data.md; Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definitions 2, 3 and
-// 8).
+// (docs/semantics.md; Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definitions 2, 3
+// and 8).
 //
 // A component is elaborated once for each list of parameter values that it is used with. Then nothing symbolic is left:
 // types have numbers for bounds, index values are expanded (a local process `S[i:0..3]` is four states), functions are

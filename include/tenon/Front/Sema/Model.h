@@ -505,7 +505,7 @@ public:
   /// By the name with its indices: index into `fluents`.
   std::optional<uint32_t> findFluent(llvm::StringRef name) const;
   /// Looks up a name where a process is expected. A process, an import or a constraint takes precedence over a
-  /// composite of the same name (docs/processes.md, Names).
+  /// composite of the same name (docs/semantics.md, Names).
   std::optional<DefinitionRef> findDefinition(llvm::StringRef name) const;
   llvm::StringRef definitionName(const DefinitionRef &definition) const;
   /// The tests that a name stands for (isInFamily).

@@ -1,6 +1,6 @@
 //===- tenon/Front/Sema/SyncRules.h - Who does what together --------------===//
 //
-// The leaves of a system and these rules are its whole meaning (docs/processes.md, Compositions). Networks and systems
+// The leaves of a system and these rules are its whole meaning (docs/semantics.md, Compositions). Networks and systems
 // of programs are both made from them, by giving each action of a leaf the labels of its rules. The rules are the
 // synchronization vectors of Arnold and Nivat, except that one rule covers all values and all pairs of a channel.
 //

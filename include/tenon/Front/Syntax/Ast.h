@@ -1,6 +1,6 @@
 //===- tenon/Front/Syntax/Ast.h - The abstract syntax of a model ----------===//
 //
-// The AST holds what the user wrote (docs/language.md), with source ranges, before any name is resolved. Nodes are
+// The AST holds what the user wrote (docs/syntax.md), with source ranges, before any name is resolved. Nodes are
 // allocated in an AstContext, are never destroyed one by one, and hold only trivially destructible members. Whether an
 // upper-case name is a set, a range, a constant or a parameter is decided in Sema, not here.
 //

@@ -20,7 +20,7 @@ constexpr unsigned MaxExpressionDepth = 2000;
 /// How many syntax errors of a file are reported before the rest of it is skipped.
 constexpr unsigned MaxSyntaxErrors = 100;
 
-/// Parses one buffer of `sources`, a model in the language of docs/language.md.
+/// Parses one buffer of `sources`, a model in the language of docs/semantics.md.
 ///
 /// Several syntax errors are reported in one call. The result holds the definitions that could be read; it must not
 /// be used beyond formatting diagnostics if errors were reported. Bytes over 0x7f may stand in comments, in strings

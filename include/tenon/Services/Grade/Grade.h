@@ -15,7 +15,7 @@ namespace tenon {
 /// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
 enum class HintLevel { Goals, Run, Place, Edit };
 
-/// Other ways to grade (docs/grading.md). The command line or the exercise may ask for each.
+/// Other ways to grade (docs/teaching.md). The command line or the exercise may ask for each.
 struct GradeModes {
   bool lenient = false, partialCredit = false, byStudent = false;
 };

@@ -18,7 +18,7 @@ namespace tenon {
 
 struct Page {
   std::string title;
-  std::string data; ///< A JSON object; docs/view.md describes it.
+  std::string data; ///< A JSON object; docs/formats.md describes it.
 };
 
 /// Writes the HTML file. The title and the data are escaped, so that they are never read as markup.

@@ -1,4 +1,4 @@
-// What the page reads of a run and of a system; docs/view.md describes it.
+// What the page reads of a run and of a system; docs/formats.md describes it.
 
 type Value = string | number | boolean | Value[];
 

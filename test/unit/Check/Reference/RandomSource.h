@@ -16,7 +16,7 @@ namespace tenon::test {
 /// A few texts break a limit of the language, and the compiler refuses them.
 std::string randomSource(uint64_t seed);
 
-/// The same for the constructs of docs/distributed.md. The text also has a formula `Live`, without a goal.
+/// The same for the constructs of distributed protocols. The text also has a formula `Live`, without a goal.
 std::string randomProtocol(uint64_t seed);
 
 } // namespace tenon::test
