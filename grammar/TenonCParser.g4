@@ -1,4 +1,4 @@
-// The grammar of C, wider than the subset that Tenon checks (docs/c-programs.md): what is outside the subset is read, so
+// The grammar of C, wider than the subset that Tenon checks (docs/c-programs.md): what is outside of it is read, so
 // that each construct of a file can be reported by its name.
 //
 // Sequences of operators are flat here; the AST builder resolves precedence.

@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// Lowers one instance of a primitive process, in the order of docs/semantics.md, Processes.
+/// Lowers one instance of a primitive process, in the order of docs/semantics.md, Transition systems of processes.
 ///
 /// Every combination of index values of a local process is an explicit state, numbered by arithmetic where all indices
 /// are ranges, so that a reference costs no look-up; where an index is a set of labels, states are found by the text of
