@@ -111,7 +111,7 @@ struct OrderWriter {
     putList(hidden);
     put(static_cast<uint64_t>(reading), monitor.has_value());
     if (monitor) {
-      const auto &[program, partial, role] = *monitor;
+      const auto &[program, partial, role, explain] = *monitor; // Only the report explains.
       putProgram(program, *context);
       put(partial, static_cast<uint64_t>(role));
     }
