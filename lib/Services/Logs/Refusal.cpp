@@ -101,14 +101,22 @@ void RefusalFinder::noteFailure(Nearness how, const FlatStep &step) {
            transitionAt(programs, mover).range, [&] { return "goes to ERROR" + valuesRead(*step.rule); });
 }
 
+/// The last step before a state that may have stored into the slot, or else its last step of all.
+static const StepRule &lastRuleFor(unsigned slot, const Node &state) {
+  const Node *last = &state;
+  while (!last->step)
+    last = last->parent.get();
+  for (const Node *past = last; past; past = past->parent.get())
+    if (past->step && past->step->rule->access.writes[slot])
+      return *past->step->rule;
+  return *last->step->rule;
+}
+
 void RefusalFinder::compareState() {
   for (const auto &given : event.state)
     if (int64_t own = (*row)[given.first];
         own != given.second && (own != Open || !subject.stepper.admits(given.first, given.second))) {
-      const Node *last = node.get();
-      while (!last->step)
-        last = last->parent.get();
-      const StepRule &rule = *last->step->rule;
+      const StepRule &rule = lastRuleFor(given.first, *node);
       nearness = Nearness::None; // A later state has done more of what follows the event.
       return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
         return "leaves " + (own == Open ? "another value" : valueText(given.first, own)) + ", but the log has " +
@@ -202,6 +210,8 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
 /// An action with many messages is listed once, without its values.
 std::vector<std::string> RefusalFinder::allowed() const {
   constexpr size_t Few = 6;
+  if (nearness == Nearness::OtherState) // The action itself is allowed.
+    return {};
   std::vector<std::string> texts;
   for (const auto &[action, messages] : offers)
     if (messages.size() > Few)
