@@ -321,6 +321,17 @@ private:
            });
   }
 
+  /// A condition that was found can replace the old one or join it. The way that changes fewer runs is better.
+  static bool usesConditionBetter(const Revision &one, const Revision &other) {
+    auto key = [](const Revision &revision) {
+      const FoundRepair::Change &last = revision.repair.changes.back();
+      return std::tie(revision.unmended, revision.flaws, revision.repair.kind, revision.weight, last.line,
+                      last.condition);
+    };
+    return one.hasFoundCondition && other.hasFoundCondition && other.has(EditKind::Operand) && key(one) == key(other) &&
+           one.distance < other.distance;
+  }
+
   bool differ(const Revision *better, const Revision *other) {
     auto [entry, isNew] = differences.try_emplace({better, other});
     if (isNew)
@@ -336,6 +347,9 @@ private:
         open.push_back(&revision);
     for (uint64_t limit = judge.work + options.maxWork / 4; !open.empty() && best.size() < wanted;) {
       auto first = std::ranges::min_element(open, {}, &Revision::rank);
+      for (auto other = open.begin(); other != open.end(); ++other)
+        if (usesConditionBetter(**other, **first))
+          first = other;
       Revision &revision = **first;
       if (!revision.isGuess() && revision.repair.grounds.empty()) {
         // What gives up too much is a guess, whatever it keeps.
