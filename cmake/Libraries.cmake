@@ -1,19 +1,22 @@
 # The functions with which the folders of lib and tools add their targets.
 
-# Optimizing takes most of the time of a release build, so each target says how much of it pays: 3 or 2 where searches
+# Optimizing takes most of the time of a release build, so each target says how much of it pays: 2 where searches
 # spend their time, 1 for other code that runs for each state or each version of a model, and g for the rest, which
 # reads, prints or waits for a solver.
 function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
-  if(level STREQUAL 1)
+  if(NOT level GREATER 1)
     # Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller and
     # optimize them there again.
     set(savings --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
-    # These passes tune arithmetic and loops, of which such code has little. They take a seventh of its compilation.
+    # These passes tune arithmetic and loops, of which such code has little. They take a fifth of its compilation.
     list(APPEND savings -fno-tree-pta -fno-ipa-modref -fno-lifetime-dse -fno-tree-dse -fno-dse -fno-tree-dominator-opts
          -fno-thread-jumps -fno-forward-propagate -fno-tree-bit-ccp -fno-tree-slsr -fno-tree-reassoc -fno-tree-sink
-         -fno-tree-loop-optimize -fno-ivopts -fno-move-loop-invariants -fno-shrink-wrap -fno-cprop-registers -fira-region=one)
-  elseif(level GREATER 1)
+         -fno-tree-loop-optimize -fno-ivopts -fno-move-loop-invariants -fno-shrink-wrap -fno-cprop-registers -fira-region=one
+         -fno-ipa-pure-const -fno-ipa-reference -fno-ipa-profile -fno-ipa-reference-addressable -fno-tree-copy-prop
+         -fno-tree-ch -fno-if-conversion -fno-if-conversion2 -fno-ssa-backprop -fno-ssa-phiopt -fno-tree-phiprop
+         -fno-tree-builtin-call-dce -fno-compare-elim -fno-combine-stack-adjustments -fno-dce -fno-ira-share-spill-slots)
+  else()
     # The processor orders instructions by itself, and the other passes only make the code smaller.
     set(savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)
   endif()
@@ -32,7 +35,7 @@ function(tenon_add_precompiled_headers name level)
                             <llvm/ADT/StringExtras.h> <llvm/ADT/StringSet.h> <llvm/Support/Error.h>
                             <llvm/Support/FormatVariadic.h> <llvm/Support/SourceMgr.h> ${ARGN})
 endfunction()
-tenon_add_precompiled_headers(tenonHeadersOfSearches 3)
+tenon_add_precompiled_headers(tenonHeadersOfSearches 2)
 tenon_add_precompiled_headers(tenonCommonHeaders 1)
 set(TENON_HEADERS_OF_GOALS <llvm/ADT/SetVector.h> <llvm/Support/JSON.h> <tenon/Check/Goals/Checker.h>
                            <tenon/Front/Sema/Frontend.h> <tenon/Lower/ProgramLowering.h>)
@@ -85,15 +88,32 @@ function(tenon_use_libraries target scope)
   target_sources(${target} PRIVATE includes.checked)
 endfunction()
 
+# Compiles the sources of a library that are named, without .cpp, as a second unit at level 1.
+function(tenon_compile_cold target)
+  list(TRANSFORM ARGN REPLACE .+ ${CMAKE_CURRENT_SOURCE_DIR}/\\0.cpp OUTPUT_VARIABLE cold)
+  add_library(${target}Cold OBJECT ${cold})
+  target_link_libraries(${target}Cold PRIVATE tenonOptions)
+  target_include_directories(${target}Cold PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
+  tenon_compile_together(${target}Cold)
+  tenon_compile_at(${target}Cold 1)
+  get_target_property(sources ${target} SOURCES)
+  list(REMOVE_ITEM sources ${cold})
+  set_property(TARGET ${target} PROPERTY SOURCES ${sources} $<TARGET_OBJECTS:${target}Cold>)
+endfunction()
+
 # Adds the library tenonNAME of the current folder, whose public headers are in the same folder under include/tenon.
-# Programs get all libraries as TENON_LIBRARIES, except those that stand APART.
+# Programs get all libraries as TENON_LIBRARIES, except those that stand APART. In a library of level 2, the COLD sources
+# only prepare a search or print, and are optimized less.
 function(tenon_add_library name)
-  cmake_parse_arguments(ARG APART OPTIMIZE DEPENDS ${ARGN})
+  cmake_parse_arguments(ARG APART OPTIMIZE "DEPENDS;COLD" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
   add_library(tenon${name} STATIC ${sources})
   target_link_libraries(tenon${name} PUBLIC tenonOptions)
   tenon_use_libraries(tenon${name} PUBLIC ${ARG_DEPENDS})
   tenon_compile_together(tenon${name})
+  if(ARG_COLD AND NOT EMSCRIPTEN) # Without precompiled headers, a second unit costs more than it saves.
+    tenon_compile_cold(tenon${name} ${ARG_COLD})
+  endif()
   get_target_property(usable tenon${name} TENON_USABLE_FOLDERS)
   if(Check/Goals IN_LIST usable)
     tenon_compile_at(tenon${name} ${ARG_OPTIMIZE} USES_GOALS)

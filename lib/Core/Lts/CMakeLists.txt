@@ -1,1 +1,1 @@
-tenon_add_library(Lts OPTIMIZE 3 DEPENDS Support)
+tenon_add_library(Lts OPTIMIZE 2 DEPENDS Support)

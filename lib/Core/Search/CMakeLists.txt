@@ -1,1 +1,2 @@
-tenon_add_library(Search OPTIMIZE 3 DEPENDS Support Lts)
+tenon_add_library(Search OPTIMIZE 2 DEPENDS Support Lts
+  COLD Compositional CompositionalReducer CompositionalRuns Replay SymmetrySearch)
