@@ -164,10 +164,11 @@ DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e, ArrayRef<ast::In
   // Each part of the stack joins a power of two of instances, as the bits of a counter do. So what the earlier
   // instances have found is at hand for each later one, and the tree stays flat.
   std::vector<DataExprRef> stack;
+  DataExprRef whole = neutral;
   size_t count = 0;
   bool failed = false;
   bool good = forEachInstance(e, indices.take_front(taken), [&] {
-    DataExprRef earlier = stack.empty() ? neutral : joinInstances(op, stack), kept = earlier;
+    DataExprRef kept = whole;
     DataExprRef part = names.onlyIf(kept, e.isUniversal(), [&] {
       DataExprRef isMember, inner = ifMember(isMember, [&] { return quantifier(e, indices.drop_front(taken)); });
       if (!inner || (!stack.empty() && isSurely(e.isUniversal(), inner)))
@@ -175,7 +176,8 @@ DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e, ArrayRef<ast::In
       return e.isUniversal() ? eitherOf(negation(isMember), inner) : bothOf(isMember, inner);
     });
     failed = !part;
-    if (kept != earlier) {
+    if (kept != whole) {
+      whole = kept;
       stack = {kept};
       count = 1;
     }
@@ -186,11 +188,11 @@ DataExprRef DataTyper::quantifier(const ast::QuantifierExpr &e, ArrayRef<ast::In
       stack.end()[-2] = test(op, stack.end()[-2], stack.back());
       stack.pop_back();
     }
+    whole = joinInstances(op, stack);
     return !part->isConstant();
   });
   if (!good || failed)
     return nullptr;
-  DataExprRef whole = stack.empty() ? neutral : joinInstances(op, stack);
   return whole->isConstant() ? constantBool(whole->constant.numerator != 0, e.range)
                              : make(op, neutral->type, e.range, {whole, neutral});
 }

@@ -64,6 +64,20 @@ static bool isSameView(const DataExpr &a, const DataExpr &b) {
          a.operands.front()->constant == b.operands.front()->constant;
 }
 
+/// All values of a finite type in the order of a set's flags, each as its scalars. Equal scalars are made once.
+static std::vector<std::vector<DataExprRef>> allValuesOf(const DataType &type) {
+  std::vector<std::vector<DataExprRef>> all(1);
+  for (const DataType &scalar : type.scalars()) {
+    std::vector<DataExprRef> constants;
+    for (DynamicAPInt offset(0); offset < valueCountOf(scalar); ++offset)
+      constants.push_back(constantFrom(scalar, Rational(scalar.low + offset)));
+    for (const std::vector<DataExprRef> &start : std::exchange(all, {}))
+      for (const DataExprRef &constant : constants)
+        all.emplace_back(start).push_back(constant);
+  }
+  return all;
+}
+
 std::optional<IndexDomain> DataTyper::membersOf(const ast::Expr &e) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e); name && name->name == "bool") {
     diagnostics.error(e.range, "an index cannot range over `bool`")
@@ -78,9 +92,10 @@ std::optional<IndexDomain> DataTyper::membersOf(const ast::Expr &e) {
     return domain;
   last = set;
   domain = {};
-  const NamedType &type = *set->type.named;
-  for (uint32_t flag = 0; flag < flagCountOf(set->type); ++flag)
-    domain.listed.push_back({constantFrom(*type.setOf, memberAt(type, flag)), {}, flagAt(set, numberValue(flag))});
+  const DataType &type = *set->type.named->setOf;
+  int64_t flag = 0;
+  for (std::vector<DataExprRef> &scalars : allValuesOf(type))
+    domain.listed.push_back({fromScalars(type, std::move(scalars)), {}, flagAt(set, numberValue(flag++))});
   return domain;
 }
 
