@@ -36,12 +36,13 @@ static std::string commandNames() {
   return names;
 }
 
-/// "there is no command 'chek'; did you mean 'check'?"
+/// "there is no command 'chek'; did you mean 'check'?", or the same with all commands if none is near.
 static std::string noCommand(StringRef name) {
   SmallVector<StringRef, 16> known;
   for (const CommandEntry &entry : programEntry().commands)
     known.push_back(entry.command->getName());
-  return ("there is no command '" + name + "'").str() + suggestion(name, known);
+  std::string near = suggestion(name, known);
+  return ("there is no command '" + name + "'").str() + (near.empty() ? ": " + commandNames() : near);
 }
 
 static bool checkRuleOptions(const Options &options) {
@@ -246,7 +247,7 @@ static bool checkMan(const Options &options) {
   if (names.size() > 1)
     return usageError("at most the name of one command is possible: " + commandNames());
   if (!names.empty() && !programEntry().find(names.front()))
-    return usageError(noCommand(names.front()) + ": " + commandNames());
+    return usageError(noCommand(names.front()));
   return true;
 }
 
@@ -260,8 +261,8 @@ static bool checkUsage(const Options &options) {
     return usageError("--format=markdown is for man");
   switch (options.command) {
   case Command::None:
-    return usageError((options.arguments.empty() ? "a command is needed" : noCommand(options.arguments.front())) +
-                      ": " + commandNames());
+    return usageError(options.arguments.empty() ? "a command is needed: " + commandNames()
+                                                : noCommand(options.arguments.front()));
   case Command::Check:
   case Command::Fmt:
     return checkFiles(options);

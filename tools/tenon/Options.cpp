@@ -167,8 +167,11 @@ cl::opt<bool> certify("certify",
                       cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                       cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
-cl::opt<bool> coverage("coverage", cl::desc("List the statements, alternatives and actions that no run reaches"),
-                       cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
+cl::opt<bool> coverage(
+    "coverage",
+    cl::desc(
+        "List the statements, alternatives and actions that no run reaches, or no log or test in follow and drive"),
+    cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
 cl::SubCommandGroup askingCommands{&checkCommand,   &testCommand, &verifyCommand, &repairCommand,

@@ -59,6 +59,8 @@ static void explainBreach(const Node &breach, Subject &subject, ArrayRef<LogSour
     result.line = node->line;
     result.file = sources[node->source].name;
   }
+  if (breach.line == 0 && result.line != 0)
+    result.reason += " in the unseen steps after this event";
   result.run = shownRunTo(breach, subject);
 }
 
