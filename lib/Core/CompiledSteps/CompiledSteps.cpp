@@ -4,6 +4,7 @@
 
 #include "StepMemo.h"
 #include "StepReducers.h"
+#include "StepSampler.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -20,7 +21,7 @@ namespace tenon {
 namespace {
 
 /// Words is the length of a state, or 0 if it is known only at run time. One that records remembers nothing.
-template <unsigned Words, bool Records = false> class StepGenerator final : public NextState::Generator {
+template <unsigned Words, bool Records = false> class StepGenerator final : public StepSampler {
 public:
   StepGenerator(StepTable &steps, const StepReducers &shared)
       : table(steps), reducers(shared), runner(steps, Records), memos(steps.stations.size()),
@@ -32,6 +33,7 @@ public:
   }
 
   void expand(const uint64_t *state, SuccessorBuffer &out) override;
+  void sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) override;
 
   std::vector<StepRunner::Trail> trails; ///< If it records, these are the steps to each successor of the last state.
   std::vector<std::vector<uint32_t>> symmetries; ///< These were applied after them.
@@ -52,6 +54,13 @@ private:
   StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
     StepOutcomes outcomes;
     return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
+  }
+  LLVM_ATTRIBUTE_ALWAYS_INLINE std::vector<Memo> &memosOf(uint32_t component, const uint64_t *state) {
+    size_t number = table.stationOf(component, state);
+    std::vector<Memo> &parts = memos[number];
+    if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
+      bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
+    return parts;
   }
   StepOutcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
   StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
@@ -175,10 +184,7 @@ template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBuffer &out) {
   uint32_t action = 0;
   for (uint32_t component : table.leaders) {
-    size_t number = table.stationOf(component, state);
-    std::vector<Memo> &parts = memos[number];
-    if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
-      bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
+    std::vector<Memo> &parts = memosOf(component, state);
     // Long states have many tables, which do not fit the processor's cache.
     if constexpr (Words == 0)
       for (Memo &memo : parts)
@@ -243,6 +249,29 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
       if (!out.isError(i))
         reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
                                                 Records ? &symmetries[i - first] : nullptr);
+}
+
+template <unsigned Words, bool Records>
+void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) {
+  if (Records || table.layout.hasBegun.get(state) == 0 || !table.eagerComponents.empty() || persistent ||
+      reducers.representatives)
+    return expand(state, out);
+  auto rotated = [](size_t i, uint32_t fraction, size_t count) {
+    i += uint64_t(fraction) * count >> 32;
+    return i < count ? i : i - count;
+  };
+  awake.clear();
+  bool moves = false;
+  for (size_t leader = 0, seen = out.size(); !moves && leader < table.leaders.size(); ++leader) {
+    std::vector<Memo> &parts = memosOf(table.leaders[rotated(leader, random >> 32, table.leaders.size())], state);
+    for (size_t part = 0; !moves && part < parts.size(); ++part) {
+      emit(outcomesOf(parts[rotated(part, random, parts.size())], nullptr, state), 0, state, out);
+      for (; !moves && seen < out.size(); ++seen)
+        moves = !out.isError(seen) && !std::equal(state, state + words(), out.vector(seen));
+    }
+    if (maySplit) [[unlikely]]
+      split(parts);
+  }
 }
 
 CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation)

@@ -3,6 +3,7 @@
 #include "tenon/Core/CompiledSteps/SteeredWalks.h"
 
 #include "PackedCode.h"
+#include "StepSampler.h"
 #include "ViewArchive.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -67,12 +68,14 @@ private:
     }
   };
 
-  size_t below(size_t bound) { return (scramble(randomState += 0x9E3779B97F4A7C15) >> 32) * bound >> 32; }
+  uint64_t draw() { return scramble(randomState += 0x9E3779B97F4A7C15); }
+  size_t below(size_t bound) { return (draw() >> 32) * bound >> 32; }
   ViewArchive drawView(ArrayRef<BitField> given, unsigned moreBits);
   size_t chooseStart(Survey &survey);
+  uint64_t fingerprintOf(size_t successor);
   uint32_t linkHere(ViewArchive &archive);
   void recordFault(const ViewArchive &archive, uint32_t last);
-  bool step(ViewArchive &archive);
+  bool step(ViewArchive &archive, bool isNew);
 
   PackedLayout layout;
   bool wantsDeadlock;
@@ -84,7 +87,7 @@ private:
 
   std::vector<uint64_t> here;
   uint32_t link = 0, depth = 0;
-  std::vector<uint32_t> unlinked; ///< The steps from `link` to here. They are stored only if they lead to an entry.
+  std::vector<uint64_t> unlinked; ///< The steps from `link` to here. They are stored only if they lead to an entry.
   std::vector<uint32_t> moving, novel; ///< Successors that differ from here, and those that are new in the view.
   std::vector<std::pair<uint32_t, uint64_t>> changing; ///< Those that differ in the view, with their keys.
 };
@@ -122,8 +125,18 @@ size_t SteeredWalks::Course::chooseStart(Survey &survey) {
   return best;
 }
 
+/// A hash that tells a successor from the others of its state. It is 0 for ERROR.
+uint64_t SteeredWalks::Course::fingerprintOf(size_t successor) {
+  if (successors.isError(successor))
+    return 0;
+  uint64_t hash = 0;
+  for (uint64_t word : ArrayRef(successors.vector(successor), here.size()))
+    hash = scramble(hash ^ word);
+  return hash | 1;
+}
+
 uint32_t SteeredWalks::Course::linkHere(ViewArchive &archive) {
-  for (uint32_t successor : unlinked)
+  for (uint64_t successor : unlinked)
     link = archive.extend(link, successor);
   unlinked.clear();
   return link;
@@ -132,20 +145,28 @@ uint32_t SteeredWalks::Course::linkHere(ViewArchive &archive) {
 void SteeredWalks::Course::recordFault(const ViewArchive &archive, uint32_t last) {
   StatePath &path = fault.emplace();
   path.states.emplace_back(layout.words());
-  std::vector<uint32_t> way = archive.wayBack(last);
-  for (uint32_t taken : reverse(way)) {
+  std::vector<uint64_t> way = archive.wayBack(last);
+  for (uint64_t fingerprint : reverse(way)) {
     successors.clear();
     generator->expand(path.states.back().data(), successors);
+    size_t taken = 0;
+    while (taken + 1 < successors.size() && fingerprintOf(taken) != fingerprint)
+      ++taken;
+    assert(fingerprintOf(taken) == fingerprint && "a sample has only successors that the state has");
     path.actions.push_back(successors.action(taken));
     if (!successors.isError(taken))
       path.states.emplace_back(successors.vector(taken), successors.vector(taken) + layout.words());
   }
 }
 
-/// Shows all successors to the archive, and goes to one of them, a new one if possible. It is false if the walk ends.
-bool SteeredWalks::Course::step(ViewArchive &archive) {
+/// Shows successors to the archive, and goes to one of them, a new one if possible. It is false if the walk ends. News
+/// is likely behind a state that is new itself, so that gets all its successors, and any other only a sample.
+bool SteeredWalks::Course::step(ViewArchive &archive, bool isNew) {
   successors.clear();
-  generator->expand(here.data(), successors);
+  if (isNew)
+    generator->expand(here.data(), successors);
+  else
+    static_cast<StepSampler &>(*generator).sample(here.data(), draw(), successors);
   isTooWide = successors.size() > MaxSuccessors || steps.isIncomplete();
   if (isTooWide)
     return false;
@@ -159,7 +180,7 @@ bool SteeredWalks::Course::step(ViewArchive &archive) {
   uint64_t ownKey = archive.keyOf(here.data());
   for (uint32_t i = 0; i < successors.size(); ++i) {
     if (successors.isError(i) && !wantsDeadlock) {
-      recordFault(archive, archive.extend(linkHere(archive), i));
+      recordFault(archive, archive.extend(linkHere(archive), fingerprintOf(i)));
       return false;
     }
     ArrayRef<uint64_t> there(successors.vector(i), here.size());
@@ -174,13 +195,14 @@ bool SteeredWalks::Course::step(ViewArchive &archive) {
   }
   for (auto [i, key] : changing)
     if (archive.visit(key, successors.vector(i), depth + 1,
-                      [&, i = i] { return archive.extend(linkHere(archive), i); }))
+                      [&, i = i] { return archive.extend(linkHere(archive), fingerprintOf(i)); }))
       novel.push_back(i);
   if (moving.empty())
     return false;
   const std::vector<uint32_t> &best = novel.empty() ? moving : novel;
-  unlinked.push_back(best[below(best.size())]);
-  std::copy_n(successors.vector(unlinked.back()), here.size(), here.begin());
+  uint32_t taken = best[below(best.size())];
+  unlinked.push_back(fingerprintOf(taken));
+  std::copy_n(successors.vector(taken), here.size(), here.begin());
   ++depth;
   return true;
 }
@@ -193,6 +215,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
     survey = {drawView(isFocused ? ArrayRef(focus) : ArrayRef<BitField>(), FewestBits << below(4))};
   ViewArchive &archive = survey.archive;
   size_t start = chooseStart(survey);
+  bool isNew = !std::exchange(archive.entry(start).wasStart, true);
   here.assign(archive.state(start).begin(), archive.state(start).end());
   link = archive.entry(start).link;
   depth = archive.entry(start).depth;
@@ -205,10 +228,12 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
   Work work = 200;
   bool goesOn = true;
   for (size_t idle = 0; goesOn && idle < patience && work < WorkPerMillisecond; ++idle) {
-    goesOn = step(archive);
+    goesOn = step(archive, isNew);
     ++counts.steps;
-    work += 2 * steps.workOfState() + (10 + here.size()) * successors.size() + 30 * moving.size() + 200 * novel.size();
-    if (!novel.empty()) {
+    work += (isNew ? 2 : 1) * steps.workOfState() + (10 + here.size()) * successors.size() + 30 * moving.size() +
+            200 * novel.size();
+    isNew = !novel.empty();
+    if (isNew) {
       idle = 0;
       survey.lastNews = survey.walks;
     }

@@ -15,6 +15,7 @@ public:
   struct Entry {
     uint32_t link = 0, depth = 0;
     uint32_t visits = 0;
+    bool wasStart = false; ///< A walk has begun at the state that is kept now.
   };
 
   explicit ViewArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
@@ -58,15 +59,15 @@ public:
     return isNew;
   }
 
-  /// The link for a way that goes on with the successor of this position. Link 0 is the empty way.
-  uint32_t extend(uint32_t link, uint32_t successor) {
+  /// The link for a way that goes on with the successor that has this fingerprint. Link 0 is the empty way.
+  uint32_t extend(uint32_t link, uint64_t successor) {
     links.push_back({link, successor});
     return static_cast<uint32_t>(links.size() - 1);
   }
 
-  /// The positions of the successors along a way, from its end to its beginning.
-  std::vector<uint32_t> wayBack(uint32_t link) const {
-    std::vector<uint32_t> way;
+  /// The fingerprints of the successors along a way, from its end to its beginning.
+  std::vector<uint64_t> wayBack(uint32_t link) const {
+    std::vector<uint64_t> way;
     for (; link != 0; link = links[link].parent)
       way.push_back(links[link].successor);
     return way;
@@ -74,7 +75,8 @@ public:
 
 private:
   struct Link {
-    uint32_t parent = 0, successor = 0;
+    uint32_t parent = 0;
+    uint64_t successor = 0;
   };
 
   /// The first entry has no key, so its number marks an empty slot.

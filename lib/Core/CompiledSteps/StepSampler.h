@@ -1,0 +1,20 @@
+//===- StepSampler.h - Some successors of a state, at random --------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPSAMPLER_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_STEPSAMPLER_H
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+
+namespace tenon {
+
+/// Each generator of CompiledSteps is one of these.
+class StepSampler : public NextState::Generator {
+public:
+  /// Like expand(), but it begins with rules that `random` selects, and may stop once a successor differs from the
+  /// state. The actions of the successors mean nothing.
+  virtual void sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_STEPSAMPLER_H
