@@ -128,12 +128,19 @@ void ValueMatching::learn(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrd
   for (auto [side, list] : enumerate(std::array{one, other}))
     for (Use use : list)
       lists[kinds[use.kind]][side].push_back(use.value);
-  for (const auto &[kind, sides] : lists)
-    if (sides[0].size() == sides[1].size() &&
-        (trustsOrder || !std::is_permutation(sides[0].begin(), sides[0].end(), sides[1].begin())))
-      for (auto [from, to] : zip(sides[0], sides[1]))
-        if (from != to)
-          votes.emplace_back(std::set(sides[0].begin(), sides[0].end()).size(), kind, from, to);
+  for (const auto &[kind, sides] : lists) {
+    if (sides[0].size() != sides[1].size() || sides[0] == sides[1])
+      continue;
+    auto sorted = sides;
+    sort(sorted[0]);
+    sort(sorted[1]);
+    if (!trustsOrder && sorted[0] == sorted[1])
+      continue;
+    size_t different = llvm::unique(sorted[0]) - sorted[0].begin();
+    for (auto [from, to] : zip(sides[0], sides[1]))
+      if (from != to)
+        votes.emplace_back(different, kind, from, to);
+  }
 }
 
 void ValueMatching::findRenamings(const PlaceMatch &match) {

@@ -34,13 +34,19 @@ struct ShapeInfo {
   static Term getEmptyKey() { return llvm::DenseMapInfo<Term>::getEmptyKey(); }
   static Term getTombstoneKey() { return llvm::DenseMapInfo<Term>::getTombstoneKey(); }
   static unsigned getHashValue(const Shape &shape) {
-    auto ids = llvm::map_range(shape.operands, [](Term operand) { return operand->id(); });
-    llvm::SmallVector<uint32_t, 8> operands(ids.begin(), ids.end());
-    return static_cast<unsigned>(
-        llvm::hash_combine(static_cast<unsigned>(shape.op), static_cast<unsigned>(shape.sort.kind),
-                           static_cast<unsigned>(shape.sort.element), shape.sort.width, shape.sort.length,
-                           llvm::hash_combine_range(operands.begin(), operands.end()), shape.variable,
-                           shape.constant ? hashOf(*shape.constant) : llvm::hash_code(0)));
+    // llvm::hash_combine would take a third of the time that lowering a component takes.
+    constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
+    uint64_t hash = 0;
+    auto add = [&](uint64_t part) { hash = ((hash >> 32 ^ hash) + part) * GoldenRatio; };
+    add(static_cast<uint64_t>(shape.op) << 32 | shape.variable);
+    add(uint64_t(shape.sort.width) << 32 | shape.sort.length);
+    for (Term operand : shape.operands)
+      add(operand->id());
+    if (shape.constant) {
+      add(hashOf(shape.constant->numerator));
+      add(hashOf(shape.constant->denominator));
+    }
+    return static_cast<unsigned>(hash >> 32);
   }
   static unsigned getHashValue(Term term) { return getHashValue(Shape::of(term)); }
   static bool isEqual(const Shape &shape, Term term) {
