@@ -571,6 +571,8 @@ DataExprRef DataTyper::junction(const ast::BinaryExpr &e) {
   bool isCondition = lhs && lhs->type == typeOf(Kind::Bool);
   if (isCondition && !quantified.empty() && lhs->isConstant() && (lhs->constant.numerator != 0) != goesOnIf)
     return constantBool(!goesOnIf, e.range);
+  // Elsewhere such an operand must have a type, but cannot fail.
+  SaveAndRestore deferred(defersFailures, defersFailures || (isCondition && isSurely(!goesOnIf, lhs)));
   DataExprRef rhs = isCondition         ? names.onlyIf(lhs, goesOnIf, [&] { return type(*e.rhs); })
                     : lhs               ? type(*e.rhs, &lhs->type)
                     : lacksType(*e.rhs) ? nullptr

@@ -344,7 +344,9 @@ private:
     if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
       return around == Content::Values;
     if (is(i - 1, {T::LeftBracket, T::AmpAmp, T::BarBar}))
-      return is(closing(i), {T::EqualEqual, T::NotEqual}) || text(closing(i)) == "in";
+      return is(closing(i), {T::EqualEqual, T::NotEqual, T::LessEqual, T::Less, T::Greater, T::GreaterEqual, T::Minus,
+                             T::Bar, T::Ampersand}) ||
+             text(closing(i)) == "in";
     if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
       return around != Content::Actions;
     if (type(i - 1) == T::Colon)
