@@ -94,6 +94,18 @@ async function tabs() {
   await tab.send("Page.bringToFront");
 }
 
+/** Each release must open the keys of the storage as the first workbench wrote them. */
+async function storage() {
+  const text = "// Grüße\nP = (a -> P).\ncheck deadlockfree P;\n", stored = { "tenon/model/own/old.fsp": text, "tenon/last": "own/old.fsp" };
+  const fresh = await startBrowser();
+  try {
+    const later = await Workbench.open(fresh, html, { script: `Object.assign(localStorage, ${JSON.stringify(stored)})` });
+    console.log(`stored: ${await later.verdicts()}; same text: ${(await later.text()) === text}`);
+  } finally {
+    await fresh.stop();
+  }
+}
+
 const endless = "C = (up -> down -> turn -> C).\nD = (a -> STOP).\n||MANY = (forall [i:1..40] c[i]:C).\n" +
   "property ANY = (c[1..40].{up, down, turn} -> ANY).\ncheck deadlockfree D;\ncheck MANY satisfies ANY using direct;\n";
 
@@ -137,7 +149,7 @@ async function memory() {
 
 try {
   await user.verdicts();
-  for (const part of [files, links, tabs, failures, memory]) await part();
+  for (const part of [files, links, tabs, storage, failures, memory]) await part();
 } finally {
   await browser.stop();
 }
