@@ -163,8 +163,7 @@ cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; teno
                      cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
                      cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands),
                      cl::cat(category));
-cl::opt<bool> certify("certify",
-                      cl::desc("Check each verdict again with an independent checker; repair does so anyway"),
+cl::opt<bool> certify("certify", cl::desc("Check verdicts again with an independent checker; repair does so anyway"),
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                       cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> coverage(

@@ -238,6 +238,8 @@ private:
 
   void proven() {
     result.verdict = Verdict::Holds;
+    if (options.certify)
+      result.notes.emplace_back("not certified: a proof about a C program has no certificate");
     bool hasClaims =
         options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
     result.reason = hasClaims                ? ""
