@@ -154,7 +154,8 @@ bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)
     Pair from = queue[next].target;
     if (next % CheckInterval == 0)
       product.limit = budget.exceeded();
-    for (const Edge &edge : product.edgesOf(from).value_or(ArrayRef<Edge>())) {
+    ArrayRef<Edge> edges = product.edgesOf(from).value_or(ArrayRef<Edge>());
+    for (const Edge &edge : edges) {
       if (isGoal(edge)) {
         auto known = std::ssize(path);
         path.push_back(edge);
