@@ -21,6 +21,7 @@ public:
   const Model &theModel() const { return *model; }
   Lowering &lowering() { return *lowerer; }
   Frontend &frontend() { return front; }
+  const Frontend &frontend() const { return front; }
   /// The buffer that the positions in the model are in.
   llvm::StringRef text() const;
   /// Returns all definitions, including those of included files.

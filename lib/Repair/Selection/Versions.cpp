@@ -1,6 +1,7 @@
 //===- Versions.cpp - A model with an edit --------------------------------===//
 
 #include "tenon/Repair/Selection/Versions.h"
+#include "tenon/Repair/Edits/Symbols.h"
 
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
@@ -17,7 +18,20 @@ using namespace llvm;
 
 namespace tenon {
 
+/// Where names stand for something within a definition, and not for another definition that is spelled alike.
+static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
+  using Kind = lsp::SymbolKind;
+  lsp::SymbolTable symbols = lsp::collectSymbols(loaded.frontend().files());
+  DenseSet<const char *> places;
+  for (const lsp::Occurrence &name : symbols.occurrences())
+    if (is_contained({Kind::Parameter, Kind::Variable, Kind::LocalProcess, Kind::DataVariable, Kind::Member},
+                     symbols[name.symbol].kind))
+      places.insert(name.range.Start.getPointer());
+  return places;
+}
+
 Mentions::Mentions(const LoadedModel &loaded) {
+  DenseSet<const char *> localNames = placesOfLocalNames(loaded);
   for (const ast::Definition *definition : loaded.definitions()) {
     std::vector<TextToken> tokens = tokenize(spellingOf(definition->range));
     erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
@@ -27,14 +41,9 @@ Mentions::Mentions(const LoadedModel &loaded) {
     if (definition->name.name.empty())
       continue;
     StringSet<> &own = mentioned[definition->name.name];
-    const auto *process = dyn_cast<ast::ProcessDefinition>(definition);
-    const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
     for (const TextToken &token : tokens)
-      own.insert(token.text);
-    for (const ast::LocalProcess &local : process     ? process->locals
-                                          : component ? component->locals
-                                                      : ArrayRef<ast::LocalProcess>())
-      own.erase(local.name.name);
+      if (!localNames.contains(token.text.data()))
+        own.insert(token.text);
     // An observer, fluent, formula or function that looks at the variables of a component is not made of it.
     const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);
     for (const ast::Definition *other : (fluent && fluent->condition) ||
@@ -44,7 +53,7 @@ Mentions::Mentions(const LoadedModel &loaded) {
                                             : std::vector<const ast::Definition *>())
       if (isa<ast::ComponentDefinition>(other))
         own.erase(other->name.name);
-    if (process || component)
+    if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
       mentioned["DEFAULT"].insert(definition->name.name);
   }
 }
