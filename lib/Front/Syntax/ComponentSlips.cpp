@@ -93,6 +93,9 @@ bool SyntaxErrorReporter::misplacedConstruct() {
     error(at, "a variable must be declared in a component, or as `shared`")
         .note("write `shared " + (text(at) == "byte" ? "0..255" : text(at)) + " " + text(at + 1) +
               " …` for one that all components use");
+  } else if (at == first && beginsLine(at) && text(at + 1) == "..") {
+    error(at, "a variable must be declared in a component, or as `shared`")
+        .note("put `shared` before its range for one that all components use");
   } else if (size_t word = at == first ? at : at - 1; type(word) == T::Lower && text(word) == "mutex" &&
                                                       type(word + 1) == T::Lower && !beginsLine(word + 1) &&
                                                       (at == first || hasStatements(type(first)))) {

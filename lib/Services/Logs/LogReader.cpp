@@ -2,6 +2,8 @@
 
 #include "LogReader.h"
 
+#include "tenon/Support/FileEncoding.h"
+
 using namespace llvm;
 
 namespace tenon::logs {
@@ -51,6 +53,10 @@ std::optional<StringRef> LogReader::nextLine() {
   rest = rest.drop_front(text.size());
   if (++line == 1)
     text.consume_front("\xef\xbb\xbf");
+  if (line == 1 && encodingOf(text) != FileEncoding::Bytes) {
+    fail("this log is in UTF-16; save it in UTF-8, or pipe it through `iconv -f UTF-16 -t UTF-8`");
+    return std::nullopt;
+  }
   return text;
 }
 
