@@ -12,6 +12,9 @@ static std::vector<const ast::TypeName *> rangesDeclaredIn(const ast::Definition
     types.push_back(&channel->type);
   if (const auto *shared = dyn_cast<ast::SharedDefinition>(&definition))
     types.push_back(&shared->declaration.type);
+  if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
+    for (const ast::Declaration &member : record->members)
+      types.push_back(&member.type);
   for (Contents all(&definition); const ast::Statement *statement : all.statements)
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(statement))
       types.push_back(&declare->declaration.type);

@@ -90,7 +90,8 @@ StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> change
   StringSet<> changed;
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
-      for (StringRef user : usersOf(definition->name.name).keys())
+      // A record is also used through channels and variables, by definitions that do not name it.
+      for (StringRef user : usersOf(isa<ast::StructDefinition>(definition) ? "" : definition->name.name).keys())
         changed.insert(user);
   return changed;
 }
@@ -265,11 +266,10 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   std::vector<StringRef> known;
   for (const ast::Definition *definition : loaded.definitions()) {
     StringRef name = definition->name.name;
-    if (parts.contains(name) || specification.contains(name) ||
-        isa<ast::ChannelDefinition, ast::SharedDefinition, ast::FunctionDefinition>(definition))
+    bool isData = isa<ast::ChannelDefinition, ast::SharedDefinition, ast::StructDefinition>(definition);
+    if (parts.contains(name) || specification.contains(name) || isData || isa<ast::FunctionDefinition>(definition))
       words.system.push_back(definition);
-    if (isa<ast::ChannelDefinition, ast::SharedDefinition>(definition) && !definition->given && named.empty() &&
-        model.isolated.empty() && model.findSystem(question.system) &&
+    if (isData && !definition->given && named.empty() && model.isolated.empty() && model.findSystem(question.system) &&
         is_contained(loaded.frontend().files().back().definitions, definition))
       (isa<ast::ChannelDefinition>(definition) ? words.editable : words.editableData).push_back(definition);
     if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||

@@ -124,7 +124,7 @@ struct EditWords {
   llvm::StringMap<std::vector<std::string>> conditions;
   std::vector<ModelEdit> computed = {};                   ///< These edits have conditions that a game has found.
   bool guessesConditions = true;                          ///< Simple comparisons are tried as conditions, too.
-  std::vector<const ast::Definition *> editableData = {}; ///< These declarations of shared variables may change.
+  std::vector<const ast::Definition *> editableData = {}; ///< These shared variables and records may change.
 };
 
 /// All edits, by weight, by kind, by the number of tokens and then in the order of the text. Layout and comments have
