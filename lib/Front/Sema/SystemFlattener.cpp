@@ -168,9 +168,9 @@ void SystemFlattener::nameLeaves() {
         : leaf.kind == DefinitionKind::Composite
             ? model.findComposite(leaf.definition)->modifiers.property
             : leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property;
-    bool short_ = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
-    leaf.name = short_ ? sourceName(leaf.prefix) : both(leaf);
-    if (!short_ && full[leaf.name] > 1) {
+    bool isShort = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
+    leaf.name = isShort ? sourceName(leaf.prefix) : both(leaf);
+    if (!isShort && full[leaf.name] > 1) {
       leaf.shownName =
           instanceName(leaf.name, leaf.component ? leaf.component->arguments : leaf.arguments, *model.labels);
       if (unsigned equal = ++shown[leaf.shownName]; equal > 1)
@@ -413,7 +413,7 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
       keepSharedNames(begin, label);
       for (size_t i = begin; i < system.leaves.size(); ++i) {
         std::string &prefix = system.leaves[i].prefix;
-        prefix = labels.text(label).str() + (prefix.empty() ? "" : "." + prefix);
+        prefix.insert(0, labels.text(label).str() + (prefix.empty() ? "" : "."));
       }
       return true;
     });

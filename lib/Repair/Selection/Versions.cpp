@@ -1,11 +1,11 @@
 //===- Versions.cpp - A model with an edit --------------------------------===//
 
 #include "tenon/Repair/Selection/Versions.h"
-#include "tenon/Repair/Edits/Symbols.h"
 
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/Participants.h"
+#include "tenon/Repair/Edits/Symbols.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
