@@ -29,6 +29,17 @@ bool ContractFlaws::isGuaranteed(LabelId action) const {
                 [&](LabelId label) { return isLabelPrefix(faulty.labels->text(action), faulty.labels->text(label)); });
 }
 
+bool ContractFlaws::isOutOfRange(LabelId action) const {
+  auto withoutValue = [&](LabelId label) {
+    auto [name, last] = faulty.labels->text(label).rsplit('.');
+    int64_t value = 0;
+    return last.getAsInteger(10, value) ? StringRef() : name;
+  };
+  StringRef own = withoutValue(action);
+  return !own.empty() && !isGuaranteed(action) &&
+         count_if(guaranteed, [&](LabelId label) { return withoutValue(label) == own; }) > 1;
+}
+
 unsigned ContractFlaws::count(const Revision &revision, const Behavior &after) const {
   bool invents = any_of(make_first_range(after.partners), [&](LabelId action) {
     return !faulty.partners.contains(action) && !faulty.labels->text(action).contains('#') && !isGuaranteed(action);

@@ -17,6 +17,9 @@ public:
 
   /// Whether a guarantee names the action, or a value of it.
   bool isGuaranteed(LabelId action) const;
+  /// Whether the guarantees name several values of an action, but not this one. In a whole system, such a value would
+  /// show by having no partner.
+  bool isOutOfRange(LabelId action) const;
   unsigned count(const Revision &revision, const Behavior &after) const;
 
 private:

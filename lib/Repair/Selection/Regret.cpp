@@ -165,6 +165,8 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
       baseline.lone.insert(action);
     if (baseline.lone.contains(action) && jointNames.contains(nameOf(action)))
       baseline.stray.insert(action);
+    if (partners == 1 && baseline.contract && baseline.contract->isOutOfRange(action))
+      baseline.allowed.late.insert(action);
     if (forbidden.contains(wordOf(action)))
       baseline.allowed.forbidden.insert(action);
     if (limited.contains(wordOf(action)))
