@@ -228,12 +228,17 @@ void GraphBuilder::addAbsentLabels() {
         result.changes.emplace_back(SystemGraph::Change{label, LabelTable::Tau, nothing, nothing});
     (i % 2 == 0 ? change.started : change.ended).set(i / 2);
   }
+  // The `values` include those of other graphs. They count only in a part, which may not have come to them yet.
+  DenseSet<LabelId> occurring(plainLabels.begin(), plainLabels.end());
+  auto hasValues = [&](LabelId label) {
+    return any_of(values.lookup(label), [&](LabelId value) { return result.isPart || occurring.contains(value); });
+  };
   for (const Program &component : system.components)
     for (LabelId channel : component.channels)
       if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
         for (LabelId label : view.labels) {
-          if (isLabelPrefix(system.labels->text(seen), system.labels->text(label)) &&
-              (label != seen || !values.contains(seen)))
+          // A longer label may be a channel itself, as `c.out` is. In the alphabet, it would not stand for its values.
+          if (isLabelPrefix(system.labels->text(seen), system.labels->text(label)) && !hasValues(label))
             plainLabels.push_back(label);
           else if (label == seen && result.isPart)
             append_range(plainLabels, values[seen]);
