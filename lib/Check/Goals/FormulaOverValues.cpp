@@ -4,14 +4,16 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 
+#include "llvm/ADT/SetVector.h"
+
 using namespace llvm;
 
 namespace tenon {
 
 FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
-                                     const Lowering &lowering)
+                                     const Lowering &lowering, ChannelValues moreValues)
     : occurring(network.visibleAlphabet()), model(lowering.theModel().labels), lowering(lowering),
-      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()) {
+      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()), moreValues(std::move(moreValues)) {
   size_t condition = 0;
   for (uint32_t number : fluentsOf(source)) {
     model.fluents.resize(std::max<size_t>(model.fluents.size(), number + 1));
@@ -27,12 +29,20 @@ FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Networ
 }
 
 std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
-  std::vector<LabelId> all = lowering.overValues(labels, occurring);
+  std::vector<LabelId> all = lowering.overValues(withValues(labels, moreValues), occurring);
   DenseSet<LabelId> plain(all.begin(), all.end());
   for (const SystemGraph::Change &change : changes)
     if (plain.contains(change.plain))
       all.push_back(change.label);
   return all;
+}
+
+std::vector<LabelId> withValues(ArrayRef<LabelId> labels, const ChannelValues &values) {
+  SetVector<LabelId, std::vector<LabelId>> all(labels.begin(), labels.end());
+  for (LabelId label : labels)
+    for (LabelId value : values.lookup(label))
+      all.insert(value);
+  return all.takeVector();
 }
 
 TemporalFormulaRef withLabels(const TemporalFormula *formula, function_ref<void(std::vector<LabelId> &)> change) {

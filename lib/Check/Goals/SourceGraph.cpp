@@ -14,6 +14,9 @@ struct SourceCertifier::Graph : SystemGraph {
   /// The manual does not say at which step an initial value is chosen, nor what a step that fails is called. A formula
   /// may see both, so it can contradict an answer only if the graph has neither.
   bool isExact = true;
+  /// The values that the interpreter has seen on each channel. A goal that names the channel sees these steps, even if
+  /// the translation has overlooked them.
+  ChannelValues values;
 };
 
 namespace {
@@ -136,6 +139,16 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
   return std::move(graph);
 }
 
+static ChannelValues valuesSeenIn(ArrayRef<reference::Expansion> states, LabelTable &labels) {
+  ChannelValues values;
+  DenseSet<std::pair<StringRef, StringRef>> known;
+  for (const reference::Expansion &state : states)
+    for (const reference::Step &step : state.steps)
+      if (!step.isHidden && step.label != step.name && known.insert({step.name, step.label}).second)
+        values[labels.intern(step.name)].push_back(labels.intern(step.label));
+  return values;
+}
+
 std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &answer, const Alphabet &occurring,
                                                                std::vector<reference::Condition> conditions) const {
   size_t conditionCount = conditions.size();
@@ -156,9 +169,10 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   // ERROR keeps a progress test from holding, but it is no violation of it.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
+  ChannelValues values = valuesSeenIn(states, *occurring.table());
   return Graph{SourceGraphBuilder(std::move(states), system.leaves.size(), occurring)
                    .build(conditionCount, errorIsHarmless, restsAtCrashes),
-               isExact};
+               isExact, std::move(values)};
 }
 
 static std::optional<bool> agrees(const Answer &answer, std::optional<bool> holds) {
@@ -170,8 +184,15 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
   if (!mayHaveRun(answer))
     return false;
   std::optional<Graph> graph = graphOf(answer, occurring);
-  return graph ? agrees(answer, tenon::certifyProgress(graph->network, {requirement, {}, 0}, lowering.theBudget()))
-               : std::nullopt;
+  if (!graph)
+    return std::nullopt;
+  ProgressRequirement asked = requirement;
+  // The default test lists every label by itself, and names no channel.
+  if (!asked.every) {
+    asked.condition = withValues(asked.condition, graph->values);
+    asked.labels = withValues(asked.labels, graph->values);
+  }
+  return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0}, lowering.theBudget()));
 }
 
 std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
@@ -195,7 +216,7 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
   std::optional<Graph> graph = graphOf(answer, occurring, std::move(conditions));
   if (!graph)
     return std::nullopt;
-  FormulaOverValues over(formula, graph->network, &*graph, lowering);
+  FormulaOverValues over(formula, graph->network, &*graph, lowering, graph->values);
   FormulaQuestion asked{over.model, *over.formula, question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
   return isRight == false && !graph->isExact ? std::nullopt : isRight;

@@ -13,9 +13,9 @@ namespace tenon {
 class FormulaOverValues {
 public:
   /// `graph` is null unless the network is that of a graph. The fluents with conditions come in the order of those of
-  /// the graph.
+  /// the graph. A name also stands for its `moreValues`, whatever the lowering says of it.
   FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
-                    const Lowering &lowering);
+                    const Lowering &lowering, ChannelValues moreValues = {});
 
   /// The labels of the system that stand for these actions.
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
@@ -27,7 +27,11 @@ public:
 private:
   const Lowering &lowering;
   llvm::ArrayRef<SystemGraph::Change> changes;
+  ChannelValues moreValues;
 };
+
+/// The labels, followed by those of their `values` that are not among them.
+std::vector<LabelId> withValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values);
 
 /// A copy of a formula, which may be null, with each set of labels changed.
 TemporalFormulaRef withLabels(const TemporalFormula *formula, llvm::function_ref<void(std::vector<LabelId> &)> change);
