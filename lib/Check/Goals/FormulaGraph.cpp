@@ -53,7 +53,7 @@ Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPasses p
 Lowered<LiveSystem> FormulaExplorer::graphToCertify() {
   Lowered<LiveSystem> plain = wholeGraph(MaxCertifiedGraph);
   if (plain.failure().hasTooManyStates() && allowsPasses())
-    return wholeGraph(MaxCertifiedGraph, StepPasses::all());
+    return wholeGraph(MaxCertifiedGraph, StepPasses::all(options.engines->allowsPartialOrder));
   return plain;
 }
 
@@ -89,7 +89,7 @@ Lowered<LiveSystem> FormulaExplorer::growingGraph() {
 Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const FormulaOverSteps &asked, RunSearch &search) {
   GraphView own = view;
   if (allowsPasses())
-    own.passes = StepPasses::all();
+    own.passes = StepPasses::all(options.engines->allowsPartialOrder);
   own.choosePart = [&](ViewedSteps &steps) {
     bool isWeak = question.meaning.fair == Choice::Weak;
     FormulaJudge judge(asked, steps, isWeak, budget);

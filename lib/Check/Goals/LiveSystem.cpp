@@ -38,6 +38,13 @@ void LiveSystem::tidy(Run &run) const {
     run.network = nullptr;
 }
 
+void LiveSystem::creditReduction(Answer &answer) const {
+  if (isReduced())
+    answer.method = "reduced";
+  else if (!refusal.empty())
+    answer.notes.push_back(refusal);
+}
+
 void LiveSystem::qualifyCertificate(Answer &answer) const {
   if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.isAfterTranslation)
     answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
@@ -108,15 +115,34 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
   }
   if (question.method.engine && !asksForReduction(question))
     return build({}, UINT64_MAX);
+  auto unreduced = [&](const char *obstacle, uint64_t maxStates = UINT64_MAX) {
+    Lowered<LiveSystem> whole = build({}, maxStates);
+    if (whole && asksForReduction(question))
+      whole->refusal = question.method.engine->refusal(createStringError(obstacle));
+    return whole;
+  };
+  if (asksForReduction(question) && !options.engines->allowsPartialOrder)
+    return unreduced("partial order is off");
   if (!question.method.engine || options.certify)
-    if (Lowered<LiveSystem> small = build({}, options.certify ? MaxCertifiedGraph : opening);
+    if (Lowered<LiveSystem> small = options.certify
+                                        ? unreduced("the certificate is for the whole graph", MaxCertifiedGraph)
+                                        : build({}, opening);
         !small.failure().hasTooManyStates())
       return small;
-  if (Lowered<LiveSystem> large = build(StepPasses::all(), UINT64_MAX);
-      !large || !large->isReduced() || large->isPart() ||
-      (!large->network.components.front().lts->hasError() && (!isEnough || isEnough(*large))))
-    return large;
-  return build({}, UINT64_MAX);
+  const char *obstacle = nullptr;
+  // The reduced graph is freed before the whole one is built.
+  {
+    Lowered<LiveSystem> large = build(StepPasses::all(options.engines->allowsPartialOrder), UINT64_MAX);
+    if (!large || !large->isReduced() || large->isPart())
+      return large;
+    if (large->network.components.front().lts->hasError())
+      obstacle = "the system can reach ERROR";
+    else if (isEnough && !isEnough(*large))
+      obstacle = "the formula notices steps that it does not name";
+    else
+      return large;
+  }
+  return unreduced(obstacle);
 }
 
 } // namespace tenon

@@ -155,8 +155,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     credit(result, finding);
     if (!finding.reason.empty())
       result.reason = finding.reason;
-    if (seen.isReduced())
-      result.method = "reduced";
+    seen.creditReduction(result);
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
@@ -357,8 +356,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     result.verdict = Verdict::Holds;
   }
   credit(result, finding);
-  if (live->isReduced())
-    result.method = "reduced";
+  live->creditReduction(result);
   if (options.certify && result.verdict == Verdict::Holds)
     setCertified(result, live->isPart() ? std::nullopt : certifyFormula(network, question, lowering.theBudget()));
   result.kind = CheckKind::Ltl;

@@ -28,9 +28,9 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   result.kind = CheckKind::Stuck;
   result.statistics = search.statistics;
   result.searched = true;
-  if (const Engine *engine = question.method.engine; system->isReduced() || (data && asksForReduction(question)))
-    result.method = "reduced";
-  else if (engine && engine != &options.engines->direct())
+  system->creditReduction(result);
+  if (const Engine *engine = question.method.engine;
+      engine && engine != &options.engines->direct() && !(data && asksForReduction(question)))
     result.notes.push_back(engine->refusal(createStringError("it does not tell threads apart")));
   if (search.limit != Budget::Limit::None) {
     result.reason = lowering.theBudget().describe(search.limit);

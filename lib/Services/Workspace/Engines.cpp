@@ -20,6 +20,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   auto table = std::make_shared<EngineTable>();
   table->checkConstraints = checkMonitorConstraints;
   table->makeReviewer = makeReview;
+  table->allowsPartialOrder = options.search.reductions.partialOrder;
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());
   table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});

@@ -243,6 +243,8 @@ public:
   /// Makes the reviewer of a checker, whose arguments outlive it. It comes from above, too; see makeReview(). Without
   /// it, there are no warnings and no result is vacuous.
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
+  /// Whether the graph of a system with data may leave out orders of steps. The checker builds it, and no engine.
+  bool allowsPartialOrder = true;
 
 private:
   std::vector<std::unique_ptr<const Engine>> rows;
