@@ -170,9 +170,13 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
 
 std::string Checker::limitReason(const Task &task, const Finding &finding) const {
   std::string reason = lowering.theBudget().describe(finding.limit);
-  return finding.limit == Budget::Limit::Cancelled || finding.engine != task.question->method.engine
-             ? reason
-             : reason + ", --method=auto may need less";
+  const Question &question = *task.question;
+  if (finding.limit == Budget::Limit::Cancelled || finding.engine != question.method.engine ||
+      options.engines->isOnCluster)
+    return reason;
+  // The method of a goal overrides the option.
+  bool isNamedByGoal = question.goal && question.method.isBinding;
+  return reason + (isNamedByGoal ? ", the goal may need less without `using`" : ", --method=auto may need less");
 }
 
 void Checker::credit(Answer &result, const Finding &finding) const {

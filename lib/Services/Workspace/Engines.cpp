@@ -21,6 +21,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->checkConstraints = checkMonitorConstraints;
   table->makeReviewer = makeReview;
   table->allowsPartialOrder = options.search.reductions.partialOrder;
+  table->isOnCluster = static_cast<bool>(options.search.sharedSearch);
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());
   table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});

@@ -245,6 +245,8 @@ public:
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
   /// Whether the graph of a system with data may leave out orders of steps. The checker builds it, and no engine.
   bool allowsPartialOrder = true;
+  /// Whether several machines share the direct search, which then takes the place of `auto`.
+  bool isOnCluster = false;
 
 private:
   std::vector<std::unique_ptr<const Engine>> rows;
