@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/LiveSystem.h"
 
+#include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Lower/StateNames.h"
 
 using namespace llvm;
@@ -58,6 +59,10 @@ std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> 
     return (a == "tau") != (b == "tau") ? a == "tau" : compareLabels(a, b) < 0;
   });
   return result;
+}
+
+bool isDecidedByPrefix(const Model &model, const TemporalFormula &formula, const Alphabet &occurring, Choice fair) {
+  return isSafety(model, formula, &occurring) && (fair != Choice::Arbitrary || isSafety(model, formula));
 }
 
 bool asksForReduction(const Question &question) {

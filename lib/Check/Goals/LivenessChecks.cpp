@@ -328,7 +328,8 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   CheckedFormula checked{asked,     assertion,           *live, question, expanded ? &*expanded : nullptr,
                          occurring, !conditions->empty()};
   review->warnOfAbsentLabels(checked);
-  question.byPrefix = !live->searched && isSafety(question.model, question.formula, &occurring) &&
+  question.byPrefix = !live->searched &&
+                      isDecidedByPrefix(question.model, question.formula, occurring, question.choice) &&
                       (!live->isPart() || FormulaOverSteps(model, *assertion.formula).isSafety());
   Finding finding{.found = AcceptanceSearch(), .engine = &options.engines->direct()};
   if (live->endOfSearch)

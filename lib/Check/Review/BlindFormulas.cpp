@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 
 using namespace llvm;
@@ -61,8 +62,8 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
   if (forbids && replaced.empty())
     return {};
   TemporalFormulaRef formula = withLabels(&question.formula, addMeant);
-  if (replaced.empty() ||
-      isViolated({model, *formula, question.choice, isSafety(model, *formula, &occurring), question.threads}) != true)
+  bool byPrefix = isDecidedByPrefix(model, *formula, occurring, question.choice);
+  if (replaced.empty() || isViolated({model, *formula, question.choice, byPrefix, question.threads}) != true)
     return {};
   return replaced;
 }

@@ -66,6 +66,10 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
                              llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
 
+/// Whether the bad prefixes of a formula decide it for a system with these labels. `<>z` has one if the system lacks
+/// `z`, but without fairness that is no violation unless the run goes on for ever.
+bool isDecidedByPrefix(const Model &model, const TemporalFormula &formula, const Alphabet &occurring, Choice fair);
+
 /// The engine that is to search this system. It is null for the schedule.
 const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines);
 
