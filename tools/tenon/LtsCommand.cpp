@@ -21,16 +21,17 @@ namespace tenon::driver {
 //===----------------------------------------------------------------------===//
 
 /// The network of a definition that is a plain product, and that may have so many states that composing it takes long.
-static Lowered<Network> largeProduct(Lowering &lowering, const DefinitionRef &definition) {
-  if (definition.kind == DefinitionKind::Composite) {
-    const CompositeModel &composite = lowering.theModel().composites[definition.index];
+/// Without a definition, it is that of DEFAULT.
+static Lowered<Network> largeProduct(Lowering &lowering, std::optional<DefinitionRef> definition) {
+  if (definition && definition->kind == DefinitionKind::Composite) {
+    const CompositeModel &composite = lowering.theModel().composites[definition->index];
     const ModifierSet &modifiers = composite.modifiers;
     if (composite.control != ControlKind::None || modifiers.deterministic || modifiers.property || modifiers.minimal)
       return std::nullopt;
-  } else if (definition.kind != DefinitionKind::Component) {
+  } else if (definition && definition->kind != DefinitionKind::Component) {
     return std::nullopt;
   }
-  Lowered<Network> network = lowering.network(definition);
+  Lowered<Network> network = definition ? lowering.network(*definition) : lowering.defaultNetwork();
   if (!network)
     return network;
   if (network->components.size() > MaxSaturatedComponents)
@@ -67,14 +68,16 @@ static bool countBySaturation(DefinitionStatistics &row, const Network &network,
   return row.known = true;
 }
 
-static DefinitionStatistics statisticsOf(Lowering &lowering, const DefinitionRef &definition, bool &undecided) {
+static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<DefinitionRef> definition, bool &undecided) {
   DefinitionStatistics row;
-  row.name = lowering.theModel().definitionName(definition).str();
-  row.kind = definitionKindName(definition.kind).str();
+  row.name = definition ? lowering.theModel().definitionName(*definition).str() : "DEFAULT";
+  row.kind = definitionKindName(definition ? definition->kind : DefinitionKind::Composite).str();
   Lowered<Network> large = largeProduct(lowering, definition);
   if (large && countBySaturation(row, *large, /*isLastResort=*/false, lowering.theBudget()))
     return row;
-  LoweredLts lts = large.failure().isLimit() ? large.failure() : lowering.lts(definition);
+  LoweredLts lts = large.failure().isLimit() ? large.failure()
+                   : definition              ? lowering.lts(*definition)
+                                             : lowering.ltsNamed(row.name);
   if (!lts) {
     row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
     if (!large || !countBySaturation(row, *large, /*isLastResort=*/true, lowering.theBudget()))
@@ -99,6 +102,8 @@ static ExitCode runStatistics(Session &session, Workspace &workspace) {
   for (const DefinitionRef &definition : model.definitions)
     if (options.arguments.size() == 1 || model.definitionName(definition) == options.arguments[1])
       rows.push_back(statisticsOf(lowering, definition, undecided));
+  if (options.arguments.size() > 1 && !model.findDefinition(options.arguments[1]))
+    rows.push_back(statisticsOf(lowering, std::nullopt, undecided));
   bool errors = session.printDiagnostics(workspace);
   if (rows.empty())
     errs() << "tenon: the model has no process\n";

@@ -13,6 +13,7 @@
 #include "tenon/Engines/Provers/EnvironmentView.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -216,6 +217,8 @@ LoweredInPlace DataInterfaceTask::addLabelsOf(const DefinitionRef &definition, D
 LoweredInPlace DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
   bool isPart = false;
   for (const SystemModel &listed : model.systems) {
+    if (isOnlyOnRequest(listed, model))
+      continue;
     const SystemModel &composite = listed.isPending ? *model.findSystem(listed.name) : listed;
     auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == componentName; };
     if (composite.name == componentName || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))

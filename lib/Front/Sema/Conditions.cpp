@@ -7,6 +7,7 @@
 #include "ObserverElaborator.h"
 #include "SharedVariables.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Front/Sema/FormulaExpander.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -350,7 +351,7 @@ void Analyzer::checkConditions() {
     return;
   std::vector<StringRef> systems;
   for (const SystemModel &system : model->systems)
-    if (!system.name.empty())
+    if (!system.name.empty() && !isOnlyOnRequest(system, *model))
       systems.emplace_back(system.name);
   for (const ObserverModel &observer : model->observers)
     if (observer.isInvariant)

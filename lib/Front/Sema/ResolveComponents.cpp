@@ -5,6 +5,8 @@
 #include "ObserverElaborator.h"
 #include "SystemFlattener.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
+
 #include "Buffers.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -651,11 +653,12 @@ void Analyzer::flattenSystems() {
     SystemFlattener(*this, system).run(model->components[i]);
   }
   flattenComposites();
-  if (model->composites.empty()) {
-    SystemModel &system = model->systems.emplace_back();
-    SystemFlattener(*this, system).runDefault();
+  if (model->findComposite("DEFAULT"))
+    return;
+  SystemModel &system = model->systems.emplace_back();
+  SystemFlattener(*this, system).runDefault();
+  if (!isOnlyOnRequest(system, *model))
     checkChannels(system, *model, diagnostics);
-  }
 }
 
 void Analyzer::warnUnusedChannels() {

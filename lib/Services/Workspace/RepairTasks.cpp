@@ -3,6 +3,7 @@
 #include "tenon/Services/Workspace/RepairTasks.h"
 
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -34,7 +35,7 @@ static std::vector<StringRef> systemsOf(const Model &model) {
       addName(names, composite.name.text);
   bool hasComposites = !names.empty();
   for (const SystemModel &system : model.systems)
-    if (!hasComposites || !model.findComponent(system.name))
+    if (!isOnlyOnRequest(system, model) && (!hasComposites || !model.findComponent(system.name)))
       addName(names, system.name);
   if (names.empty())
     for (const ProcessModel &process : model.processes)

@@ -1,0 +1,18 @@
+//===- tenon/Front/Sema/DefaultSystem.h - The composition of everything ---===//
+
+#ifndef TENON_FRONT_SEMA_DEFAULTSYSTEM_H
+#define TENON_FRONT_SEMA_DEFAULTSYSTEM_H
+
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+/// Whether an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but it says
+/// nothing about how the author has meant the components to be composed.
+inline bool isOnlyOnRequest(const SystemModel &system, const Model &model) {
+  return system.name == "DEFAULT" && !model.composites.empty() && !model.findDefinition(system.name);
+}
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_DEFAULTSYSTEM_H
