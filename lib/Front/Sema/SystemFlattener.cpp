@@ -571,6 +571,9 @@ static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, L
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {
   std::map<LabelId, const SystemLeaf *> crashes;
   std::map<LabelId, ChannelUse> uses;
+  // Channels that differ within a named composition stay apart, even if they get one name outside of it.
+  std::map<std::pair<LabelId, const LabelOperation *>, LabelId> innerNames;
+  std::set<LabelId> apart;
   bool onlyComponents = true;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component) {
@@ -592,6 +595,12 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
       const ChannelModel &channel = model.channels[number];
       if (system.isFlat)
         checkNoValues(leaf, channel, *model.labels, diagnostics);
+      followLabel(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+        for (size_t i = 0; i < hiddenAt; ++i)
+          if (leaf.operations[i]->kind == LabelOperation::Kind::Enclose &&
+              innerNames.try_emplace({way.back(), leaf.operations[i]}, way[i]).first->second != way[i])
+            apart.insert(way.back());
+      });
       for (LabelId label : labelsInSystem(channel.label, leaf, *model.labels)) {
         if (!system.isFlat && model.labels->text(label).contains('#') && !channel.message)
           continue;
@@ -604,7 +613,8 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
               .note(channel.range, "and this one " + kindOf(channel, true));
         if (!use.declared)
           use.declared = &channel;
-        (reads ? use.readers : use.writers).push_back(&leaf);
+        if (auto &users = reads ? use.readers : use.writers; users.empty() || users.back() != &leaf)
+          users.push_back(&leaf);
       }
     };
     for (uint32_t number : leaf.component->reads)
@@ -629,7 +639,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     if (!use.readers.empty() && !use.writers.empty())
       continue;
     const auto &all = use.readers.empty() ? use.writers : use.readers;
-    if (all.size() < 2 || use.declared->isOperation())
+    if (all.size() < 2 || use.declared->isOperation() || apart.contains(label))
       continue;
     StringRef verb = use.readers.empty() ? "write to" : "read from";
     diagnostics
