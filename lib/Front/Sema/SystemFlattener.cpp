@@ -555,15 +555,16 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
          join(parameters, ", ") + ")";
 }
 
-/// A buffer or an operation is one thing for all values.
+/// A buffer or an operation is one thing for all values. A label is `reported` only for the first leaf that has it.
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
-                          DiagnosticEngine &diagnostics) {
+                          std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
   for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
     if (StringRef text = labels.text(longer.label); channel.valuesNamed(longer.rest)) {
-      diagnostics.error(
-          leaf.range,
-          "'" + sourceName(text) + "' is one value of '" + sourceName(text.drop_back(longer.rest.size() + 1)) +
-              "'; a system with operations, buffers or shared variables renames and hides only all of them");
+      if (reported.insert(longer.label).second)
+        diagnostics.error(
+            leaf.range,
+            "'" + sourceName(text) + "' is one value of '" + sourceName(text.drop_back(longer.rest.size() + 1)) +
+                "'; a system with operations, buffers or shared variables renames and hides only all of them");
       return;
     }
 }
@@ -574,6 +575,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
   // Channels that differ within a named composition stay apart, even if they get one name outside of it.
   std::map<std::pair<LabelId, const LabelOperation *>, LabelId> innerNames;
   std::set<LabelId> apart;
+  std::set<LabelId> reportedValues;
   bool onlyComponents = true;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component) {
@@ -594,7 +596,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
       if (system.isFlat)
-        checkNoValues(leaf, channel, *model.labels, diagnostics);
+        checkNoValues(leaf, channel, *model.labels, reportedValues, diagnostics);
       followLabel(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
         for (size_t i = 0; i < hiddenAt; ++i)
           if (leaf.operations[i]->kind == LabelOperation::Kind::Enclose &&
