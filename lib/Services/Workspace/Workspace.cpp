@@ -19,9 +19,20 @@ Workspace::Workspace(WorkspaceOptions options, const Budget &budget, Frontend *p
       front(parsed ? *parsed : *ownFront) {}
 Workspace::~Workspace() = default;
 
+/// The `using` of a repair goal says how repairs are found, so it takes other names than that of a check.
+static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnostics) {
+  for (const Goal &goal : model.goals)
+    if (StringRef name = goal.method.text; goal.kind == Goal::Kind::Repair && !name.empty() && !findRepairMethod(name))
+      diagnostics
+          .remark(Warning::IgnoredConstruct, goal.method.range,
+                  "'" + name + "' is no method of repair, so the default one is used")
+          .note("the methods of repair are " + join(repairMethodNames(), ", "));
+}
+
 bool Workspace::analyze() {
   if (!front.analyze(settings.sema))
     return false;
+  remarkOnRepairMethods(model(), diagnostics());
   lowered.emplace(model(), diagnostics(), budget, settings.sema.language);
   lowered->setMaxStates(settings.maxStates);
   lowered->setJobs(settings.check.jobs);
