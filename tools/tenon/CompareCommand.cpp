@@ -143,6 +143,8 @@ static Answer describe(const FailuresComparison &comparison, StringRef relation,
   return result;
 }
 
+static constexpr const char *OnlySomeRuns = "only some runs were searched for what can no longer happen";
+
 /// What has become worse from the version in one file to that in another.
 static std::vector<std::string> costsOf(const Side &old, const Side &now, const Budget &budget) {
   if (old.file == now.file || budget.exceeded() != Budget::Limit::None)
@@ -161,7 +163,7 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
   change.abandoned.clear(); // How a system is divided into processes is no part of an equivalence.
   std::vector<std::string> costs = change.describe(*old.file->model().labels);
   if (!change.isCertain)
-    costs.emplace_back("only some runs were searched for what can no longer happen");
+    costs.emplace_back(OnlySomeRuns);
   return costs;
 }
 
@@ -211,8 +213,12 @@ ExitCode runCompare(Session &session) {
   session.outcome().ask(CheckKind::Equivalence, left.title, right.title, relation);
   // There will be no verdict on unbounded data, but its runs can be compared.
   if (left.isInfinite() || right.isInfinite())
-    for (const std::string &cost : costsOf(left, right, session.budget()))
-      session.warn(Warning::ChangedBehavior, cost);
+    for (const std::string &cost : costsOf(left, right, session.budget())) {
+      if (cost == OnlySomeRuns)
+        session.remark(Warning::ChangedBehavior, cost);
+      else
+        session.warn(Warning::ChangedBehavior, cost);
+    }
   if (std::optional<Answer> refuted = refuteOnDemand(left, right, relation, session.budget()))
     return printDiagnostics(session, files) ? ExitCode::BadInput
                                             : conclude(session, {join(paths, " "), {std::move(*refuted)}});
