@@ -243,8 +243,23 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   return finding.verdict() == Verdict::Holds;
 }
 
+/// Whether the last step of a counterexample is one of these actions, and a process does it.
+static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const SystemActions &actions) {
+  if (!result.counterexample || result.counterexample->trace.empty())
+    return false;
+  const Run::Step &last = result.counterexample->trace.back();
+  StringRef action = last.hiddenAction.empty() ? last.action : last.hiddenAction;
+  action = action.take_front(action.find_first_of("!?("));
+  // Either of the two may name a channel, and the other one of its values.
+  return any_of(labels, [&](LabelId label) {
+    StringRef name = actions.nameOf(label);
+    return actions.isDone(label) && (isLabelPrefix(name, action) || isLabelPrefix(action, name));
+  });
+}
+
 void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions) {
-  if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData)
+  if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData ||
+      endsWithOneOf(result, watcher.forbidden, actions))
     return;
   std::vector<LabelId> done;
   copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
