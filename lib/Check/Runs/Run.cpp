@@ -96,8 +96,10 @@ std::string Run::Condition::describe() const {
                              : "`" + part + "`" + atPlace(partSource.line == 0 ? source : partSource) + value;
   if (isPartOpposite)
     sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
+  // The value of a mutex is a clause, as in `m is free`.
+  bool hasClause = any_of(reads, [](StringRef read) { return read.contains(" is "); });
   return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
-         (reads.empty() ? "" : ", with " + join(reads, ", "));
+         (reads.empty() ? "" : (hasClause ? ", where " : ", with ") + join(reads, ", "));
 }
 
 /// What follows describeLeaf(), as in `, held by b since step 2`.
