@@ -16,7 +16,7 @@ static std::optional<std::string> formatted(Session &session, const std::string 
   Workspace workspace({}, session.budget());
   Frontend &frontend = workspace.frontend();
   if (!frontend.parse(file)) {
-    session.printDiagnostics(workspace);
+    session.reportUnread(file, workspace);
     return std::nullopt;
   }
   if (frontend.format() != InputFormat::Source) {

@@ -200,6 +200,13 @@ WorkspaceOptions Session::workspaceOptions() const {
   return how;
 }
 
+void Session::reportUnread(StringRef file, const Workspace &workspace) const {
+  if (isCFile(file))
+    fail(problem("'" + file + "' is a C program, and a model is needed here; check, test, repair and view read C"));
+  else
+    printDiagnostics(workspace);
+}
+
 std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) const {
   auto workspace = std::make_unique<Workspace>(std::move(how), limits);
   known.beginInput(file, workspace->diagnostics());
@@ -209,7 +216,7 @@ std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) c
   else if (settings.command == Command::Repair && hasHoles(workspace->frontend()))
     isGood = true;
   else
-    printDiagnostics(*workspace);
+    reportUnread(file, *workspace);
   return checkOutputs() && isGood ? std::move(workspace) : nullptr;
 }
 

@@ -45,6 +45,8 @@ public:
   bool checkOutputs() const;
   /// Prints the diagnostics to standard error; whether there were errors.
   bool printDiagnostics(const Workspace &workspace) const;
+  /// Says why a file could not be read as a model. For a C program, the errors of syntax would only mislead.
+  void reportUnread(llvm::StringRef file, const Workspace &workspace) const;
   /// Prints and keeps a warning that is about the run, and not about an input.
   void warn(Warning kind, const std::string &message) const;
   /// The same for a remark.
