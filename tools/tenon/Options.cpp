@@ -128,7 +128,8 @@ cl::opt<uint64_t> maxStates("max-states",
 cl::opt<unsigned>
     jobs("jobs",
          cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in check, verify, test, "
-                  "grade and repair, as many as processors and memory allow)"),
+                  "grade and repair, as many as processors and memory allow, but at most 8 in repair and 64 in check "
+                  "and verify)"),
          cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
