@@ -69,6 +69,12 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   StringRef system = formula.asked.system;
   if (expectsVacuous(lowering.theModel(), system, assertion.name.text))
     return;
+  // Without fair choice, progress tests are checked as a formula, which nobody has written.
+  if (const Model &model = lowering.theModel(); model.findAssertion(assertion.name.text) != &assertion) {
+    for (const ProgressTest *test : model.findProgressTests(assertion.name.text))
+      warnOfAbsentLabels(*test, formula.asked, occurring, /*isMeant=*/true);
+    return;
+  }
   std::vector<LabelId> labels;
   collectLabels(formula.question.model, formula.question.formula, labels);
   llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
