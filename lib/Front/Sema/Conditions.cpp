@@ -142,7 +142,7 @@ void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
   if (const ast::Definition *composite = composites.lookup(name))
     other = composite->name.range;
   if (isDefinedProcess(name, other) || other.isValid()) {
-    diagnostics.error(definition.name.range, "'" + name + "' is the name of a process or property already")
+    diagnostics.error(definition.name.range, "'" + name + "' is the name of another definition already")
         .note(other, "it is defined here");
     return;
   }
