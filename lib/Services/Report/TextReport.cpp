@@ -6,6 +6,7 @@
 
 #include "WrappedLines.h"
 
+#include "tenon/Check/Goals/Engine.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -105,8 +106,11 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   // Which engine for data answers may change from run to run, so only --verbose tells that.
   bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
   StringRef method = isScheduled ? result.engine : result.method;
+  // Counting and walks may decide a goal without a number of states to show.
+  bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.answeredBy &&
+                           result.answeredBy->input == Engine::Input::Network && result.answeredBy->name == method;
   if (!method.empty() && (isScheduled || result.engine.empty() || result.engine == method) && result.attempts.empty() &&
-      (result.iterations || (result.searched && result.kind != CheckKind::Simulation)))
+      (result.iterations || isDecidedByMethod || (result.searched && result.kind != CheckKind::Simulation)))
     parts.push_back("by the " + method.str() + " method");
   if (options.verbose && !result.engine.empty())
     parts.push_back("answered by " + result.engine);
