@@ -145,7 +145,7 @@ Error Exercise::loadJudge(const Budget &budget) {
       return refuse(systemPlace,
                     "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
     StringRef old = spellingOf(definition->range);
-    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP."});
+    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP. "});
   }
   for (const ast::Definition *definition : written->frontend().files().back().definitions) {
     StringRef old = spellingOf(definition->range);
@@ -533,19 +533,33 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   return mark;
 }
 
+/// The last goal of the result is `goal`. It is null if that does not fit the submission.
+std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &loaded, StringRef text,
+                                                const Budget &budget) const {
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
+  // A variable of the submission does not fit a copy of its type, so a goal that passes it on needs the type itself.
+  for (bool sharesTypes : {false, true}) {
+    auto joined =
+        std::make_unique<LoadedModel>(text.str() + textToAdd(goal, *written, systems, settings.sema, sharesTypes), file,
+                                      settings.sema, budget, loaded.frontend().overlay);
+    if (joined->isGood())
+      return joined;
+  }
+  return nullptr;
+}
+
 Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
                            Budget &budget) const {
   for (auto [system, version] : zip(systems, versions))
     if (!version && isAbout(goal, system.users))
       return markOfMissing(system);
-  const SourceMgr &sources = loaded.frontend().sourceManager();
-  LoadedModel joined(text.str() + textToAdd(goal, *written, systems, settings.sema),
-                     sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier(), settings.sema, budget,
-                     loaded.frontend().overlay);
-  if (!joined.isGood())
-    return {.verdict = "violated", .reason = "it lacks a variable that this goal looks at"};
-  Lowering lowering = joined.lowering().withoutProperties(joined.frontend().diagnosticEngine(), budget);
-  return checkGoal(goal, joined.theModel().goals.back(), versions, lowering, budget);
+  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget);
+  if (!joined)
+    return {.verdict = "violated",
+            .reason = "it lacks a variable that this goal looks at, or a type or member that it names"};
+  Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
+  return checkGoal(goal, joined->theModel().goals.back(), versions, lowering, budget);
 }
 
 std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,

@@ -80,6 +80,8 @@ private:
   std::vector<Answer> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
   Mark checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                  Budget &budget) const;
+  std::unique_ptr<LoadedModel> withGoal(const Goal &goal, LoadedModel &loaded, llvm::StringRef text,
+                                        const Budget &budget) const;
   Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
                    Budget &budget) const;
 

@@ -22,8 +22,49 @@ bool looksInside(const Goal &goal, const Model &model) {
          (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
 }
 
+static std::vector<TextToken> codeTokensOf(StringRef text) {
+  std::vector<TextToken> tokens = tokenize(text);
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  return tokens;
+}
+
+/// Only the parenthesis behind it tells a function from an action or a variable of the same name.
+static bool namesFunction(ArrayRef<TextToken> tokens, size_t position) {
+  return tokens[position].kind == TextToken::Kind::LowerName && position + 1 < tokens.size() &&
+         tokens[position + 1].text == "(";
+}
+
+/// Operations are actions, so they have to keep their names, and so do the functions that wrap them.
+static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitions) {
+  StringSet<> names;
+  auto note = [&](const ast::Statement *statement) {
+    if (const auto *function = dyn_cast<ast::FunctionStatement>(statement); function && function->isOperation)
+      names.insert(function->name.name);
+  };
+  for (const ast::Definition *definition : definitions)
+    if (const auto *function = dyn_cast<ast::FunctionDefinition>(definition))
+      note(function->function);
+    else if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      for_each(component->items, note);
+  return names;
+}
+
+/// The sets and records that are named where variables are declared.
+static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
+  StringSet<> words, names;
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::SharedDefinition, ast::ChannelDefinition, ast::StructDefinition, ast::ComponentDefinition>(definition))
+      for (const TextToken &token : tokenize(spellingOf(definition->range)))
+        if (token.text != definition->name.name)
+          words.insert(token.text);
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::SetDefinition, ast::StructDefinition>(definition) && words.contains(definition->name.name))
+      names.insert(definition->name.name);
+  return names;
+}
+
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options) {
+                      const SemaOptions &options, bool sharesTypes) {
   Mentions mentions(exercise);
   StringSet<> parts;
   StringMap<const GradedSystem *> systems;
@@ -34,17 +75,21 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
   }
   StringMap<SmallVector<const ast::Definition *, 1>> lent;
   std::vector<const ast::Definition *> all = exercise.definitions();
+  StringSet<> operations = namesOfOperations(all), types = sharesTypes ? namesOfTypes(all) : StringSet<>();
   for (const ast::Definition *definition : all)
-    if (StringRef name = definition->name.name;
-        !systems.contains(name) && !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
+    if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
+                                                !types.contains(name) &&
+                                                !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
       lent[name].push_back(definition);
 
   SetVector<const ast::Definition *> needed;
   auto renamed = [&](SMRange range) {
     StringRef text = spellingOf(range);
     std::vector<SourceEdit> edits;
-    for (const TextToken &token : tokenize(text))
-      if (auto found = lent.find(token.text); found != lent.end() && token.kind == TextToken::Kind::UpperName) {
+    std::vector<TextToken> tokens = codeTokensOf(text);
+    for (auto [position, token] : enumerate(tokens))
+      if (auto found = lent.find(token.text);
+          found != lent.end() && (token.kind == TextToken::Kind::UpperName || namesFunction(tokens, position))) {
         edits.push_back({size_t(token.text.end() - text.begin()), 0, "_"});
         needed.insert(found->second.begin(), found->second.end());
       } else if (const GradedSystem *system = systems.lookup(token.text)) {

@@ -16,9 +16,10 @@ namespace tenon {
 bool looksInside(const Goal &goal, const Model &model);
 
 /// The goal and the definitions of `exercise` that it needs, with new names, so that those of a submission do not
-/// count. The `graded` systems and their components are left out, and are called as the submission calls them.
+/// count. The `graded` systems and their components are left out, and are called as the submission calls them. With
+/// `sharesTypes`, the enumerations and records that variables may have are left out too.
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options);
+                      const SemaOptions &options, bool sharesTypes);
 
 } // namespace tenon
 
