@@ -562,6 +562,44 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
   return checkGoal(goal, joined->theModel().goals.back(), versions, lowering, budget);
 }
 
+/// A formula or a progress test can check nothing although some of its actions happen. That takes a submission which
+/// lacks another of them, or a goal for which runs that end do not count.
+bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) const {
+  if (goal.kind != Goal::Kind::Satisfies || goal.expectation == Goal::Expectation::Violated ||
+      goal.expectation == Goal::Expectation::Vacuous)
+    return false;
+  const Model &model = written->theModel();
+  std::vector<LabelId> lacking;
+  if (const AssertionModel *assertion = model.findAssertion(goal.property.text)) {
+    if (Question(options.check, goal).meaning.fair == Choice::Arbitrary)
+      return true;
+    collectLabels(model, *assertion->formula, lacking);
+  }
+  for (const ProgressTest &test : model.progressTests)
+    if (isInFamily(test.name, goal.property.text))
+      append_range(lacking, test.condition);
+  for (auto [system, version] : zip(systems, versions))
+    if (version && system.name == goal.subject.text) {
+      Alphabet own = version->network.visibleAlphabet();
+      erase_if(lacking, [&](LabelId label) { return own.contains(label); });
+    }
+  return !lacking.empty();
+}
+
+/// This is asked in the text of the submission, because the judge gives a system all graded actions.
+bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
+  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget);
+  if (!joined)
+    return false;
+  Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
+  CheckOptions check = options.check;
+  check.review = true;
+  Question question(check, joined->theModel().goals.back());
+  question.method = {};
+  return any_of(Checker(lowering, check).ask(question),
+                [](const Answer &answer) { return answer.verdict == Verdict::Holds && answer.vacuous; });
+}
+
 std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                        StringRef text) {
   DiagnosticEngine unheard(judge->frontend().sourceManager());
@@ -580,6 +618,9 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
         mark = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
                                                       : checkGoal(goal, goal, versions, lowering, budget);
   }
+  for (auto [goal, mark] : zip(goals, marks))
+    if (mark.holds() && mayBeVacuous(goal, versions) && isVacuous(goal, loaded, text, budget))
+      mark = {.verdict = "vacuous", .reason = "it lacks the actions or the endless runs that this goal is about"};
   return marks;
 }
 

@@ -84,6 +84,8 @@ private:
                                         const Budget &budget) const;
   Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
                    Budget &budget) const;
+  bool mayBeVacuous(const Goal &goal, const SystemVersions &versions) const;
+  bool isVacuous(const Goal &goal, LoadedModel &loaded, llvm::StringRef text, Budget &budget) const;
 
   std::string path;
   std::unique_ptr<LoadedModel> written;
