@@ -21,6 +21,7 @@ int main(void) {
   assert(!strcmp(text, "007|-12345678901|word |x%FF"));
   puts(line);
   fprintf(stderr, "%d", n);
+  assert(fputc('a', stderr) == 'a' && putc(-1, stderr) == 255);
   putchar('>');
   assert(!strcmp(tenon_output(), "st\n>"));
   printf(n > 9 ? "%d\n" : " %d\n", n);

@@ -210,6 +210,7 @@ int __print_plain(char *s) { if (strchr(s, '%')) __unsupported(); return printf(
 int putchar(int c) { __count = 0; __put(c); return (unsigned char)c; }
 int putc(int c) { return putchar(c); }
 int fputc(int c) { return putchar(c); }
+int __drop_character(int c) { return (unsigned char)c; }
 int puts(char *s) { __count = 0; __put_some(s, -1); __put('\n'); return __count; }
 int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
 int fflush(void) { return 0; }

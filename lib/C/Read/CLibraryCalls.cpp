@@ -97,8 +97,8 @@ bool CElaborator::dropStream(ast::CExpr &call) {
   bool isFirst = call.name.ends_with("f");
   const ast::CExpr *stream = isFirst ? call.operands.front() : call.operands.back();
   call.operands = isFirst ? call.operands.drop_front() : call.operands.drop_back();
-  if (stream->name == "stderr" && (call.name == "fprintf" || call.name == "fputs")) {
-    call.name = isFirst ? "eprintf" : "strlen";
+  if (stream->name == "stderr" && !isRead && !isIdle) {
+    call.name = isFirst ? "eprintf" : call.name == "fputs" ? "strlen" : "__drop_character";
     return true;
   }
   if (stream->name == (isRead ? "stdin" : "stdout") || isIdle)
