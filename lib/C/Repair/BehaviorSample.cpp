@@ -116,7 +116,9 @@ bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Numb
   RunOptions unbounded{NoBound, options.checkBounds, Steps * Patience};
   return llvm::none_of(*ending, [&](const InputValues &inputs) {
     Outcome outcome = interpreter.run(inputs, unbounded, mutants, constants);
-    return outcome.kind == Outcome::Kind::AssertionFailed || outcome.kind == Outcome::Kind::StepsExhausted;
+    return llvm::is_contained({Outcome::Kind::AssertionFailed, Outcome::Kind::StepsExhausted,
+                               Outcome::Kind::StackOverflow, Outcome::Kind::TooDeep},
+                              outcome.kind);
   });
 }
 

@@ -54,7 +54,15 @@ private:
     size_t missing = 0; ///< So much of the expected output was not written.
 
     bool passes() const { return outcome.kind == Outcome::Kind::Finished && missing == 0; }
-    bool isUnfinished() const { return outcome.kind == Outcome::Kind::StepsExhausted; }
+    bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted; }
+    /// Tenon cannot follow the run, which is no fault of the program.
+    bool isUndecided() const {
+      return outcome.kind == Outcome::Kind::TooDeep || outcome.kind == Outcome::Kind::BoundReached;
+    }
+    bool isUnfinished() const {
+      return needsMoreSteps() || isUndecided() || outcome.kind == Outcome::Kind::StackOverflow;
+    }
+    bool fails() const { return !passes() && !isUndecided(); }
   };
   /// What the version does that is being edited.
   struct Baseline {
@@ -148,12 +156,12 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
                      tests[test].steps,
              steps = least;
     Trial trial = attempt(interpreter, tests[test], steps, &recorder);
-    while (trial.isUnfinished() && steps < most && !isLate()) {
+    while (trial.needsMoreSteps() && steps < most && !isLate()) {
       steps = std::min(Growth * steps, most);
       trial = attempt(interpreter, tests[test], steps, &recorder);
     }
     // One long wait for a program that seems not to end is enough.
-    if (trial.isUnfinished())
+    if (trial.isUnfinished() && !trial.isUndecided())
       most = Patience * FewSteps;
     baseline.trials.push_back(trial);
     baseline.steps.push_back(trial.isUnfinished() ? least : least + Growth * trial.outcome.steps);
@@ -192,6 +200,9 @@ std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, String
 
 std::string TestSearch::failureOf(const ProgramTest &test, const Trial &trial) const {
   std::string name = nameOfTest(test) + ": ", output;
+  if (std::string impasse = describeImpasse(original.program(), original.sourceManager(), trial.outcome);
+      !impasse.empty())
+    return name + impasse;
   if (trial.isUnfinished())
     return name + "the program does not end, or takes too long";
   if (trial.outcome.isError() && trial.outcome.kind != Outcome::Kind::WrongOutput)
@@ -211,6 +222,8 @@ void TestSearch::describe(const Baseline &baseline) {
   std::string how = result.failing ? formatv("fails {0} of {1}", result.failing, countOf(given, "test")).str()
                                    : "passes the tests, but differs from the reference on " +
                                          countOf(result.differing, "varied input");
+  if (none_of(baseline.trials, std::mem_fn(&Trial::fails)))
+    how = "may be right, but Tenon cannot run it on " + countOf(baseline.failing.size(), "input");
   size_t first = baseline.order[result.failing ? 0 : given];
   result.remarks.push_back("the program " + how + "; " + failureOf(tests[first], baseline.trials[first]));
 }
@@ -395,7 +408,7 @@ TestRepairResult TestSearch::run() {
       Baseline baseline = survey(frontend.program());
       if (size == 1)
         describe(baseline);
-      if (baseline.failing.empty() || isLate())
+      if (none_of(baseline.trials, std::mem_fn(&Trial::fails)) || isLate())
         continue;
       std::vector<SlipEdit> edits = slipEdits(frontend, baseline.failing, options.mutations);
       erase_if(edits, [&](const SlipEdit &edit) {

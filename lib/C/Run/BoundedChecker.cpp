@@ -107,11 +107,11 @@ public:
         return std::nullopt;
       if (isCut && (hasInputs || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
-      if (result.verdict == Verdict::Unknown && !cutOff.empty() && isRunTooLong())
-        unknown(LongRun + ("; the " + cutOff + " can go on"));
+      if (result.verdict == Verdict::Unknown && !cutOff.empty() && !limitOfRun().empty())
+        unknown(limitOfRun() + "; the " + cutOff + " can go on");
     } else if (!runsWithoutInputs()) {
       std::string place = placeOf(sources, program.floating);
-      unknown(isRunTooLong() ? LongRun
+      unknown(!limitOfRun().empty() ? limitOfRun()
               : place.empty()
                   ? needsSolver()
                   : "the run does not decide, and proofs cannot use the floating point numbers at " + place);
@@ -120,12 +120,18 @@ public:
   }
 
 private:
-  static constexpr const char *LongRun =
-      "no violation in the first ten million operations, which are the limit of a run";
-
   bool isLast() const { return bound == options.bound; }
-  bool isRunTooLong() const {
-    return earlier.plain && !earlier.plain->hasTaken && earlier.plain->outcome.steps > RunOptions().maxSteps;
+  /// Says which limit has ended the only run of a program without inputs, if any has. No bound would help then.
+  std::string limitOfRun() const {
+    if (!earlier.plain || earlier.plain->hasTaken)
+      return "";
+    const Outcome &outcome = earlier.plain->outcome;
+    if (outcome.kind == Outcome::Kind::StepsExhausted)
+      return outcome.steps > RunOptions().maxSteps
+                 ? "no violation in the first ten million operations, which are the limit of a run"
+                 : "no violation until the run has used up Tenon's room for objects";
+    std::string impasse = describeImpasse(program, sources, outcome);
+    return impasse.empty() ? "" : "no violation until " + impasse;
   }
   void unknown(const Twine &reason) {
     result.verdict = Verdict::Unknown;
@@ -135,7 +141,7 @@ private:
   /// A program that takes no input has one execution, which decides if it ends soon enough.
   bool runsWithoutInputs() {
     const PlainRun &run = earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options));
-    if (run.hasTaken || is_contained({Outcome::Kind::BoundReached, Outcome::Kind::StepsExhausted}, run.outcome.kind))
+    if (run.hasTaken || !limitOfRun().empty())
       return false;
     if (run.outcome.isError())
       replay({}, {});
@@ -320,6 +326,21 @@ private:
 };
 
 } // namespace
+
+std::string describeImpasse(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+  std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
+  std::string call = place.empty() ? "a call" : "the call at " + place;
+  switch (outcome.kind) {
+  case Outcome::Kind::StackOverflow:
+    return call + " is nested too deeply for a stack of 8 MiB";
+  case Outcome::Kind::TooDeep:
+    return call + " is nested more deeply than Tenon can follow";
+  case Outcome::Kind::BoundReached:
+    return call + " has arguments outside the subset of C, or exceeds the 65,535 characters of `tenon_output`";
+  default:
+    return "";
+  }
+}
 
 InputValues inputsOf(const Program &program, const UnwoundFormula &formula, const SmtSolver &solver) {
   InputValues values(program.inputs.size());

@@ -5,6 +5,8 @@
 #include "SequentialMemory.h"
 #include "tenon/C/Read/CLibraryFaults.h"
 
+#include "tenon/Support/Host/Stack.h"
+
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Format.h"
@@ -55,6 +57,7 @@ public:
     depths.assign(program.functions.size(), 0);
     depths[program.entry] = 1;
     stackBase = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
+    stackRoom = stackSize().value_or(UsualStack) / 2;
     textPointer = digitsPointer = 0;
     stopped = false;
     taken.assign(program.inputs.size(), 0);
@@ -428,16 +431,24 @@ private:
     return node.isPostfix ? before : now;
   }
 
+  /// This tells a runaway recursion from a deep one. Without optimization, a call with an argument takes at least 32
+  /// bytes, and a cell at least one. Large arrays in a few calls are not held against a program.
+  bool overflowsUsualStack() const {
+    constexpr size_t FewCalls = 10'000, LeastFrame = 32;
+    return openCalls > FewCalls && openCalls * LeastFrame + memory.localCells() > UsualStack;
+  }
+
   LLVM_ATTRIBUTE_NOINLINE Value call(ExprId id, const Expr &node) {
-    constexpr uintptr_t MostStack = 4 << 20;
     const Function &callee = program.functions[node.callee];
     llvm::SmallVector<Value, 8> values;
     for (ExprId argument : node.operands)
       values.push_back(value(argument));
     if (depths[node.callee] > options.bound)
       stop(Outcome::Kind::BoundReached, None, id);
-    if (stackBase - reinterpret_cast<uintptr_t>(__builtin_frame_address(0)) > MostStack)
-      stop(Outcome::Kind::StepsExhausted, None, id);
+    if (overflowsUsualStack())
+      stop(Outcome::Kind::StackOverflow, None, id);
+    if (stackBase - reinterpret_cast<uintptr_t>(__builtin_frame_address(0)) > stackRoom)
+      stop(Outcome::Kind::TooDeep, None, id);
     if (isStopped())
       return Value(0);
     if (observer)
@@ -453,13 +464,18 @@ private:
     }
     if (callee.result)
       slots[callee.resultVariable] = {Value(0), false};
+    ++openCalls;
     execute(callee.body);
+    --openCalls;
     // The library has no text to show, so its errors are those of the call.
     if (isStopped() && callee.isLibrary && outcome.isUndefined() && outcome.expr != None &&
         !program.exprs[outcome.expr].source.range.isValid())
       outcome.expr = id;
     if (isStopped() && callee.isLibrary && outcome.kind == Outcome::Kind::AssertionFailed && outcome.expr == None &&
         !program.stmts[outcome.statement].range.isValid())
+      outcome.expr = id;
+    if (isStopped() && callee.isLibrary && outcome.kind == Outcome::Kind::BoundReached && outcome.statement != None &&
+        program.stmts[outcome.statement].kind == StmtKind::Unsupported)
       outcome.expr = id;
     Slot result = callee.result ? slots[callee.resultVariable] : Slot();
     if (--depths[node.callee] > 0)
@@ -660,6 +676,8 @@ private:
   std::vector<std::vector<VarId>> localsOf;
   std::vector<unsigned> depths;     ///< How many calls of each function have not returned.
   llvm::SmallVector<Slot, 0> aside; ///< The locals of all but the last of them.
+  static constexpr size_t UsualStack = 8 << 20;
+  size_t openCalls = 0, stackRoom = 0;
   uintptr_t stackBase = 0;
   std::vector<int64_t> text;   ///< The standard input.
   std::vector<int64_t> digits; ///< What Primitive::Digits has given last.

@@ -44,6 +44,7 @@ public:
       object.isLiteral = variable.isLiteral;
     }
     locals.clear();
+    globalCells = stack.used;
   }
 
   int64_t create(VarId variable, TypeId type, int64_t count, int byte) {
@@ -69,6 +70,7 @@ public:
   /// A run that goes astray must not take all the memory of the machine.
   bool isExhausted() const { return objects.size() > (1U << 21) || stack.used + heap.used > 4 * MostCells; }
 
+  size_t localCells() const { return stack.used - globalCells; }
   size_t mark() const { return locals.size(); }
   /// Ends the life of the local objects that were made after the mark.
   void release(size_t mark) {
@@ -135,6 +137,7 @@ private:
   }
 
   const Program &program;
+  size_t globalCells = 0;
   std::vector<Object> objects;
   std::vector<size_t> locals;
   Area stack, heap;

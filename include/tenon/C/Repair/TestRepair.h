@@ -42,7 +42,7 @@ struct TestRepairResult {
   std::vector<Repair> repairs; ///< Each passes all tests. The likeliest comes first.
   size_t tests = 0, failing = 0;
   size_t varied = 0, differing = 0; ///< Likewise, of the inputs on which a repair has to agree with the reference.
-  size_t unfinished = 0; ///< So many of the failing tests and inputs were given up, because they take too long.
+  size_t unfinished = 0;            ///< So many of the failing tests and inputs were given up at a limit.
   std::vector<std::string> remarks; ///< What was compared and what differs, each as a line for users.
   Budget::Limit limit = Budget::Limit::None;
   MutationStatistics statistics;

@@ -51,6 +51,9 @@ Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, con
 /// Why a run that `describeRun` has described fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
+/// Says at which call a run without a bound could not go on, and why. It is empty if the run has ended otherwise.
+std::string describeImpasse(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
+
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
 

@@ -50,8 +50,10 @@ struct Outcome {
     Undefined,       ///< `expr` has some other undefined behavior.
     WrongOutput,
     AssumptionFailed,
-    BoundReached,   ///< `statement` is the loop, or else `expr` the recursive call.
-    StepsExhausted, ///< The run has used up its steps, or the room for calls or objects.
+    BoundReached,   ///< `statement` is the loop, or `expr` a call that is recursive or that the library cannot do.
+    StepsExhausted, ///< The run has used up its steps, or the room for objects.
+    StackOverflow,  ///< At the call `expr`, the compiled program would have used up a stack of 8 MiB.
+    TooDeep,        ///< The interpreter's own stack has no room for the call `expr`, which says nothing of the program.
   };
   Kind kind = Kind::Finished;
   StmtId statement = None;

@@ -2,6 +2,7 @@
 
 #include "tenon/Support/Host/Threads.h"
 
+#include "tenon/Support/Host/Stack.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include <condition_variable>
@@ -44,6 +45,19 @@ static bool createWithLargeStack(pthread_t &thread, int detachState, size_t room
   if (!isStarted)
     delete handed;
   return isStarted;
+}
+
+std::optional<size_t> stackSize() {
+  thread_local std::optional<size_t> known = []() -> std::optional<size_t> {
+    pthread_attr_t attributes;
+    if (pthread_getattr_np(pthread_self(), &attributes) != 0)
+      return std::nullopt;
+    size_t size = 0;
+    pthread_attr_getstacksize(&attributes, &size);
+    pthread_attr_destroy(&attributes);
+    return size;
+  }();
+  return known;
 }
 
 bool startWithLargeStack(const std::function<void()> &work) {

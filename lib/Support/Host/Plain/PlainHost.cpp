@@ -1,6 +1,7 @@
 //===- PlainHost.cpp - A host without processes, threads or signals -------===//
 
 #include "tenon/Support/Host/Files.h"
+#include "tenon/Support/Host/Stack.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
@@ -62,6 +63,7 @@ Shortage lastShortage() { return latestShortage; }
 
 unsigned processorCount() { return 1; }
 std::vector<Thread> startThreads(size_t, const std::function<void(unsigned)> &) { return {}; }
+std::optional<size_t> stackSize() { return std::nullopt; }
 bool startWithLargeStack(const std::function<void()> &) { return false; }
 Thread threadWithLargeStack(const std::function<void()> &) { return nullptr; }
 bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
