@@ -11,6 +11,7 @@ try {
     await page.until(`document.querySelector("${selector}")`, fragment);
   };
   await page.until(`document.querySelector(".structure")`, "the overview");
+  console.log(await texts("main td"));
   for (const run of [0, 1]) {
     await goTo(`#run/${run}`, "#position");
     console.log(`run ${run}: ${await texts(".outcome")}`);

@@ -18,7 +18,8 @@ function questionOf(result) {
     contract: `Does ${system} guarantee ${property}, as its contract says?`,
     stuck: `Is ${system} free of stuck threads?`,
     refinement: `Does ${system} do only what ${property} does?`,
-    simulation: `Does ${property} simulate ${system}?`,
+    // The goal `simulates` names the simulating process first, while the method of that name takes it as the property.
+    simulation: result.method === "simulation" ? `Does ${property} simulate ${system}?` : `Does ${system} simulate ${property}?`,
     interface: `Is there an environment in which ${system} ${property ? `satisfies ${property}` : "keeps out of ERROR"}?`,
     controller: `Is there a controller ${system} for ${property}?`,
     compatibility: `Are the assumptions of ${property} beyond the power of a controller?`,
@@ -159,9 +160,15 @@ class Page {
   /** Goals that hold have no run to show, so a sample lets the reader see that the model does what it should. */
   sampleOffer() {
     const { results, systems } = this.data, system = this.mainSystem();
-    if (!results.length || results.some(({ verdict }) => verdict !== "holds") || !canStep(system)) return null;
+    if (!results.length || results.some(({ verdict }) => verdict !== "holds") || !canStep(system) || !this.isChecked(system)) return null;
     return make("p", { class: "sample-offer" }, "All goals hold. Does the model do what you meant? ",
       make("a", { class: "button", href: `#sample/${systems.indexOf(system)}/1` }, `See a sample run of ${system.name}`));
+  }
+
+  /** Whether a goal is about this system, or about its only process. */
+  isChecked({ name, components }) {
+    const processes = components.filter(({ property }) => !property);
+    return this.data.results.some(({ system }) => system === name || (processes.length === 1 && system === processes[0].name.split("(")[0]));
   }
 
   sourceView() {
@@ -176,7 +183,7 @@ class Page {
     view.showLine(place);
   }
 
-  /** That of the first violated goal, or else the last. */
+  /** The system of the first violated goal, or else of the first goal, or else the last one. */
   mainSystem() {
     const { systems, results } = this.data;
     const bad = results.find((result) => result.verdict === "violated" && systems.some((system) => system.name === result.system));
