@@ -66,12 +66,17 @@ static json::Value usesOf(const Program &user, const Program &provider, const Pr
 
 json::Value laneOf(const ProgramSystem &system, size_t number) {
   const Program &program = programAt(system, number);
-  json::Array variables, partners, uses;
+  json::Array variables, lengths, partners, uses;
   for (const ProgramVariable &variable : system.variables)
-    if (variable.component == number && !variable.isScratch)
+    if (variable.component == number && !variable.isScratch) {
       variables.push_back(utf8(variable.name));
+      if (variable.queues)
+        lengths.push_back(utf8(variable.name));
+    }
   json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : utf8(program.name + ".")}};
   addTitles(system, number, lane);
+  if (!lengths.empty())
+    lane["lengths"] = std::move(lengths);
   if (program.isLibrary)
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {

@@ -47,7 +47,9 @@ interface ComponentData {
   property?: boolean;
   alphabet?: string[];
   lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string;
-    title?: string; titles?: Record<string, string>; elements?: Record<string, string[]> };
+    title?: string; titles?: Record<string, string>; elements?: Record<string, string[]>;
+    /** For each shared channel, this is the variable that counts its messages. */
+    lengths?: string[] };
 }
 
 interface SteppingData {

@@ -173,7 +173,7 @@ class Story {
     if (holders.length) return `held by ${fewOf(holders)}`;
     const own = lane.component.lane?.variables ?? [], variables = own.filter((variable) => this.showsVariable(variable));
     const textOf = (variable: string) => this.textOfValue(variable, values.get(variable) ?? "–");
-    if (lane.role === "shared") return variables.map(textOf).join(", ");
+    if (lane.role === "shared") return variables.flatMap((variable) => sharedStanding(lane, variable, textOf(variable)) ?? []).join(", ");
     if (this.onlyProvides(lane) && own.length) return variables.map((variable) => `${this.ownName(variable)} = ${textOf(variable)}`).join(", ");
     if (lane.role !== "buffer") return this.stateName(lane, name);
     const held = parcels.get(lane.index)?.length;
@@ -282,4 +282,12 @@ function elementsOf(array: string): string[] {
 function fewOf(names: string[], word = "and"): string {
   const most = 4, shown = names.length > most ? [...names.slice(0, most - 1), `${names.length - most + 1} more`] : names;
   return shown.length > 1 ? `${shown.slice(0, -1).join(", ")} ${word} ${shown.at(-1)}` : shown.join("");
+}
+
+/** What the head of a lane says of a shared variable. Of a channel, it only says how many messages there are. */
+function sharedStanding({ component }: Lane, variable: string, value: string): string | null {
+  const [channel] = variable.split("."), length = component.lane?.lengths?.find((name) => name.startsWith(`${channel}.`));
+  if (!length) return value;
+  if (variable !== length) return null;
+  return value === "0" ? "empty" : `holds ${value}`;
 }
