@@ -13,6 +13,7 @@
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -235,9 +236,34 @@ void Console::showBreach(Animation::Breach breach, StringRef before, StringRef a
   os << '\n';
 }
 
+/// Says where each component that is written as statements stands after a run. The source has no names for its states.
+static StringMap<std::string> statementsAfter(const Run &run, StringRef system, Lowering &lowering) {
+  StringMap<std::string> statements;
+  const SystemModel *source = lowering.theModel().findSystem(system);
+  if (!run.programs || !source)
+    return statements;
+  std::map<size_t, Location> arrivals;
+  for (const Run::Step &step : run.trace)
+    for (auto [number, location] : step.arrivals)
+      arrivals[number] = location;
+  for (auto [number, program, leaf] :
+       zip(llvm::seq<size_t>(0, source->leaves.size()), run.programs->components, source->leaves)) {
+    Location location = arrivals.contains(number) ? arrivals[number] : program.initial;
+    if (!leaf.component || leaf.component->isAutomaton || location == ErrorLocation || program.locations[location].end)
+      continue;
+    SourcePlace place{program.locations[location].range};
+    locate(place, lowering);
+    if (place.line != 0)
+      statements[program.name] = "at `" + quoteOf(place.range) + "`, " + place.text();
+  }
+  return statements;
+}
+
 void Console::showState() {
+  StringMap<std::string> statements = statementsAfter(animation->run(), system, lowering);
   for (const auto &[component, state] : animation->statesWithParts())
-    os << "  " << animation->shown(component) << ": " << state << '\n';
+    os << "  " << animation->shown(component) << ": "
+       << (statements.contains(component) ? statements[component] : state) << '\n';
   for (const std::string &value : describeValues(animation->values(), /*withInner=*/true))
     os << "  " << value << '\n';
 }
@@ -350,6 +376,8 @@ Error Console::next() {
   return takeStep(plan[done]);
 }
 
+static constexpr const char *OnlyInputs = "  stopped, because each possible action takes a value; 'N VALUE' does one\n";
+
 Error Console::runUnlisted(StringRef text) {
   constexpr size_t Most = 1000, MostShown = 20;
   Expected<size_t> count = parseCount(text, menu ? Most : MostShown);
@@ -360,8 +388,11 @@ Error Console::runUnlisted(StringRef text) {
     if (menu && !offered(moves).empty())
       break;
     auto possible = find_if(moves, [](const Animation::Move &move) { return !move.takesValue; });
-    if (possible == moves.end())
+    if (possible == moves.end()) {
+      if (!moves.empty())
+        os << OnlyInputs;
       break;
+    }
     if (Error problem = animation->take(static_cast<size_t>(possible - moves.begin())))
       return problem;
     showStep(animation->trace().size() - 1);
@@ -381,8 +412,11 @@ Error Console::runRandomly(StringRef arguments) {
     std::vector<Animation::Move> moves = animation->moves();
     std::vector<size_t> numbers = offered(moves);
     erase_if(numbers, [&](size_t number) { return moves[number].takesValue; });
-    if (numbers.empty())
+    if (numbers.empty()) {
+      if (!offered(moves).empty())
+        os << OnlyInputs;
       break;
+    }
     if (Error problem = animation->take(numbers[generator() % numbers.size()]))
       return problem;
     showStep(animation->trace().size() - 1);
