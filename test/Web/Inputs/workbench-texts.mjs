@@ -27,6 +27,9 @@ async function files() {
   }
   await user.openFiles(file("picture.png", Buffer.from([137, 80, 0, 0, 0, 13])), file("large.fsp", " ".repeat(3e6)));
   await notice("no models");
+  await user.openFiles(file("program.c", "int main(void) { return 0; }\n"));
+  console.log(`C: ${await user.see("#status", /C programs|has an error/)}`);
+  await tab.click("#remove");
 
   const data = { items: [], files: [file("part.fsp", "PART = (a -> PART).\n"), file("whole.fsp", 'include "part.fsp"\ncheck deadlockfree PART;\n')], dragOperationsMask: 1 };
   for (const type of ["dragEnter", "dragOver", "drop"]) await tab.send("Input.dispatchDragEvent", { type, x: 200, y: 300, data });

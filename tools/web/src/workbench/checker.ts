@@ -102,6 +102,10 @@ export class Checker implements VerdictActions {
       this.results.clear();
       return this.results.setStatus('Write a model, open a file, or choose one of the examples.');
     }
+    if (page === null && /\.[chi]$/i.test(this.session.uri)) {
+      this.results.clear();
+      return this.results.setStatus('The workbench does not check C programs. The installed program tenon can answer.');
+    }
     if (page === null) return this.results.setStatus('The text has an error, which is named below the editor.');
     this.known = results;
     this.view.dispatch({ effects: setVerdicts.of({ results, isComplete: true }) });
