@@ -2,7 +2,6 @@
 
 #include "Bench.h"
 #include "Methods.h"
-#include "SourceFolder.h"
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Front/Sema/Frontend.h"
@@ -176,12 +175,12 @@ void printNWay(const std::string &folder, bool hasFolder) {
 }
 
 void printAssumptions() {
-  std::string folder = tenon::test::sourceFolder() + "/../shared/corpus/acr";
+  std::string folder = corpusFolder() + "/acr";
   bool hasFolder = llvm::sys::fs::is_directory(folder);
   if (hasFolder)
     printFamilies(folder);
   else
-    std::printf("Families of models: skipped, there are none in ../shared/corpus/acr.\n\n");
+    std::printf("Families of models are skipped: set TENON_CORPUS\n\n");
   printNWay(folder, hasFolder);
   std::printf("\n");
 }

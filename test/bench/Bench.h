@@ -41,6 +41,9 @@ struct BenchTable {
   std::function<void()> print;
 };
 
+/// The folder that TENON_CORPUS names, or else the one in which the tests look by default.
+std::string corpusFolder();
+
 /// Says what went wrong; the program ends with 1 after all tables.
 void fail(const std::string &message);
 

@@ -1,6 +1,7 @@
 //===- BenchMain.cpp - The benchmark program ------------------------------===//
 
 #include "Bench.h"
+#include "SourceFolder.h"
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/STLExtras.h"
@@ -8,6 +9,7 @@
 
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -19,6 +21,11 @@ namespace tenon::bench {
 static std::vector<BenchTable> &tables() {
   static std::vector<BenchTable> all;
   return all;
+}
+
+std::string corpusFolder() {
+  const char *named = std::getenv("TENON_CORPUS");
+  return named ? named : test::sourceFolder() + "/../shared/corpus";
 }
 
 static bool hasFailed = false;

@@ -75,13 +75,12 @@ FORK = (get -> put -> FORK).
           family.source.substr(family.source.find('\n', 1)).insert(0, "const N = " + std::to_string(family.small)),
           goals[family.name]);
 
-  const char *corpus = std::getenv("TENON_CORPUS");
   for (auto [file, question, goal] : std::initializer_list<std::array<StringRef, 3>>{
            {"chapter11_lts__AbstractPrimes", "progress", "APRIMES satisfies END"},
            {"chapter11_lts__BoxMover", "progress", "ANNOUNCER_LISTENER satisfies ANNOUNCE"},
            {"chapter14_lts__DatabaseRing", "formula", "DATABASE_RING satisfies LIVE"},
            {"chapter14_lts__SingleLaneBridge_fluent", "formula", "SingleLaneBridge satisfies ONEWAY"}})
-    if (auto text = MemoryBuffer::getFile(Twine(corpus ? corpus : "../shared/corpus") + "/ltsa/" + file + ".lts"))
+    if (auto text = MemoryBuffer::getFile(corpusFolder() + "/ltsa/" + file + ".lts"))
       printGoal(file.rsplit("__").second, question, ((*text)->getBuffer() + "\ncheck " + goal + ";").str());
     else
       outs() << file << " is skipped: set TENON_CORPUS\n";

@@ -107,11 +107,10 @@ static void printRow(const std::string &name, SyntacticMethod method, const Meas
 }
 
 static void printRepairs() {
-  const char *corpus = std::getenv("TENON_CORPUS");
   std::vector<std::string> files;
   std::error_code error;
-  for (sys::fs::directory_iterator entry(std::string(corpus ? corpus : "../shared/corpus") + "/agr", error), end;
-       !error && entry != end; entry.increment(error))
+  for (sys::fs::directory_iterator entry(corpusFolder() + "/agr", error), end; !error && entry != end;
+       entry.increment(error))
     if (StringRef(entry->path()).ends_with(".fsp"))
       files.push_back(entry->path());
   if (files.empty()) {
