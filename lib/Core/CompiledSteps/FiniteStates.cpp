@@ -140,7 +140,7 @@ uint32_t FiniteStates::listOffers(std::vector<Offer> &list) {
   for (uint32_t component : table->leaders)
     for (uint32_t rule : table->stations[table->stationOf(component, present.data())].rules)
       for (auto [variant, step] : enumerate(runner->stepsOf(rule, present.data()))) {
-        if (step.inputCount != 0 && runner->holds(step, step.guard, nullptr, present.data()))
+        if (step.inputCount != 0 && runner->guardHolds(step, position, present.data()))
           list.push_back({&table->rules[rule].transition->action, uint64_t(rule) << 32 | variant, position,
                           step.source.inputs, step.source.movers, step.filter.term != nullptr, step.fails, &step});
         ++position;

@@ -81,6 +81,26 @@ bool StepRunner::holds(const PackedStep &step, PackedCode::Root condition, const
   return machine.holds(condition);
 }
 
+bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state) {
+  if (!step.guard.term)
+    return true;
+  if (slot >= guards.size())
+    guards.resize(slot + size_t(1));
+  KnownGuard &last = guards[slot];
+  bool isKnown = last.step == &step;
+  for (size_t i = 0; isKnown && i < words; ++i)
+    isKnown = (state[i] & last.read[i].mask) == last.read[i].bits;
+  if (isKnown)
+    return last.holds;
+  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  last.step = &step;
+  last.holds = holds(step, step.guard, nullptr, state);
+  last.read.resize(words);
+  for (size_t i = 0; i < words; ++i)
+    last.read[i] = {machine.touched[i], state[i] & machine.touched[i]};
+  return last.holds;
+}
+
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
   constexpr uint64_t MaxInputs = 3'000'000;
   machine.load(step.code, state, nullptr);

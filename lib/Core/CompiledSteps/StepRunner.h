@@ -42,6 +42,9 @@ public:
   Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
   /// Whether a condition of a step holds.
   bool holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs, const uint64_t *state);
+  /// Whether the guard of a step holds. It is evaluated only if the last call with this `slot`, a small number, had
+  /// another step, or a state that differs in a bit which the guard has read.
+  bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
   /// There are none unless the partners of the rule are ready.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
   /// The numbers that the environment sends with this choice. They are good until the next call.
@@ -52,6 +55,15 @@ private:
   struct Found {
     std::vector<uint64_t> data;
     std::vector<const PackedStep *> steps;
+  };
+
+  struct KnownGuard {
+    struct Word {
+      uint64_t mask, bits;
+    };
+    const PackedStep *step = nullptr;
+    llvm::SmallVector<Word, 2> read;
+    bool holds = false;
   };
 
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state, Found &into);
@@ -69,6 +81,7 @@ private:
   std::vector<const std::vector<PackedStep> *> known;
   llvm::DenseMap<uint64_t, uint32_t> children;
   llvm::StringMap<Action> names; ///< It spares the lock of the table.
+  std::vector<KnownGuard> guards;
   bool isEager = false;
   std::vector<int64_t> sent;
   Found found, next;
