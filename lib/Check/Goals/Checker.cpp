@@ -379,7 +379,10 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     lowering.warnOfDeferred();
   }
   if (all.empty() && !lowering.theDiagnostics().hasErrors())
-    lowering.theDiagnostics().error(SMRange(), "there is nothing to check: the model has no process");
+    lowering.theDiagnostics().error(SMRange(),
+                                    any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict))
+                                        ? "the model has only controllers; add a composition of one with its plant"
+                                        : "there is nothing to check: the model has no process");
   return all;
 }
 

@@ -8,6 +8,7 @@
 #include "RepairLog.h"
 
 #include "tenon/Core/Solver/Smt.h"
+#include "tenon/Lower/ControlTask.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
@@ -91,6 +92,9 @@ public:
       if (std::string names = join(editableInIncludes(), ", "); !names.empty())
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
     }
+    if (asWritten.verdict == Verdict::Unknown && lacksController())
+      advice.emplace_back("a plant is not changed to make a controller exist; `tenon synthesize` shows how the "
+                          "environment wins, and `??` marks what may change");
     return report(std::move(attempt));
   }
 
@@ -98,6 +102,11 @@ private:
   bool holds(const RepairAttempt &attempt) const {
     return attempt.outcome == Outcome::Verified || attempt.outcome == Outcome::Repaired ||
            (settings.allowTrivial && !attempt.repairs.empty());
+  }
+
+  bool lacksController() {
+    return any_of(original.lowering().controlTasks(),
+                  [](const std::shared_ptr<ControlTask> &task) { return task->solution && task->solution->play; });
   }
 
   /// Runs what nobody has asked for. Its work is limited, and so is its time, since a solver does not count its work.
