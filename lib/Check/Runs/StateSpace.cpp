@@ -92,6 +92,22 @@ private:
   StateNumbers numbers;
 };
 
+/// Returns the conditions that are left of some guards when their logical operators are taken apart.
+std::vector<Term> atomsOfGuards(ArrayRef<ProgramTransition> transitions) {
+  SetVector<Term> conditions;
+  for (const ProgramTransition &transition : transitions)
+    conditions.insert(transition.action.guard);
+  std::vector<Term> atoms;
+  for (size_t i = 0; i < conditions.size(); ++i) {
+    ArrayRef<Term> operands = conditions[i]->operands();
+    if (!operands.empty() && all_of(operands, [](Term operand) { return operand->sort().kind == SortKind::Bool; }))
+      conditions.insert(operands.begin(), operands.end());
+    else
+      atoms.push_back(conditions[i]);
+  }
+  return atoms;
+}
+
 /// State 0 chooses the initial values.
 class DataSpace final : public StateSpace {
 public:
@@ -166,6 +182,22 @@ public:
       if (varies(id) && !variable.isScratch)
         names.push_back(variable.name);
     return names;
+  }
+
+  std::vector<bool> partsOfInvariant(StateId state) override {
+    if (!packed || state == 0 || !system.monitor || system.monitor->role != Monitor::Role::Invariant)
+      return {};
+    std::vector<int64_t> row = packed->row(state - 1);
+    auto holds = [&](Term condition) { return packed->evaluator().holds(condition, row); };
+    ArrayRef<ProgramTransition> violations = system.monitor->program.transitions;
+    if (any_of(violations, [&](const ProgramTransition &t) { return holds(t.action.guard); }))
+      return {};
+    if (atoms.empty())
+      atoms = atomsOfGuards(violations);
+    work += atoms.size();
+    std::vector<bool> truths(atoms.size());
+    transform(atoms, truths.begin(), holds);
+    return truths;
   }
 
 private:
@@ -357,6 +389,7 @@ private:
   std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
+  std::vector<Term> atoms;        ///< Those of the invariant.
   std::vector<BitVector> visited; ///< It has the locations of each component.
 };
 
@@ -407,14 +440,19 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
   struct Visit {
     StateId state, parent;
     LabelId label;
+    uint64_t movers;
   };
-  std::vector<Visit> visits{{0, 0, LabelTable::Tau}};
+  std::vector<Visit> visits{{0, 0, LabelTable::Tau, 0}};
   std::vector<bool> isSeen{true};
   auto runTo = [&](size_t last) {
     BadRun run{isDeadlock, {}};
-    for (; last != 0; last = visits[last].parent)
+    for (; last != 0; last = visits[last].parent) {
       if (visits[last].label != LabelTable::Tau)
         run.steps.push_back(visits[last].label);
+      if (visits[last].movers != 0)
+        run.turns.push_back(visits[last].movers);
+    }
+    std::ranges::reverse(run.turns);
     std::ranges::reverse(run.steps);
     return run;
   };
@@ -425,7 +463,7 @@ static std::optional<BadRun> nearestBadRun(StateSpace &space, bool isDeadlock, u
     for (const StateSpace::Edge &edge : space.edges(visits[next].state)) {
       if (edge.target == ErrorState ? isDeadlock : edge.target < isSeen.size() && isSeen[edge.target])
         continue;
-      visits.push_back({edge.target, next, space.isSampled() ? edge.label : edge.action});
+      visits.push_back({edge.target, next, space.isSampled() ? edge.label : edge.action, edge.movers});
       if (edge.target == ErrorState)
         return runTo(visits.size() - 1);
       isSeen.resize(std::max<size_t>(isSeen.size(), edge.target + size_t(1)));
@@ -467,26 +505,34 @@ void closeSilently(StateSpace &space, std::vector<StateId> &states) {
   llvm::sort(states);
 }
 
-bool goesAsBadly(StateSpace &space, const BadRun &run) {
+static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns, uint64_t maxWork) {
   // The search goes deep and puts silent steps off, since most orders of these end alike.
-  constexpr uint64_t MaxWork = 200'000;
-  uint64_t limit = space.work + MaxWork;
-  using Position = std::pair<uint64_t, size_t>; // It has a state, and the number of steps that are done.
+  uint64_t limit = space.work + maxWork;
+  using Position = std::tuple<uint64_t, size_t, size_t>; // It has a state, and the steps and turns that are done.
   DenseSet<Position> seen;
-  for (std::vector<Position> pending{{0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
-    auto [state, done] = pending.back();
+  for (std::vector<Position> pending{{0, 0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
+    auto [state, done, turns] = pending.back();
     pending.pop_back();
-    if (!seen.insert({state, done}).second)
+    if (!seen.insert({state, done, turns}).second)
       continue;
     if (state == ErrorState ? !run.isDeadlock : run.isDeadlock && space.isDeadlock(state))
       return true;
     for (bool isSilent : {true, false})
-      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state)) {
+        bool isTurn = keepsTurns && edge.movers != 0;
+        if (isTurn && (turns == run.turns.size() || !(edge.movers & run.turns[turns])))
+          continue;
         if (isSilent ? edge.label == LabelTable::Tau
                      : done < run.steps.size() && (edge.label == run.steps[done] || edge.action == run.steps[done]))
-          pending.emplace_back(edge.target, done + !isSilent);
+          pending.emplace_back(edge.target, done + !isSilent, turns + isTurn);
+      }
   }
   return false;
+}
+
+bool goesAsBadly(StateSpace &space, const BadRun &run, uint64_t maxWork) {
+  return (!run.turns.empty() && followsBadRun(space, run, /*keepsTurns=*/true, maxWork)) ||
+         followsBadRun(space, run, /*keepsTurns=*/false, maxWork);
 }
 
 } // namespace tenon

@@ -34,6 +34,9 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
     fitting.push_back(sort.kind == SortKind::Bool ? Rational(DynamicAPInt(number.numerator > 0))
                       : input.low                 ? std::clamp(number, *input.low, *input.high)
                                                   : terms.number(sort, number)->constant());
+  // The numbers of the model may all lie on one side of a range, which would then have a single value.
+  if (input.low && sort.kind != SortKind::Bool)
+    fitting.insert(fitting.end(), {*input.low, *input.high});
   sortFromZero(fitting);
   std::vector<DataValue> values;
   values.reserve(fitting.size());

@@ -6,37 +6,51 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<const ast::TypeName *> rangesDeclaredIn(const ast::Definition &definition) {
-  std::vector<const ast::TypeName *> types;
+namespace {
+
+struct DeclaredRange {
+  const ast::TypeName *type;
+  ArrayRef<ast::Declarator> items; ///< A channel has none.
+
+  bool sharesNameWith(const DeclaredRange &other) const {
+    auto nameOfItem = [](const ast::Declarator &item) { return item.name.name; };
+    return std::ranges::find_first_of(items, other.items, {}, nameOfItem, nameOfItem) != items.end();
+  }
+};
+
+} // namespace
+
+static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &definition) {
+  std::vector<DeclaredRange> ranges;
+  auto add = [&](const ast::Declaration &declaration) { ranges.push_back({&declaration.type, declaration.items}); };
   if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition))
-    types.push_back(&channel->type);
+    ranges.push_back({&channel->type, {}});
   if (const auto *shared = dyn_cast<ast::SharedDefinition>(&definition))
-    types.push_back(&shared->declaration.type);
+    add(shared->declaration);
   if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
-    for (const ast::Declaration &member : record->members)
-      types.push_back(&member.type);
+    for_each(record->members, add);
   for (Contents all(&definition); const ast::Statement *statement : all.statements)
     if (const auto *declare = dyn_cast<ast::DeclareStatement>(statement))
-      types.push_back(&declare->declaration.type);
-  erase_if(types, [](const ast::TypeName *type) { return type->kind != ast::TypeName::Kind::Range; });
-  return types;
+      add(declare->declaration);
+  erase_if(ranges, [](const DeclaredRange &range) { return range.type->kind != ast::TypeName::Kind::Range; });
+  return ranges;
 }
 
 /// A narrow range may be there to detect a fault. So it grows only if it is the one exception from a range that several
-/// other declarations have.
+/// other declarations have, or one of the same name.
 static void widenRanges(DefinitionEditor &editor) {
-  std::multiset<StringRef> declared;
+  std::map<StringRef, std::vector<DeclaredRange>> declared;
   for (const ast::Definition *definition : editor.system.words.system)
-    for (const ast::TypeName *type : rangesDeclaredIn(*definition))
-      declared.insert(editor.system.keys.of(spellingOf(type->range)));
-  for (const ast::TypeName *type : rangesDeclaredIn(editor.own.definition))
-    for (auto [bound, outwards] : {std::pair(type->low, -1), std::pair(type->high, 1)}) {
-      const auto *number = dyn_cast<ast::IntegerExpr>(bound);
-      StringRef whole = spellingOf(type->range), old = spellingOf(bound->range);
-      if (!number || declared.count(editor.system.keys.of(whole)) != 1)
+    for (const DeclaredRange &range : rangesDeclaredIn(*definition))
+      declared[editor.system.keys.of(spellingOf(range.type->range))].push_back(range);
+  for (const DeclaredRange &own : rangesDeclaredIn(editor.own.definition))
+    for (auto [bound, outwards] : {std::pair(own.type->low, -1), std::pair(own.type->high, 1)}) {
+      StringRef whole = spellingOf(own.type->range), old = spellingOf(bound->range);
+      if (declared[editor.system.keys.of(whole)].size() != 1)
         continue;
-      std::string wider = std::to_string(int64_t(number->value) + outwards);
-      if (declared.count(editor.system.keys.of(withPartReplaced(whole, old, wider))) > 1)
+      std::string wider = shiftedByOne(*bound, outwards);
+      ArrayRef<DeclaredRange> others = declared[editor.system.keys.of(withPartReplaced(whole, old, wider))];
+      if (others.size() > 1 || (!others.empty() && own.sharesNameWith(others.front())))
         ++editor.replace(EditKind::Number, old, wider, whole).familiarity;
     }
 }

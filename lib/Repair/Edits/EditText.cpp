@@ -2,6 +2,8 @@
 
 #include "EditText.h"
 
+#include "Contents.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -51,10 +53,24 @@ std::string groupedIfHas(StringRef condition, StringRef sign) {
 
 std::string shiftedByOne(const ast::Expr &expression, int by) {
   StringRef text = spellingOf(expression.range);
+  using enum ast::BinaryOperator;
+  if (const auto *sum = dyn_cast<ast::BinaryExpr>(&expression); sum && (sum->op == Add || sum->op == Subtract) &&
+                                                                isa<ast::IntegerExpr>(sum->rhs) &&
+                                                                !isNumberLiteral(*sum->rhs, 0)) {
+    std::string rest = shiftedByOne(*sum->rhs, sum->op == Add ? by : -by);
+    return rest == "0" ? spellingOf(sum->lhs->range).str() : withPartReplaced(text, spellingOf(sum->rhs->range), rest);
+  }
   int64_t number = 0;
   if (!isa<ast::IntegerExpr>(expression) || text.getAsInteger(0, number) || number == INT64_MAX)
     return cat(text, by < 0 ? "-1" : "+1");
   return std::to_string(number + by);
+}
+
+std::string nextInRing(StringRef name, const ast::Expr &last) {
+  if (isNumberLiteral(last, 1))
+    return cat("1-", name);
+  std::string size = shiftedByOne(last, 1);
+  return cat("(", name, "+1)%", codeTokensOf(size).size() == 1 ? size : cat("(", size, ")"));
 }
 
 std::string quote(StringRef text) {

@@ -44,6 +44,8 @@ llvm::StringRef withoutSemicolon(llvm::StringRef statement);
 std::string groupedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
+/// Returns `(i+1)%N` for an `i` that goes from 0 to `N-1`, and `1-i` if it goes to 1.
+std::string nextInRing(llvm::StringRef name, const ast::Expr &last);
 
 /// Returns a text in backquotes, on one line and shortened.
 std::string quote(llvm::StringRef text);

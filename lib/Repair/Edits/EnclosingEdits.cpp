@@ -75,6 +75,9 @@ private:
     if (row.alternative || step.scope.isAtomic || end > at + MaxSteps || !system[step].usesShared() ||
         !system[last].usesShared())
       return;
+    bool isOneStep = step.isSimple && (step.isGuarded || system[step].kind == StepForm::Kind::Atomic);
+    if (end == at + 1 && isOneStep)
+      return;
     // People take `n++` for one step. A `when` would make it one too, but would not say so.
     bool isOneStore = end == at + 1 && system[step].stores;
     StringRef inner = between(step.text.begin(), last.text.end());

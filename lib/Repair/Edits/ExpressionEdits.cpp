@@ -54,7 +54,7 @@ private:
     if (made.kind != EditKind::Operator && made.kind != EditKind::Number)
       return;
     std::string changed = withPartReplaced(root, old, text);
-    if (made.kind == EditKind::Number && !where->isCondition && !made.changesValues)
+    if (!where->isCondition && !made.changesValues)
       compareWithOthers(made, root, changed);
     noteTypo(root, changed, shown);
   }
@@ -63,6 +63,9 @@ private:
   void compareWithOthers(ModelEdit &made, StringRef before, StringRef after) const {
     auto alike = computations.find(system.keys.of(after));
     if (alike == computations.end() || computations.count(system.keys.of(before)) != 1)
+      return;
+    // A counter has `n+1` and `n-1` once each, and neither speaks against the other.
+    if (made.kind == EditKind::Operator && computations.count(alike->first) == 1)
       return;
     ++made.familiarity;
     made.claim = RepairKind::Slip;
@@ -156,17 +159,8 @@ private:
 
   /// For a variable that goes from 0 to `last`, the other side or the next place in a ring may have been meant.
   void takeNextInCircle(const ast::Expr &variable, const ast::Expr &last) {
-    StringRef name = spellingOf(variable.range);
-    const auto *difference = dyn_cast<ast::BinaryExpr>(&last);
-    if (isNumberLiteral(last, 1))
-      put(EditKind::Operand, variable, cat("1-", name));
-    else if (isa<ast::IntegerExpr>(last))
-      put(EditKind::Invent, variable, cat("(", name, "+1)%", shiftedByOne(last, 1)));
-    else if (difference && difference->op == Op::Subtract && isNumberLiteral(*difference->rhs, 1) &&
-             !isa<ast::BinaryExpr>(difference->lhs))
-      put(EditKind::Invent, variable, cat("(", name, "+1)%", spellingOf(difference->lhs->range)));
-    else
-      put(EditKind::Invent, variable, cat("(", name, "+1)%(", shiftedByOne(last, 1), ")"));
+    put(isNumberLiteral(last, 1) ? EditKind::Operand : EditKind::Invent, variable,
+        nextInRing(spellingOf(variable.range), last));
     --edits.back().familiarity;
   }
 

@@ -80,7 +80,7 @@ private:
   /// would notice that it waits for ever.
   EditKind kindOfGuard(const Outline::Row &row, size_t at) const {
     const Outline::Step &step = row.steps[at];
-    bool chooses = row.alternative || (row.isBranch && at == 0) || operationBegunBy(step);
+    bool chooses = row.alternative || ((row.isBranch || row.isChosen) && at == 0) || operationBegunBy(step);
     bool isOdd = givenEvents.contains(system[step].key) || step.isIdle || (system[step].stores && !chooses);
     return isOdd ? EditKind::Turns : EditKind::Guard;
   }
@@ -133,6 +133,9 @@ private:
       made.probe = probe;
       made.condition = condition.text;
       made.isAbduced = condition.isAbduced;
+      // The guard of a `choose` is there to select among the values.
+      made.familiarity = int(row.isChosen && at == 0 && !step.scope.variables.empty() &&
+                             is_contained(condition.operands, step.scope.variables.back().name));
       // Beside conditions that are known to prevent the error, a guess is second best.
       if (kind == EditKind::Guard && !vocabulary.abduced.empty() && !condition.isAbduced)
         made.kind = EditKind::OtherGuard;

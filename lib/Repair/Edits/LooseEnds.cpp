@@ -25,6 +25,25 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
   return names;
 }
 
+/// The variables without an initial value that the definition names at most in assumptions.
+static std::set<StringRef> unusedInputsOf(const Outline &own) {
+  Contents all(&own.definition), assumed;
+  std::set<StringRef> inputs;
+  for (const ast::Statement *statement : all.statements) {
+    if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement))
+      assumed.add(claim->condition);
+    if (const auto *declare = dyn_cast<ast::DeclareStatement>(statement))
+      for (const ast::Declarator &item : declare->declaration.items)
+        if (!item.initial)
+          inputs.insert(item.name.name);
+  }
+  std::erase_if(inputs, [&](StringRef input) {
+    return std::ranges::count(all.names, input, &Contents::Name::name) >
+           std::ranges::count(assumed.names, input, &Contents::Name::name);
+  });
+  return inputs;
+}
+
 /// The variables that only ever get one truth value, each with the other.
 static std::map<StringRef, StringRef> oneWayFlagsOf(const SystemCode &system) {
   std::map<StringRef, std::set<StringRef>> stored;
@@ -47,7 +66,8 @@ static std::map<StringRef, StringRef> oneWayFlagsOf(const SystemCode &system) {
 }
 
 LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
-    : initialized(initializedVariablesOf(system, own)), unchanged(initialized), oneWayFlags(oneWayFlagsOf(system)) {
+    : initialized(initializedVariablesOf(system, own)), unchanged(initialized), unusedInputs(unusedInputsOf(own)),
+      oneWayFlags(oneWayFlagsOf(system)) {
   using Kind = ast::SimpleStatement::Kind;
   std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
@@ -60,14 +80,14 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
           continue;
         (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);
         if (&outline == &own && form.handlesValues())
-          for (StringRef variable : form.effects.writes) {
-            const char *&first = firstStores.try_emplace(variable, step.text.begin()).first->second;
-            first = std::min(first, step.text.begin());
-          }
-        // A process that names a channel can stand at either end, and no definition talks to itself.
-        if (form.simple->kind != Kind::Read || &outline == &own)
+          for (StringRef variable : form.effects.writes)
+            afterStores[variable].push_back(
+                between(step.text.end(), row.alternative ? own.definition.range.End.getPointer() : row.text().end()));
+        // A process that names a channel can stand at either end. A definition talks to itself only through a family.
+        bool isOwn = &outline == &own && form.simple->target->parts.back().kind != ast::LabelPart::Kind::Index;
+        if (form.simple->kind != Kind::Read || isOwn)
           sent.insert(form.word);
-        if (form.simple->kind != Kind::Write || &outline == &own)
+        if (form.simple->kind != Kind::Write || isOwn)
           received.insert(form.word);
       }
   unreceived = set_difference(sent, received);
@@ -89,8 +109,11 @@ bool LooseEnds::isSuppliedBy(const StepForm &step) const {
 }
 
 bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {
-  auto first = firstStores.find(variable);
-  return first != firstStores.end() && (initialized.contains(variable) || first->second < place);
+  auto stores = afterStores.find(variable);
+  if (stores == afterStores.end())
+    return unusedInputs.contains(variable);
+  return initialized.contains(variable) ||
+         any_of(stores->second, [&](StringRef rest) { return rest.begin() <= place && place <= rest.end(); });
 }
 
 } // namespace tenon

@@ -20,13 +20,15 @@ public:
   bool isSuppliedBy(const StepForm &step) const;
   /// Whether a variable is declared without a value.
   bool awaitsValue(llvm::StringRef variable) const { return !initialized.contains(variable); }
-  /// Whether the definition stores to a variable, and that has some value by this place in the text.
+  /// Whether a variable is worth sending at a place in the text: the definition stores to it and it has a value by
+  /// then, or it is an input that nothing uses.
   bool hasResultAt(llvm::StringRef variable, const char *place) const;
 
 private:
-  std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged;
+  std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged, unusedInputs;
   std::map<llvm::StringRef, llvm::StringRef> oneWayFlags;
-  std::map<llvm::StringRef, const char *> firstStores;
+  /// For each store to a variable, this is the code that follows it in its block.
+  std::map<llvm::StringRef, std::vector<llvm::StringRef>> afterStores;
 };
 
 } // namespace tenon

@@ -353,6 +353,7 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
       add(index, inner);
     }
     addBody(choice->body, inner);
+    rows.back().isChosen = true;
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
     addBody(unfair->body, scope);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

@@ -42,6 +42,7 @@ struct Outline {
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
     bool isBranch = false;                   ///< It is a branch of a `select`.
+    bool isChosen = false;                   ///< It is the body of a `choose`.
     const ast::ChoiceBody *choice = nullptr; ///< The alternative belongs to it.
 
     llvm::StringRef text() const;

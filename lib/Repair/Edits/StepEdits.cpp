@@ -4,6 +4,8 @@
 #include "LooseEnds.h"
 #include "SparedTests.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -86,6 +88,33 @@ private:
            });
   }
 
+  /// Whether an action with indices belongs to another place of a row, because there it would have the neighbor that it
+  /// has elsewhere. The indices may differ, so this is no evidence that the action is missing.
+  bool belongsElsewhere(const Row &row, size_t at, const StepForm &action) const {
+    auto fits = [&](size_t gap) {
+      return system.followsByWords(row, action, system[row.steps[gap]]) ||
+             (gap > 0 && system.followsByWords(row, system[row.steps[gap - 1]], action));
+    };
+    return action.rest != action.word && !fits(at) && any_of(llvm::seq(row.steps.size()), fits);
+  }
+
+  /// A block that begins with an action, a message or an assumption is set off by that, and stores or sends afterwards.
+  bool precedesTrigger(const Row &row, const StepForm &step) const {
+    const Outline::Step &first = row.steps.front();
+    return !row.alternative && step.handlesValues() && !step.receives() &&
+           (is_contained({StepForm::Kind::Action, StepForm::Kind::Message}, system[first].kind) ||
+            (isa_and_nonnull<ast::ClaimStatement>(first.core) && !isAssertion(first.core)));
+  }
+
+  /// Whether another choice of the definition waits for this action.
+  bool beginsOtherChoice(const Row &row, const StepForm &action) const {
+    return any_of(own.rows, [&](const Row &other) {
+      return other.choice && other.choice != row.choice && other.choice->alternatives.size() > 1 &&
+             any_of(system[other.steps.front()].contents.actionWords,
+                    [&](const ast::LabelPart *word) { return word->name == action.word; });
+    });
+  }
+
   void insert(const Row &row, size_t at, const StepForm &other) {
     const Outline::Step &step = row.steps[at];
     bool isKnown =
@@ -101,14 +130,15 @@ private:
         none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter)))
       made.probe = probe;
     weigh(made, row, at, 0, {&other});
-    made.extent = system.countMisordered(row, at, other);
+    made.extent = system.countMisordered(row, at, other) +
+                  size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
     // What the model counts on does not bend its values.
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       made.kind = isTied ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
       if (other.communicates && looseEnds.hasResultAt(other.value, step.text.begin()))
         made.ownWeight = weightOf(EditKind::Partner);
-      made.familiarity += int(other.receives() && looseEnds.awaitsValue(other.target));
+      made.familiarity += int(other.receives() ? looseEnds.awaitsValue(other.target) : other.unpacks);
       ++made.familiarity;
     }
   }
@@ -163,6 +193,15 @@ private:
     weigh(made, row, at, 2, {&system[next], &system[step]});
     if (row.alternative)
       made.familiarity += int(system.repeatsPrefixes(row, system[next], system[step]));
+    // What a process waits for in its other choices is an input, and comes before the reaction to it.
+    int inputs = row.alternative && at == 0
+                     ? int(beginsOtherChoice(row, system[next])) - int(beginsOtherChoice(row, system[step]))
+                     : 0;
+    made.familiarity += inputs;
+    if (inputs < 0) {
+      made.familiarity = std::min(made.familiarity, 0);
+      made.claim = RepairKind::Guess;
+    }
   }
 
   ModelEdit &moveTo(const Row &target, size_t to, const Row &row, size_t at) {

@@ -45,6 +45,8 @@ void SystemCode::add(const Outline::Row &row, const Outline &owner) {
     Sequence sequence{&owner, &row, step.text.begin()};
     neighbors[{first.key, second.key}].push_back(sequence);
     neighbors[{first.keyOfRest, second.keyOfRest}].push_back(sequence);
+    if (first.kind == StepForm::Kind::Action && second.kind == first.kind && first.word != second.word)
+      neighborWords[{first.word, second.word}].push_back(&row);
   }
 }
 
@@ -181,6 +183,11 @@ size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const Ste
     count += (i < at ? later : earlier).contains(key) && !(i < at ? earlier : later).contains(key);
   }
   return count;
+}
+
+bool SystemCode::followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
+  auto rows = neighborWords.find({first.word, second.word});
+  return rows != neighborWords.end() && any_of(rows->second, [&](const Outline::Row *other) { return other != &row; });
 }
 
 bool SystemCode::repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const {

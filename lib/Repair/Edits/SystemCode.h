@@ -27,6 +27,7 @@ struct StepForm {
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
   std::string value = {};      ///< A new store or a new send has this value.
+  bool unpacks = false;        ///< A new store keeps a field of a record, as one does with a message.
 
   std::string text() const { return prefix + rest; }
   bool receives() const { return kind == Kind::Message && !target.empty(); }
@@ -73,6 +74,8 @@ public:
   Likeness likenessOf(const Outline::Row &row, size_t at, size_t count, llvm::ArrayRef<const StepForm *> steps) const;
   /// Counts the steps of a row that other rows have only on the other side of a step which is put in at `at`.
   size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
+  /// Whether another row has these two actions as neighbors, perhaps with other indices.
+  bool followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
   /// Whether a row has two more neighbors with the prefixes of these two, as `a.put -> b.put` is to `a.get -> b.get`.
   bool repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
 
@@ -96,6 +99,7 @@ private:
 
   std::map<const Outline::Step *, WrittenStep> written;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.
 };
 

@@ -71,6 +71,8 @@ private:
   std::vector<std::string> indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const;
   bool mayJoinIn(const StepForm &action) const;
   std::vector<llvm::StringRef> operandsOf(const ResolvedType &type, const Scope &scope) const;
+  std::vector<std::string> fieldsOf(const ResolvedType &type, const Scope &scope) const;
+  std::vector<std::string> membersOf(const ast::LabelElement &channel, const Scope &scope) const;
   StepForm storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
   void addStores(List<StepForm> &all, const Scope &scope) const;
   void addPlainCalls(List<StepForm> &all, bool onlyWaiting) const;

@@ -136,6 +136,20 @@ std::vector<StringRef> Vocabulary::operandsOf(const ResolvedType &type, const Sc
   return operands;
 }
 
+/// Returns the fields of the records in scope that could stand for a value of this type, such as `message.round`.
+std::vector<std::string> Vocabulary::fieldsOf(const ResolvedType &type, const Scope &scope) const {
+  std::vector<std::string> fields;
+  for (const Outline::Variable &variable : scope.variables) {
+    if (!variable.resolved.record)
+      continue;
+    for (const ast::Declaration &member : variable.resolved.record->members)
+      for (const ast::Declarator &item : member.items)
+        if (item.sizes.empty() && type.goesWith(ResolvedType::of(member.type, system.words.system)))
+          fields.push_back(cat(variable.name, ".", item.name.name));
+  }
+  return fields;
+}
+
 StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
   StringRef sign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
   return {.kind = StepForm::Kind::Store,
@@ -182,6 +196,11 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
     for (StringRef value : stored)
       if (value != variable.name)
         add(all, storeOf(variable.name, value, scope));
+    for (const std::string &field : fieldsOf(variable.resolved, scope)) {
+      StepForm store = storeOf(variable.name, field, scope);
+      store.unpacks = true;
+      add(all, store);
+    }
   }
   std::vector<StringRef> places, values = operandsOf({ResolvedType::Kind::Truth}, scope);
   values.insert(values.end(), {"0", "1"});
@@ -213,17 +232,37 @@ static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
   return variable && !variable->isParameter();
 }
 
+/// Returns `c` for a single channel. For a family `c[R]` it returns the members that the parameters and variables
+/// select, and for a parameter also the next one in a ring.
+std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel, const Scope &scope) const {
+  const ast::LabelPart &word = lastWordIn(channel), &end = channel.parts.back();
+  ResolvedType range = ResolvedType::of(end.index, system.words.system);
+  if (!range.isRangeOrSet())
+    return {spellingOf({word.range.Start, channel.range.End}).str()};
+  StringRef name = spellingOf({word.range.Start, end.range.Start});
+  std::vector<std::string> members;
+  for (const Outline::Variable &variable : scope.variables) {
+    if (variable.isParameter() || (variable.resolved.isRangeOrSet() && range.goesWith(variable.resolved)))
+      members.push_back(cat(name, "[", variable.name, "]"));
+    if (variable.isParameter() && range.low && isNumberLiteral(*range.low, 0))
+      members.push_back(cat(name, "[", nextInRing(variable.name, *range.high), "]"));
+  }
+  return members;
+}
+
 void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &channel, const Scope &scope) const {
   for (const ast::LabelElement *label : channel.names) {
     const ast::LabelPart &last = lastWordIn(*label);
+    std::vector<std::string> members = membersOf(*label, scope);
     auto addMessage = [&](StringRef direction, StringRef value) {
-      add(all, {.kind = StepForm::Kind::Message,
-                .prefix = labelPrefixOf(*label),
-                .rest = oneLineOf(cat(spellingOf({last.range.Start, label->range.End}), direction, value)),
-                .word = last.name,
-                .communicates = true,
-                .target = direction == "?" ? value : "",
-                .value = direction == "!" ? value.str() : ""});
+      for (const std::string &member : members)
+        add(all, {.kind = StepForm::Kind::Message,
+                  .prefix = labelPrefixOf(*label),
+                  .rest = oneLineOf(cat(member, direction, value)),
+                  .word = last.name,
+                  .communicates = true,
+                  .target = direction == "?" ? value : "",
+                  .value = direction == "!" ? value.str() : ""});
     };
     for (StringRef value : operandsOf(ResolvedType::of(channel.type, system.words.system), scope)) {
       addMessage("!", value);

@@ -2,6 +2,8 @@
 
 #include "Regret.h"
 
+#include "InvariantCases.h"
+
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 
@@ -86,6 +88,8 @@ void Regret::allowFor(const RepairQuestion &violated) {
     for (LabelId action : make_first_range(watched->partners))
       if (early.isComplete && !early.possible.contains(action) && names.contains(nameOf(action)))
         allowed.late.insert(action);
+    if (size_t cases = countInvariantCases(*watched, watched->work + ThoroughWork / 100).count)
+      invariants[violated.system][violated.property] = cases;
   }
   if (const AssertionModel *assertion = model.findAssertion(violated.property)) {
     addForbidden(*assertion->formula, true, model, allowed.forbidden);
@@ -140,7 +144,7 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   if (!isNew || !(baseline.space = spaceFor(system, "", faulty.lowering())))
     return baseline;
   // Another composition has the same actions under other prefixes.
-  DenseSet<StringRef> joint, jointNames, forbidden, limited;
+  DenseSet<StringRef> joint, forbidden, limited;
   for (const auto &[other, allowed] : allowances) {
     if (other == system)
       baseline.allowed = allowed;
@@ -156,14 +160,14 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   for (auto [action, partners] : baseline.space->partners)
     if (partners > 1 && !(baseline.contract && baseline.space->blocked.contains(action))) {
       joint.insert(wordOf(action));
-      jointNames.insert(nameOf(action));
+      baseline.jointNames.insert(nameOf(action));
     }
   for (auto [action, partners] : baseline.space->partners) {
     baseline.absent.erase(nameOf(action).str());
     if (partners == 1 && joint.contains(wordOf(action)) && !baseline.space->calls.contains(action) &&
         !(baseline.contract && baseline.contract->isGuaranteed(action)))
       baseline.lone.insert(action);
-    if (baseline.lone.contains(action) && jointNames.contains(nameOf(action)))
+    if (baseline.lone.contains(action) && baseline.jointNames.contains(nameOf(action)))
       baseline.stray.insert(action);
     if (partners == 1 && baseline.contract && baseline.contract->isOutOfRange(action))
       baseline.allowed.late.insert(action);
@@ -240,6 +244,11 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
     if (unsigned partners = after.partners.lookup(action);
         (partners == 0 && !before.stray.contains(action)) || (partners == 1 && after.possible.contains(action)))
       lone.insert(nameOf(action));
+  // A value that the partners do not know would get past them, and so past any deadlock.
+  for (LabelId action : make_first_range(after.possible))
+    if (after.partners.lookup(action) == 1 && !before.space->partners.contains(action) &&
+        before.jointNames.contains(nameOf(action)))
+      lone.insert(nameOf(action));
   return lone.size();
 }
 
@@ -284,6 +293,22 @@ std::vector<std::string> Regret::describeDead(const Baseline &before, const Beha
   if (stillDead.empty())
     return {};
   return {"this still cannot happen: " + describeActions(stillDead, *settings.sema.labels)};
+}
+
+void Regret::weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
+                             uint64_t &work) {
+  for (const auto &[invariant, before] : invariants[system]) {
+    std::unique_ptr<StateSpace> space = spaceFor(system, invariant, lowering);
+    if (!space)
+      continue;
+    InvariantCases after = countInvariantCases(*space, effort, before);
+    work += space->work;
+    if (after.isComplete && after.count < before) {
+      revision.flaws += before - after.count;
+      revision.repair.costs.push_back("a part of " + invariant +
+                                      " no longer changes, so the goal says less than it did");
+    }
+  }
 }
 
 std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
@@ -336,10 +361,13 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
     revision.flaws = dead.size() + dropped.size() + countLone(before, after) + countAbsent(before, after) +
-                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + after.stuck.size();
+                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();
     // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
     bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
     revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);
+    // What a synchronization loses has needed an interruption.
+    if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
+      weighInvariants(revision, system, lowering, 2 * effort, work);
     if (before.contract)
       revision.flaws += before.contract->count(revision, after);
     RunCounts runs = compareRuns(*before.space, *space);

@@ -53,6 +53,7 @@ private:
     Concessions allowed;
     llvm::DenseSet<LabelId> lone;  ///< One does these alone, and others with the same word are done together.
     llvm::DenseSet<LabelId> stray; ///< These lone ones differ only in their values from those that are done together.
+    llvm::StringSet<> jointNames;  ///< These actions are done together with some of their values.
     Behavior::Names absent;        ///< A violated goal waits for these actions, which the system lacks.
     std::optional<ContractFlaws> contract; ///< It is set if the system is a definition under its assumptions.
     /// These say what the system does within some work, if it avoids some actions.
@@ -70,6 +71,9 @@ private:
   /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
   size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
+  /// Gives a revision a flaw for each case of a violated invariant that it has surely lost.
+  void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
+                       uint64_t &work);
   /// A label without the values at its end.
   llvm::StringRef nameOf(LabelId label) const;
   llvm::StringRef wordOf(LabelId label) const { return wordOfLabel(settings.sema.labels->text(label)); }
@@ -80,6 +84,8 @@ private:
   const Budget &budget;
   std::map<std::string, Concessions> allowances; ///< By the systems of the goals.
   std::map<std::string, Baseline> baselines;
+  /// For each system, these are the violated invariants with the numbers of their cases (InvariantCases.h).
+  std::map<std::string, std::map<std::string, size_t>> invariants;
   mutable llvm::StringMap<LtsRef> formulas;
   bool isRace = false;
 };

@@ -71,7 +71,7 @@ Breach newError(const BeforeAndAfter &change) {
 
 /// A loop that the fault has kept out of reach is not the repair's doing either.
 Breach newSpin(const BeforeAndAfter &change) {
-  if (!change.before.isComplete || (change.before.reachesError && change.after.unvisited < change.before.unvisited))
+  if (!change.before.isComplete || change.after.unvisited < change.before.unvisited)
     return std::nullopt;
   // The copies in a family share their code, so that one which spins shows the loop to be meant.
   Behavior::Names spinning = change.after.spinning;
@@ -83,8 +83,9 @@ Breach newSpin(const BeforeAndAfter &change) {
 Breach stuckThread(const BeforeAndAfter &change) {
   if (!change.before.isComplete)
     return std::nullopt;
-  return breachBy(change.concessions.wantsNoneStuck ? change.after.stuck
-                                                    : set_difference(change.after.stuck, change.before.stuck),
+  // ERROR may have kept the faulty model from getting its work done.
+  Behavior::Names stuck = change.before.reachesError ? change.stuckAtWork() : change.after.stuck;
+  return breachBy(change.concessions.wantsNoneStuck ? change.after.stuck : set_difference(stuck, change.before.stuck),
                   "this can get stuck while others go on: ");
 }
 
@@ -179,6 +180,14 @@ Behavior::Names BeforeAndAfter::droppedOperations() const {
   if (!isWhole || called.size() >= old.size() || revision.has(EditKind::Sibling))
     return {};
   return set_difference(old, called);
+}
+
+Behavior::Names BeforeAndAfter::stuckAtWork() const {
+  Behavior::Names stuck = after.stuck;
+  for (auto [number, thread] : enumerate(repaired.threads))
+    if (repaired.quietThreads >> number & 1)
+      stuck.erase(thread);
+  return stuck;
 }
 
 std::vector<std::string> applyRegretRules(const BeforeAndAfter &change, Assessment &assessment) {

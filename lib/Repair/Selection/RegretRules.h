@@ -30,6 +30,9 @@ struct BeforeAndAfter {
 
   /// The operations that were called and no longer are, unless as many others have taken their place.
   Behavior::Names droppedOperations() const;
+  /// The threads that can get stuck after the revision, and have an end or an action. The others, such as the nodes of
+  /// a protocol, also count as stuck when all their work is done.
+  Behavior::Names stuckAtWork() const;
 };
 
 /// Marks a revision for each rule that it breaks, and returns the sentences about these that a BehaviorChange does not

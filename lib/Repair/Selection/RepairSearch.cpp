@@ -18,6 +18,7 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -400,6 +401,21 @@ private:
     return bad;
   }
 
+  std::vector<uint64_t> turnsOf(const Run &run, const std::string &system) {
+    if (!original.theModel().findSystem(system))
+      return {};
+    std::unique_ptr<StateSpace> space = regret.spaceFor(system, "", original.lowering());
+    std::vector<uint64_t> turns;
+    for (const Run::Step &step : space ? ArrayRef(run.trace) : ArrayRef<Run::Step>()) {
+      uint64_t movers = 0;
+      for (auto [number, thread] : enumerate(space->threads))
+        movers |= uint64_t(is_contained(step.movers, thread)) << number;
+      if (movers != 0)
+        turns.push_back(movers);
+    }
+    return turns;
+  }
+
   /// A run without actions is told by its length.
   std::string describeSteps(const Run &run) const {
     BadRun actions = badRunOf(run, question);
@@ -415,6 +431,7 @@ private:
       return;
     aim.known.resize(std::min(aim.known.size(), MaxKnown));
     aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
+    aim.known.front().turns = turnsOf(*answer.counterexample, aim.question.system);
     // Transition systems have tried all values already.
     for (const Run::Step &step : takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace)
                                                                                 : ArrayRef<Run::Step>())
@@ -451,7 +468,7 @@ private:
     bool isSame = same && goesAsBadly(*space, *same);
     std::optional<BadRun> run;
     for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
-      if (!isSame && !run && goesAsBadly(*space, known))
+      if (!isSame && !run && goesAsBadly(*space, known, ShortWork))
         run = known;
     // Neighboring edits fail alike.
     if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)))
@@ -538,6 +555,8 @@ private:
   void prove(Revision &revision, bool isPatient) override {
     // A clock also counts what else the machine does.
     double seconds = (isPatient ? 4 : isUnbounded(question.system) ? 2 : 1) * ProofSeconds;
+    // Distances can be compared only if they are measured alike, and the other texts have had only a look.
+    SaveAndRestore distance(revision.distance);
     proveWithin(revision, Allowance(budget, seconds, isUnbounded(question.system)));
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
@@ -632,13 +651,18 @@ private:
     }
 
     const Model &model = loaded.theModel();
-    bool hasMore = !model.progressTests.empty() || !model.assertions.empty() ||
-                   any_of(model.observers, std::mem_fn(&ObserverModel::isInvariant));
+    auto isUnasked = [&](const ObserverModel &observer) {
+      return observer.isInvariant && none_of(aims, [&](const Aim &aim) {
+               return aim.question.asksTheSame({system, "", observer.name});
+             });
+    };
+    bool hasMore = !model.progressTests.empty() || !model.assertions.empty() || any_of(model.observers, isUnasked);
     if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
       return;
     auto verdictsIn = [&](StringRef text) {
       Allowance brief(budget, ProofSeconds / 4, /*isTimed=*/false);
       LoadedModel version(text, file, settings.sema, brief);
+      version.lowering().setMaxStates(1); // As in refute().
       work += ShortWork;
       return defaultVerdictsOf(system, version.lowering(), settings);
     };

@@ -38,6 +38,9 @@ public:
 
   /// The variables that have had several values so far, where all values are tried.
   virtual std::vector<std::string> varying() const { return {}; }
+  /// If an invariant watches and holds in a state, this returns the truth of each comparison and flag that it is made
+  /// of. The result is empty otherwise, and where not all values are tried.
+  virtual std::vector<bool> partsOfInvariant(StateId) { return {}; }
 
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
@@ -68,15 +71,18 @@ std::vector<Rational> numbersOf(llvm::StringRef system, Lowering &lowering, llvm
 struct BadRun {
   bool isDeadlock = false;
   std::vector<LabelId> steps;
+  /// These threads take the steps of the run, also the silent ones, as in SpaceEdge::movers. It may be empty. A system
+  /// whose steps are nearly all silent has too many states to find the run again without them.
+  std::vector<uint64_t> turns = {};
 };
 
 /// Searches for a bad run with at most `maxWork` further work. It returns a shortest one among the nearest states, or
 /// else one of a few long runs.
 std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
 
-/// Whether the space can follow a run of another space to the same kind of failure. Returns false if that takes much
-/// work.
-bool goesAsBadly(StateSpace &space, const BadRun &run);
+/// Whether the space can follow a run of another space to the same kind of failure. It tries the turns of the run
+/// first, and then any order of silent steps. Each attempt gives up after `maxWork`.
+bool goesAsBadly(StateSpace &space, const BadRun &run, uint64_t maxWork = 200'000);
 
 /// Adds the states that silent steps lead to, up to a thousand, and sorts them.
 void closeSilently(StateSpace &space, std::vector<StateId> &states);
