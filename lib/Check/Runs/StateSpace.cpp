@@ -215,6 +215,7 @@ private:
                       });
       if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
         providers.push_back(component.name);
+      sharedProviders |= component.isShared ? providerBit.back() : 0;
       for (LabelId label : concat<const LabelId>(component.channels, component.events))
         if (component.isShared && hidden.contains(label))
           accesses.insert(label);

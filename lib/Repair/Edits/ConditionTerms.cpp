@@ -29,6 +29,7 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCa
     else
       addElements(variable, scope);
   }
+  addMemberships(scope);
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const Contents::Call &call : contents.calls)
@@ -44,6 +45,22 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCa
       addFormula(*formula);
   addConstants();
   return std::exchange(terms, {});
+}
+
+/// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
+void SiteTermFinder::addMemberships(const SiteScope &scope) {
+  auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
+    return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
+  };
+  for (const SiteScope::Variable &set : scope.variables) {
+    if (!set.type.member || !set.sizes.empty() || (set.isShared && !scope.seesShared))
+      continue;
+    ResolvedType member = ResolvedType::of(*set.type.member, words.system);
+    for (const SiteScope::Variable &variable : scope.variables)
+      if (!variable.isShared && variable.sizes.empty() && member.goesWith(variable.type) &&
+          areSame(member.low, variable.type.low) && areSame(member.high, variable.type.high))
+        addTerm(cat(variable.name, " in ", set.name), {ResolvedType::Kind::Truth}, Role::Variable);
+  }
 }
 
 /// Processes have no truth values. They use a range between two constants that are 0 and 1.

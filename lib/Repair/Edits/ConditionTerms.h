@@ -42,6 +42,7 @@ private:
   using Role = ConditionTerm::Role;
   void addTerm(llvm::StringRef text, const ResolvedType &type, Role role, llvm::StringRef isDefined = {});
   bool standsForTruth(const ResolvedType &type) const;
+  void addMemberships(const SiteScope &scope);
   void addElements(const SiteScope::Variable &array, const SiteScope &scope);
   bool onlyReads(const ast::FunctionStatement &operation, const ast::Definition &provider) const;
   void addCallsLike(const Contents::Call &call, const SiteScope &scope);

@@ -46,6 +46,7 @@ private:
     ModelEdit &made = replace(where->isSize ? EditKind::Recast : kind, old, text, shown);
     if (where->isCondition)
       made.condition = withPartReplaced(spellingOf(withoutParentheses(*where->root).range), old, text);
+    made.isInGuard = where->isCondition && !where->hasOtherWay;
     made.changesValues = own.hasData() && !where->isCondition && !(top && isComparisonOperator(top->op));
     if (made.changesValues && !(node && isTruthLiteral(*node)))
       noteOtherValues(made);

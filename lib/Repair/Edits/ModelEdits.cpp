@@ -16,6 +16,20 @@ StringRef nameOf(const ast::Definition &definition) {
   return channel ? spellingOf(channel->names.front()->range) : definition.name.name;
 }
 
+StringSet<> receivingVariablesOf(const EditWords &words) {
+  SystemCode system(words);
+  StringSet<> received, assigned;
+  for (const Outline &outline : system.outlines)
+    for (const Outline::Step *step : outline.simpleSteps())
+      if (const WrittenStep &form = system[*step]; form.receives())
+        received.insert(form.target);
+      else if (form.kind == StepForm::Kind::Store)
+        assigned.insert(form.simple->target->parts.front().name);
+  for (StringRef name : assigned.keys())
+    received.erase(name);
+  return received;
+}
+
 static void addAllFamilies(const SystemCode &system, const Outline &own, std::vector<ModelEdit> &edits) {
   const EditWords &words = system.words;
   // A composition may take an edited copy of a process that itself has to stay.

@@ -97,7 +97,7 @@ public:
         Contents value(form.simple->value);
         bool isWatched = reads(goals, target) || is_contained(goals.fields, target);
         if (isWatched && !reads(code, target) && value.freeNames().empty() && value.calls.empty())
-          tests.push_back({step->text});
+          tests.push_back({step->isGuarded ? step->plain : step->text}); // A guard is part of the program.
       }
   }
 

@@ -7,6 +7,8 @@
 
 #include "SyncCode.h"
 
+#include "Contents.h"
+
 #include "llvm/ADT/SetOperations.h"
 
 using namespace llvm;
@@ -44,9 +46,22 @@ private:
     return !set_intersection(effects.writes, test.reads).empty();
   }
 
+  /// Whether a second round of the body would leave other values than the first. `waiting++` and `waiting--` cancel.
+  bool countsRounds() const {
+    StringMap<int> balances;
+    for (const ast::SimpleStatement *store : body.stores) {
+      StringRef target = store->target->parts.front().name;
+      if (!store->value)
+        balances[target] += store->op == ast::BinaryOperator::Add ? 1 : -1;
+      else if (store->op || is_contained(Contents(store->value).freeNames(), target))
+        return true;
+    }
+    return any_of(balances, [](const auto &balance) { return balance.second != 0; });
+  }
+
   /// `if (empty) wait();` becomes a loop.
   void loopAroundWait() {
-    if (!code.waits(body) || body.jumps || body.acts)
+    if (!code.waits(body) || body.jumps || body.acts || changesAnswer(body) || countsRounds())
       return;
     StringRef text = block.text(at), keyword = text.take_front(strlen("if"));
     code.add(EditKind::Sibling, block, at, {code.edit(keyword, "while")},

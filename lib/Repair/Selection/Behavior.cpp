@@ -189,6 +189,9 @@ private:
     uint64_t used = 0;
     for (const SeenState &state : states)
       used |= state.canSettle ? space.changedProviders(0, state.number) : 0;
+    // Shared variables that keep other values are data. Which steps they allow then depends on tests that may change.
+    for (StateId state : quiescent)
+      used &= ~(space.changedProviders(0, state) & space.sharedProviders);
     std::vector<size_t> looks(space.providers.size());
     for (StateId state : quiescent)
       for (uint64_t changed = space.changedProviders(0, state); changed != 0; changed &= changed - 1)

@@ -118,7 +118,8 @@ std::string ClaimProver::describeDoubt(Lowering &version) {
     if (repaired)
       kept = compare(*repaired, {.ignoresStores = ignoresStores});
     if (kept.lost)
-      return formatv("it {0} the {1}run {2}", ignoresStores ? "loses" : "stores something else in",
+      return formatv("it {0} the {1}run {2}",
+                     ignoresStores || repaired->space->sharedProviders == 0 ? "loses" : "stores something else in",
                      terms.hasAllGoals ? "good " : "", describeRun({false, *kept.lost}, *repaired->space->labels));
   }
   return kept.isDecided ? "it keeps the good runs, but nothing shows that it is the change that was meant"

@@ -127,7 +127,8 @@ private:
   void addValuesOf(size_t position) {
     if (terms[position - 1].isTruth) {
       add({0, position}, GameAtom::Unlike, textOf(position));
-      add({0, position}, GameAtom::Equal, "!" + textOf(position));
+      bool isMembership = StringRef(textOf(position)).contains(" in ");
+      add({0, position}, GameAtom::Equal, isMembership ? "!(" + textOf(position) + ")" : "!" + textOf(position));
     }
     for (bool isEqual : {true, false})
       for (auto [value, member] : enumerate(terms[position - 1].members))

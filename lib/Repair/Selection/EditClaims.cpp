@@ -43,7 +43,7 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWor
     return;
   if (!edit.condition.empty()) {
     // A branch may skip the stores that a goal looks at, and the runs do not show a thread's own variables.
-    bool mayForge = facts.areValuesWatched && !restricts(edit.kind);
+    bool mayForge = facts.areValuesWatched && !restricts(edit.kind) && !edit.isInGuard;
     bool holdsUpOthers = edit.kind == EditKind::Turns;
     edit.claim = facts.isRace || mayForge || holdsUpOthers ? RepairKind::Guess : RepairKind::Condition;
     return;

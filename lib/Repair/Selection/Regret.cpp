@@ -336,7 +336,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
   // Another composition has only its default checks to keep, of which progress is one.
   auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
-  if (!isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort))) {
+  bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
+  if (owesNothing || (!trustsSamples && !after.isComplete)) {
     lost = {};
     told.impossible = told.ceasing = told.abandoned = told.endangered = {};
   }
@@ -344,8 +345,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
-  BeforeAndAfter change{revision, *before.space, *space,         all,       after,  owed,
-                        lost,     newDeadlock,   before.allowed, lockWords, isRace, isWhole};
+  BeforeAndAfter change{revision,    *before.space,  *space,    all,       after,  owed,   lost,
+                        newDeadlock, before.allowed, lockWords, receiving, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();
@@ -361,7 +362,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
     revision.flaws = dead.size() + dropped.size() + countLone(before, after) + countAbsent(before, after) +
-                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();
+                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size() +
+                     change.frozenVariables().size();
     // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
     bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
     revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);

@@ -46,6 +46,8 @@ public:
                                        bool showsStores = false) const;
 
   llvm::StringSet<> lockWords; ///< As LockWords::all.
+  llvm::StringSet<> receiving; ///< As receivingVariablesOf() returns them.
+  bool trustsSamples = true;   ///< An action that a sample of the states lacks counts as lost.
 
 private:
   struct Baseline {

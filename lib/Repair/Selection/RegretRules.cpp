@@ -138,9 +138,10 @@ Breach deadCode(const BeforeAndAfter &change) {
 
 /// A counter that does not count can no longer go wrong.
 Breach frozenVariable(const BeforeAndAfter &change) {
-  if (!change.isWhole || !change.revision.changesValues)
-    return std::nullopt;
-  return breachBy(set_difference(change.owed.varying, change.after.varying), "this no longer changes: ");
+  Behavior::Names frozen = change.frozenVariables();
+  // What is only received may have changed only because the wrong value came.
+  std::erase_if(frozen, [&](StringRef name) { return change.receiving.contains(name.substr(name.rfind('.') + 1)); });
+  return breachBy(frozen, "this no longer changes: ");
 }
 
 struct RegretRule {
@@ -180,6 +181,10 @@ Behavior::Names BeforeAndAfter::droppedOperations() const {
   if (!isWhole || called.size() >= old.size() || revision.has(EditKind::Sibling))
     return {};
   return set_difference(old, called);
+}
+
+Behavior::Names BeforeAndAfter::frozenVariables() const {
+  return isWhole && revision.changesValues ? set_difference(owed.varying, after.varying) : Behavior::Names();
 }
 
 Behavior::Names BeforeAndAfter::stuckAtWork() const {

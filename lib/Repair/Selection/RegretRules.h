@@ -25,11 +25,14 @@ struct BeforeAndAfter {
   const std::optional<BadRun> &newDeadlock;
   const Concessions &concessions;
   const llvm::StringSet<> &lockWords; ///< As LockWords::all.
+  const llvm::StringSet<> &receiving; ///< As receivingVariablesOf() returns them.
   bool isRace;
   bool isWhole; ///< It is the system of the question, and all its states were seen after the revision.
 
   /// The operations that were called and no longer are, unless as many others have taken their place.
   Behavior::Names droppedOperations() const;
+  /// The variables that could change, and after an edit of a value no longer can.
+  Behavior::Names frozenVariables() const;
   /// The threads that can get stuck after the revision, and have an end or an action. The others, such as the nodes of
   /// a protocol, also count as stuck when all their work is done.
   Behavior::Names stuckAtWork() const;

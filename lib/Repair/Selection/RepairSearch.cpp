@@ -97,8 +97,10 @@ public:
         regret.allowFor(aim.question);
     if (failsByStep(question))
       regret.findRace(question);
-    if (std::optional<EditWords> words = expectedToStdOptional(wordsFor(original, Mentions(original), question, {})))
+    if (std::optional<EditWords> words = expectedToStdOptional(wordsFor(original, Mentions(original), question, {}))) {
       regret.lockWords = lockWordsOf(*words).all;
+      regret.receiving = receivingVariablesOf(*words);
+    }
     return Error::success();
   }
 
@@ -224,6 +226,8 @@ private:
       return {};
     EditSearchResult result = inner.search();
     work += inner.work / 2; // If a search at the real size follows, it is shorter.
+    // The small instance has been compared in all its states, and a sample of the real one may miss any action.
+    SaveAndRestore distrust(regret.trustsSamples, false);
     for (FoundRepair &repair : std::exchange(result.repairs, {})) {
       if (!repair.counts)
         continue;

@@ -47,6 +47,7 @@ public:
   llvm::DenseSet<LabelId> calls, hidden;      ///< These actions are means, and nothing that a user sees.
   std::vector<std::string> threads;           ///< These are the first 64 components that move by themselves.
   std::vector<std::string> providers;         ///< These are the first 64 that provide operations or shared variables.
+  uint64_t sharedProviders = 0;               ///< These `providers` are shared variables.
   uint64_t quietThreads = 0;                  ///< These have no end and no action, so that their calls are their work.
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
 };

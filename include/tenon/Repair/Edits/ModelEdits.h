@@ -98,7 +98,8 @@ struct ModelEdit {
   /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.
   std::string condition = {};
 
-  bool isComputed = false;                ///< A game has found its condition.
+  bool isInGuard = false;  ///< It changes a condition at which a thread waits, and that has no other branch.
+  bool isComputed = false; ///< A game has found its condition.
   std::optional<unsigned> ownWeight = {}; ///< It is set where the kind does not tell the weight.
 
   /// These are the last words of the action or call that is put in, of the two that change places, or of the old and
@@ -136,6 +137,9 @@ std::vector<ModelEdit> editsOf(const EditWords &words);
 /// if `crash` is among the `forbidden` words. It may change places, but its action and its condition stay as they are.
 /// So does `inside = true;`, if only the goals read the variable.
 void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
+
+/// The names of the variables that get values from messages, and that no statement assigns.
+llvm::StringSet<> receivingVariablesOf(const EditWords &words);
 
 /// The name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);
