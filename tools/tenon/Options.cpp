@@ -305,7 +305,8 @@ cl::opt<unsigned> maxPredicates("max-predicates",
                                 cl::init(200), cl::value_desc("N"), cl::sub(interfaceCommand), cl::cat(category));
 cl::list<std::string> interfaceAlphabet("alphabet",
                                         cl::desc("The interface is about the actions with these prefixes (default: "
-                                                 "those that the component shares with others)"),
+                                                 "those that the component shares with others or that only the "
+                                                 "property has, or all if it shares none)"),
                                         cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
 cl::opt<std::string> given(
     "given",
@@ -359,7 +360,7 @@ cl::list<std::string>
                cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> assume("assume",
                             cl::desc("With the methods asym-learn, asym-sat and simulation: the side that the "
-                                     "assumption is about (default: the second)"),
+                                     "assumption is about (default: the second, if there are two)"),
                             cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> assumptionFile(
     "assumption",
