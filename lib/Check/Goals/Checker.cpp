@@ -181,6 +181,8 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
 
 void Checker::credit(Answer &result, const Finding &finding) const {
   result.answeredBy = finding.engine;
+  bool readsNetworks = finding.engine && finding.engine->input == Engine::Input::Network;
+  result.networkEngine = readsNetworks ? finding.engine->name.str() : "";
   // The engines that read only programs are one method together, which has a name only if it was asked for.
   if (finding.engine && finding.engine->input != Engine::Input::Programs)
     result.method = options.engines->labelOf(*finding.engine);

@@ -6,7 +6,6 @@
 
 #include "WrappedLines.h"
 
-#include "tenon/Check/Goals/Engine.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -107,8 +106,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
   StringRef method = isScheduled ? result.engine : result.method;
   // Counting and walks may decide a goal without a number of states to show.
-  bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.answeredBy &&
-                           result.answeredBy->input == Engine::Input::Network && result.answeredBy->name == method;
+  bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.networkEngine == method;
   if (!method.empty() && (isScheduled || result.engine.empty() || result.engine == method) && result.attempts.empty() &&
       (result.iterations || isDecidedByMethod || (result.searched && result.kind != CheckKind::Simulation)))
     parts.push_back("by the " + method.str() + " method");

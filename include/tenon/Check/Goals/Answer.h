@@ -197,6 +197,7 @@ struct Answer {
   std::string method;                 ///< What reports call the way to this answer. Empty: the direct one.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
   const Engine *answeredBy = nullptr; ///< The row of the table that has answered, if one has.
+  std::string networkEngine;          ///< Its name, if it reads networks. Reports outlive the table.
   bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
   bool isUnlowered = false;           ///< It is unknown because lowering has reached a limit.
   std::string fairness;               ///< Formulas: `weak`, or what the goal has after `fair`; else empty.
