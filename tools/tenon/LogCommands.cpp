@@ -76,6 +76,8 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   if (Error error = joinErrors(checkIsEarlierMarkup("--junit", options.junit, "XML"),
                                checkIsEarlierMarkup("--page", options.page, "HTML")))
     return session.fail(std::move(error));
+  if (Error error = options.junit.empty() ? Error::success() : checkWritable(options.junit))
+    return session.fail(std::move(error));
   logs::LogReport report;
   report.model = options.arguments.front();
   std::unique_ptr<Workspace> workspace = session.open(report.model);

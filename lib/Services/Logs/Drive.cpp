@@ -183,6 +183,8 @@ void Campaign::isolate() {
     return failsAgain(Test(failure->sent));
   };
   if (!failsAlone()) {
+    if (subject.lowering.theBudget().exceeded() != Budget::Limit::None)
+      return;
     result.notes.emplace_back(
         "the test did not fail again in a new process: it depends on timing, or the reset leaves something behind");
     return;
