@@ -370,6 +370,11 @@ private:
         return;
       }
       if (other && other->outcome == Outcome::Repaired && !other->repairs.empty() && !holds(attempt)) {
+        if (settings.allowTrivial && method == RepairMethod::Approximate) {
+          attempt = std::move(*other);
+          attempt.outcome = Outcome::Trivial;
+          return;
+        }
         std::string costs = join(other->repairs.front().costs, "; ");
         advice.push_back(formatv("--method={0} repairs {1} by taking runs away{2}{3}", repairMethodName(method),
                                  other->report.component, costs.empty() ? "" : ", but ", costs));
