@@ -435,20 +435,31 @@ void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
+/// "All actions, channels and calls in its body get the prefix `m`, except for shared channels." The label has been
+/// worked out within the call `called`, if that is not null.
+static Datum channelNamed(const Datum &label, const Frame *called, Definitions &file) {
+  StringRef own = label.label;
+  if (!called || !own.consume_front(called->values.front().label) || !own.consume_front("."))
+    return label;
+  const ChannelModel *channel = file.channel(own);
+  return channel && is_contained(file.model.unprefixed, channel->label) ? Datum::ofLabel(file.save(own)) : label;
+}
+
 /// "A component goes to ERROR when it sends a value out of range."
 void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
     return;
   }
-  const ChannelModel *channel = file().channel(frame.values.front().label);
+  Datum name = channelNamed(frame.values.front(), activation(), file());
+  const ChannelModel *channel = file().channel(name.label);
   const Type *type = channel ? &file().typeOf(channel->type) : nullptr;
   if (frame.values.size() == 1)
     return evaluate(*simple.value, type);
   // The value has to fit in the step of the communication, and no sooner.
   bool isNow = !hasAccessed || isAtomic();
   Datum message = type && isNow ? fitted(frame.values.back(), *type) : Datum();
-  if (!communicate({Communication::Kind::Write, frame.values.front(), std::move(message)}))
+  if (!communicate({Communication::Kind::Write, name, std::move(message)}))
     return;
   drop();
   endStep();
@@ -466,7 +477,8 @@ void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   if (frame.values.size() == 1 + indexCount(steps)) {
     const Type *type = typeOf(root, steps);
-    if (std::optional<Datum> value = communicate({Communication::Kind::Read, frame.values.front(), {}, type}))
+    Datum name = channelNamed(frame.values.front(), activation(), file());
+    if (std::optional<Datum> value = communicate({Communication::Kind::Read, name, {}, type}))
       frame.values.push_back(fitted(*value, *type));
     return;
   }

@@ -389,7 +389,8 @@ private:
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
   llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.
   bool substitutesArguments = true;
-  llvm::SMLoc lockName; ///< The name of a mutex may stand here, because it is being taken or released.
+  bool isWithoutCaller = false; ///< Within checkFunction(), where the prefix of a call is not known.
+  llvm::SMLoc lockName;         ///< The name of a mutex may stand here, because it is being taken or released.
   const ast::LabelElement *idleCallee = nullptr; ///< That of the call which stands right behind an `idle`.
   bool followsAccess = false; ///< The step of the statement at work may have had an access before it.
   bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.

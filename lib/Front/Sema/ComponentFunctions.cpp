@@ -335,7 +335,7 @@ StatementRef ComponentElaborator::returnValue(const DataExprRef &value, const Da
 
 /// Every function is read once by itself, so that those nobody calls are checked too.
 void ComponentElaborator::checkFunction(const ast::FunctionStatement &function) {
-  SaveAndRestore plain(substitutesArguments, false);
+  SaveAndRestore plain(substitutesArguments, false), alone(isWithoutCaller, true);
   ComponentModel before = component;
   auto variablesBefore = variableOf;
   std::vector<LabelId> labelsBefore = labels;

@@ -423,9 +423,26 @@ ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleState
   });
 }
 
+/// The label begins with one of the prefixes of a call, if there are any. A shared channel does not keep that prefix.
+static LabelId channelMeant(LabelId label, ArrayRef<LabelId> prefixes, const Model &model) {
+  for (LabelId prefix : prefixes) {
+    StringRef rest = model.labels->text(label);
+    if (LabelId own = 0; rest.consume_front(model.labels->text(prefix)) && rest.consume_front(".") &&
+                         model.labels->lookup(rest, own) && is_contained(model.unprefixed, own))
+      return own;
+  }
+  return label;
+}
+
 ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleStatement &step) {
   bool reads = step.kind == ast::SimpleStatement::Kind::Read;
   std::vector<LabelCase> cases = casesOf(*step.target);
+  std::vector<LabelId> owners;
+  for (const LabelCase &prefix : prefixes)
+    append_range(owners, prefix.labels);
+  for (LabelCase &one : cases)
+    for (LabelId &label : one.labels)
+      label = channelMeant(label, owners, *analyzer.model);
   // An index may have values for which there is no channel, as it may for an array.
   auto isDeclared = [&](const LabelCase &one) {
     return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
@@ -433,8 +450,14 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
   auto hasItsName = [&](const ChannelModel &channel) {
     return is_contained(split(analyzer.model->labels->text(channel.label), '.'), step.target->parts.front().name);
   };
-  if (any_of(cases, isDeclared) || (typer.defersFailures && (step.target->parts.front().name.empty() ||
-                                                             any_of(analyzer.model->channels, hasItsName))))
+  // A function that is read by itself may name a channel that only the prefix of a call completes.
+  auto hasItBehindPrefix = [&](const ChannelModel &channel) {
+    return hasItsName(channel) &&
+           !isLabelPrefix(step.target->parts.front().name, analyzer.model->labels->text(channel.label));
+  };
+  if (any_of(cases, isDeclared) || (isWithoutCaller && any_of(analyzer.model->channels, hasItBehindPrefix)) ||
+      (typer.defersFailures &&
+       (step.target->parts.front().name.empty() || any_of(analyzer.model->channels, hasItsName))))
     for (LabelCase &one : cases)
       if (!isDeclared(one))
         one = {{}, one.condition ? one.condition : DataTyper::constantBool(true, step.range)};
