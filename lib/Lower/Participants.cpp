@@ -41,7 +41,11 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
   };
   if (participant.leaf.component) {
     TermContext terms;
-    Program program = lowerComponent(*participant.leaf.component, lowering.theModel(), terms, {/*clean=*/false});
+    std::optional<Diagnostic> problem;
+    Program program =
+        lowerComponent(*participant.leaf.component, lowering.theModel(), terms, {.clean = false, .problem = &problem});
+    if (problem) // An invalid step has no transitions, so its action would look blocked.
+      return std::nullopt;
     for (const ProgramTransition &transition : program.transitions)
       done.insert(transition.action.label);
     add(program.events, false);
