@@ -250,7 +250,8 @@ private:
 
   void meet(Way &way, const DataAction &source, ActionKind kind, LabelId label) {
     if (way.step.communication) {
-      refuse(source.range, "an `atomic` block can have only one communication, call or action on each way through it")
+      refuse(source.range,
+             "a `when` or `atomic` step can have only one communication, call or action on each way through it")
           .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
                                                    ? "it is done more than once"
                                                    : "the first is here");
