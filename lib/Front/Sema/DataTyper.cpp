@@ -915,9 +915,10 @@ bool DataTyper::checkDecidable(DataOp op, SMRange opRange, const DataExpr &lhs, 
     return true;
   if (isBounded(lhs) && isBounded(rhs))
     return true;
-  diagnostics
-      .error(opRange, divides ? "the solver cannot decide divisions by an unbounded variable"
-                              : "the solver cannot decide products of unbounded variables")
+  StringRef what = !divides         ? "products of unbounded variables"
+                   : isBounded(rhs) ? "divisions of an unbounded value by a variable"
+                                    : "divisions by an unbounded variable";
+  diagnostics.error(opRange, "the solver cannot decide " + what)
       .note(Twine(divides ? "the divisor has to be a constant" : "one of the factors has to be a constant") +
             (lhs.type.kind == Kind::Real ? Twine() : ", or both operands be computed from `bits[N]` or ranges"));
   return false;
