@@ -64,10 +64,15 @@ static std::string testText(const ControlEdge &edge) {
   return edge.isNegated ? negatedText(*edge.test->condition) : sourceText(edge.test->condition->range);
 }
 
-/// The tests at the end of the pieces, as one condition.
+/// A test that Sema has added, such as whether the set of a quantifier has a member, has no text.
+static bool isWrittenTest(const ControlEdge &edge) {
+  return edge.test && edge.test->condition->range.isValid();
+}
+
+/// The written tests at the end of the pieces, as one condition.
 static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
   size_t count = 0;
-  while (count < pieces.size() && pieces.rbegin()[count].edge->test)
+  while (count < pieces.size() && isWrittenTest(*pieces.rbegin()[count].edge))
     ++count;
   std::vector<std::string> texts;
   for (const StepPath::Piece &piece : pieces.take_back(count)) {
@@ -233,7 +238,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
       transition.text = sourceText(own->value ? own->value->range : own->target.range);
       transition.remark = own->remark;
     } else {
-      transition.text = shown.back().edge->test ? testsText(shown) : quoteOf(range);
+      transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : quoteOf(range);
       transition.remark = shown.back().edge->action->remark;
       if (StringRef chosen = shown.back().edge->action->chosen; !chosen.empty())
         transition.text += " (with " + chosen.str() + ")";

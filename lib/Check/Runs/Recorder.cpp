@@ -125,22 +125,20 @@ std::string Recorder::nameOf(uint32_t program) const {
   return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
 }
 
+/// Whether the text is an `assert` or `assume` statement.
+static bool isClaimText(StringRef text) {
+  return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
+}
+
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
   const ProgramTransition &transition = transitionAt(system, step.movers.front());
-  const ProgramAction &action = transition.action;
-  if (action.kind != ActionKind::Assign || action.isCompound || !transition.text.empty())
-    return describeStep(system, step);
-  bool isFlattened = false;
-  std::string text = describeAction(action, {}, *system.labels, [&](VariableId id) {
-    Valuation named = valuationOf(system, id, {});
-    if (!named.written)
-      return named.variable;
-    ArrayRef<WrittenVariable::Step> steps = named.written->steps;
-    isFlattened |= (named.enumeration && named.enumeration->setOf) ||
-                   (!steps.empty() && any_of(steps.drop_back(), std::mem_fn(&WrittenVariable::Step::size)));
-    return named.shownName().substr(named.owner.size());
-  });
-  return isFlattened && transition.range.isValid() ? quoteOf(transition.range) : text;
+  std::string described = describeStep(system, step);
+  bool isAssignment = transition.action.kind == ActionKind::Assign && !transition.action.isCompound;
+  bool isTest = described.starts_with('[');
+  if (!transition.range.isValid() || (!isAssignment && !isTest))
+    return described;
+  std::string statement = quoteOf(transition.range);
+  return isAssignment || isClaimText(statement) ? statement : described;
 }
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
@@ -183,7 +181,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   described.text = describeMessage(system, step, messageOf(now, step, inputs));
   if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
     std::string reads = sharedReadsOf(system, step, now);
-    described.text = describeStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
+    described.text = writtenStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }

@@ -21,7 +21,7 @@ std::optional<ConcreteState> successorOf(const ConcreteState &state, const Syste
 ConcreteState leastInitialState(const ProgramSystem &system);
 /// The names of those who take part in a step from this place.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
-/// As describeStep(), but an assignment that has no text of its own gets the names and indices of the source.
+/// As describeStep(), but for people: an assignment, an `assert` and an `assume` read as they do in the source.
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
 /// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);

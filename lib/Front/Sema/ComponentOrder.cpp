@@ -337,7 +337,7 @@ DataExprRef ComponentElaborator::onlyIf(DataExprRef &condition, bool when, funct
     append_range(prelude->parts, parts);
     return value;
   }
-  SMRange range = condition->range.isValid() ? condition->range : prelude->range;
+  SMRange written = condition->range, range = written.isValid() ? written : prelude->range;
   // Old values would only make more states. So the variables of an operand that is left out are reset, and of those
   // that the condition has read only its outcome is kept.
   std::vector<StatementRef> resets;
@@ -352,7 +352,7 @@ DataExprRef ComponentElaborator::onlyIf(DataExprRef &condition, bool when, funct
       {makeStatement(Statement::Kind::Block, range, parts), makeStatement(Statement::Kind::Block, range, resets)});
   if (!when)
     std::ranges::reverse(choice->children);
-  choice->condition = condition;
+  choice->condition = DataTyper::placed(condition, written);
   prelude->parts.push_back(choice);
   return value;
 }

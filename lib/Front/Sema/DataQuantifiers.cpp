@@ -109,7 +109,12 @@ DataExprRef DataTyper::ifMember(DataExprRef &isMember, function_ref<DataExprRef(
     return operand();
   }
   SaveAndRestore deferred(defersFailures, true);
-  return names.onlyIf(isMember, true, operand);
+  // Nobody has written this test, so a trace must not take the name of the set for its text.
+  SMRange set = isMember->range;
+  isMember = placed(isMember, {});
+  DataExprRef value = names.onlyIf(isMember, true, operand);
+  isMember = placed(isMember, set);
+  return value;
 }
 
 DataTyper::Tally DataTyper::combine(ast::QuantifierExpr::Word word, ArrayRef<Tally> parts) {
