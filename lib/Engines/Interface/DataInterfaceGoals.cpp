@@ -6,6 +6,7 @@
 #include "InterfaceNames.h"
 #include "LetterAutomata.h"
 #include "MessageSource.h"
+#include "SharedActions.h"
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Program/Printer.h"
@@ -13,7 +14,6 @@
 #include "tenon/Engines/Provers/EnvironmentView.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
-#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -44,8 +44,6 @@ private:
   void addForeignActions();
   LoweredInPlace chooseLabels();
   std::vector<LabelId> allLabels() const;
-  LoweredInPlace collectRest(DenseSet<LabelId> &labels);
-  LoweredInPlace addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels);
   std::optional<ProgramVariable> valueOf(LabelId label) const;
   VisibleLabel visibleLabel(LabelId label) const;
   void collectUses(const EnvironmentView &view);
@@ -194,58 +192,6 @@ std::vector<LabelId> DataInterfaceTask::allLabels() const {
   return labels;
 }
 
-LoweredInPlace DataInterfaceTask::addLabelsOf(const DefinitionRef &definition, DenseSet<LabelId> &labels) {
-  if (const SystemModel *data = model.findSystem(model.definitionName(definition))) {
-    Lowered<ProgramSystem> other = lowerSystem(*data, lowering);
-    if (!other)
-      return other.failure();
-    for (const Program &component : other->components) {
-      labels.insert(component.channels.begin(), component.channels.end());
-      labels.insert(component.events.begin(), component.events.end());
-    }
-    return IsLowered;
-  }
-  LoweredLts process = lowering.lts(definition);
-  if (!process)
-    return process.failure();
-  for (LabelId label : process->alphabet().labels())
-    labels.insert(label);
-  return IsLowered;
-}
-
-/// What is beside the component in composites; if it is in none, all other definitions.
-LoweredInPlace DataInterfaceTask::collectRest(DenseSet<LabelId> &labels) {
-  bool isPart = false;
-  for (const SystemModel &listed : model.systems) {
-    if (isOnlyOnRequest(listed, model))
-      continue;
-    const SystemModel &composite = listed.isPending ? *model.findSystem(listed.name) : listed;
-    auto isOwn = [&](const SystemLeaf &leaf) { return leaf.name == componentName; };
-    if (composite.name == componentName || composite.leaves.size() < 2 || none_of(composite.leaves, isOwn))
-      continue;
-    Lowered<ProgramSystem> whole = lowerSystem(composite, lowering);
-    if (!whole)
-      return whole.failure();
-    isPart = true;
-    for (const Program &component : whole->components)
-      if (component.name != componentName)
-        for (LabelId rule : concat<const LabelId>(component.channels, component.events))
-          labels.insert(whole->seenAs.contains(rule) ? whole->visible(rule) : rule);
-  }
-  if (isPart)
-    return IsLowered;
-  for (const DefinitionRef &definition : model.definitions) {
-    StringRef name = model.definitionName(definition);
-    const ProcessModel *process = model.findProcess(name);
-    bool isProperty = process && process->modifiers.property;
-    bool isItself = definition.kind == question.component.kind && definition.index == question.component.index;
-    if (definition.kind != DefinitionKind::Composite && !isProperty && !isItself)
-      if (LoweredInPlace added = addLabelsOf(definition, labels); !added)
-        return added;
-  }
-  return IsLowered;
-}
-
 /// The type of a channel of the system, and what conditions call its values: as the only variable that reads them.
 std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
   std::optional<ProgramVariable> type = channelType(model, label);
@@ -292,17 +238,17 @@ VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
 LoweredInPlace DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
   if (options.alphabet.empty()) {
-    DenseSet<LabelId> rest;
-    if (LoweredInPlace collected = collectRest(rest); !collected)
-      return collected;
+    Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, componentName, all, /*countsNested=*/true);
+    if (!shared)
+      return shared.failure();
     std::vector<LabelId> open = openOperations(*system);
-    auto isShared = [&](LabelId label) { return rest.contains(label); };
+    auto isShared = [&](LabelId label) { return shared->contains(label); };
     auto isForeign = [&](LabelId label) {
       return system->monitor && is_contained(system->components.back().events, label) &&
              system->components.back().name == "Environment";
     };
     auto isOpenOperation = [&](LabelId label) { return is_contained(open, label); };
-    bool isAlone = none_of(all, isShared);
+    bool isAlone = all_of(*shared, isForeign);
     copy_if(all, std::back_inserter(chosen),
             [&](LabelId label) { return isAlone || isShared(label) || isForeign(label) || isOpenOperation(label); });
   }

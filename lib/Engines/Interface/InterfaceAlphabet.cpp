@@ -2,7 +2,7 @@
 
 #include "InterfaceAlphabet.h"
 
-#include "tenon/Lower/StateNames.h"
+#include "SharedActions.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -23,28 +23,12 @@ public:
 
 private:
   std::vector<LabelId> allLabels() const;
-  bool isOwn(StringRef part) const;
-  bool isProperty(StringRef part) const;
-  /// Collects the labels of what a composite has beside the component; false if it has nothing beside it.
-  bool collectFrom(const Network &network);
-  LoweredInPlace collectRest();
-
-  using Users = StringMap<std::vector<DefinitionRef>>;
-  using LoweredUsers = OrFailure<std::shared_ptr<const Users>>;
-  /// All questions about one model share this.
-  struct Known {
-    std::shared_ptr<const Users> composites, processes;
-  };
-  /// The composites by the names of their parts, and the processes by their actions.
-  LoweredUsers composites();
-  LoweredUsers processes();
 
   Lowering &lowering;
   const Model &model;
   const InterfaceQuestion &question;
   const Lts &component;
   const Lts *property;
-  DenseSet<LabelId> shared; ///< Of the rest of the model.
 };
 
 } // namespace
@@ -82,102 +66,15 @@ std::optional<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> 
   return chosen;
 }
 
-/// Of a component of a network, by its name there: the component itself, or a part of it.
-bool Selection::isOwn(StringRef part) const {
-  StringRef name = model.definitionName(question.component);
-  return part == name || (part.consume_front(name) && part.starts_with("."));
-}
-
-bool Selection::isProperty(StringRef part) const {
-  return isDeclaredProperty(part.substr(part.find_last_of(":.") + 1), model);
-}
-
-bool Selection::collectFrom(const Network &network) {
-  if (none_of(network.components, [&](const Component &part) { return isOwn(part.name); }))
-    return false;
-  bool hasOthers = false;
-  for (const Component &part : network.components)
-    if (!isOwn(part.name) && !isProperty(part.name)) {
-      hasOthers = true;
-      for (LabelId label : part.lts->alphabet().labels())
-        shared.insert(network.labelOf(label));
-    }
-  return hasOthers;
-}
-
-LoweredInPlace Selection::collectRest() {
-  LoweredUsers users = composites();
-  if (!users)
-    return users.failure();
-  auto isComponent = [&](const DefinitionRef &d) {
-    return d.kind == question.component.kind && d.index == question.component.index;
-  };
-  bool isPart = false;
-  for (const DefinitionRef &definition : users->lookup(model.definitionName(question.component)))
-    if (std::optional<Network> network = isComponent(definition) ? std::nullopt : lowering.network(definition))
-      isPart |= collectFrom(*network);
-  if (isPart)
-    return IsLowered;
-  if (users = processes(); !users)
-    return users.failure();
-  StringSet<> own;
-  if (question.component.kind == DefinitionKind::Composite)
-    if (std::optional<Network> network = lowering.network(question.component))
-      for (const Component &part : network->components)
-        own.insert(part.name);
-  for (LabelId label : component.alphabet().labels())
-    if (auto found = users->find(model.labels->text(label));
-        found != users->end() && any_of(found->second, [&](const DefinitionRef &other) {
-          return !isComponent(other) && !own.contains(model.definitionName(other));
-        }))
-      shared.insert(label);
-  return IsLowered;
-}
-
-Selection::LoweredUsers Selection::composites() {
-  std::shared_ptr<const Users> &known = lowering.memo<Known>().composites;
-  if (known)
-    return known;
-  Users users;
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind != DefinitionKind::Composite)
-      continue;
-    Lowered<Network> network = lowering.network(definition);
-    if (!network)
-      return network.failure();
-    for (const Component &part : network->components)
-      if (auto &list = users[StringRef(part.name).split('.').first];
-          list.empty() || list.back().index != definition.index)
-        list.push_back(definition);
-  }
-  return known = std::make_shared<const Users>(std::move(users));
-}
-
-Selection::LoweredUsers Selection::processes() {
-  std::shared_ptr<const Users> &known = lowering.memo<Known>().processes;
-  if (known)
-    return known;
-  Users users;
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind == DefinitionKind::Composite || isProperty(model.definitionName(definition)))
-      continue;
-    LoweredLts lts = lowering.lts(definition);
-    if (!lts)
-      return lts.failure();
-    for (LabelId label : lts->alphabet().labels())
-      users[model.labels->text(label)].push_back(definition);
-  }
-  return known = std::make_shared<const Users>(std::move(users));
-}
-
 Lowered<std::vector<LabelId>> Selection::byModel() {
-  if (LoweredInPlace rest = collectRest(); !rest)
-    return rest.failure();
-  std::vector<LabelId> labels = allLabels();
-  auto isInternal = [&](LabelId label) { return component.alphabet().contains(label) && !shared.contains(label); };
-  bool isAlone =
-      none_of(labels, [&](LabelId label) { return component.alphabet().contains(label) && shared.contains(label); });
-  if (!isAlone)
+  std::vector<LabelId> labels = allLabels(), own = labels;
+  erase_if(own, [&](LabelId label) { return !component.alphabet().contains(label); });
+  Lowered<DenseSet<LabelId>> shared =
+      sharedActions(lowering, question.componentName(model), own, /*countsNested=*/false);
+  if (!shared)
+    return shared.failure();
+  auto isInternal = [&](LabelId label) { return component.alphabet().contains(label) && !shared->contains(label); };
+  if (!shared->empty())
     erase_if(labels, isInternal);
   return labels;
 }
