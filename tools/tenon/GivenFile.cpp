@@ -4,21 +4,17 @@
 
 #include "tenon/Support/Problem.h"
 
-#include "llvm/ADT/StringExtras.h"
-
 using namespace llvm;
 
 namespace tenon::driver {
 
-/// `M1Interface` as composites are often named: `M1_INTERFACE`.
-static std::string shouted(StringRef name) {
-  std::string text;
-  for (char c : name) {
-    if (isUpper(c) && !text.empty() && isLower(text.back()))
-      text += '_';
-    text += c;
-  }
-  return StringRef(text).upper();
+/// Whether a name is the wanted one in capitals, as `FILE_INTERFACE` is for `FileInterface` and for `FILEInterface`.
+static bool isShouted(StringRef name, StringRef wanted) {
+  auto joined = [](std::string text) {
+    std::erase(text, '_');
+    return text;
+  };
+  return joined(name.str()) == joined(wanted.upper());
 }
 
 static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file, StringRef wanted) {
@@ -27,7 +23,7 @@ static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file
   std::vector<DefinitionRef> properties;
   for (const DefinitionRef &definition : model.definitions) {
     StringRef name = model.definitionName(definition);
-    if (name == wanted || name == shouted(wanted) || model.definitions.size() == 1)
+    if (name == wanted || isShouted(name, wanted) || model.definitions.size() == 1)
       return definition;
     const ProcessModel *process = model.findProcess(name);
     if (process && process->modifiers.property)
