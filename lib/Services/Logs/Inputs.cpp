@@ -31,7 +31,19 @@ static std::vector<Rational> numbersToSend(const Subject &subject, uint64_t seed
 }
 
 Inputs::Inputs(Subject &system, uint64_t seed)
-    : stepper(system.rules, numbersToSend(system, seed), MaxMessages), subject(system) {}
+    : stepper(system.rules, numbersToSend(system, seed), MaxMessages), subject(system) {
+  DenseSet<const char *> written;
+  for (const ComponentModel &component : subject.lowering.theModel().components)
+    if (component.crash)
+      written.insert(component.crash->range.Start.getPointer());
+  for (auto [number, program] : enumerate(subject.programs.components))
+    for (const ProgramTransition &transition : program.transitions)
+      if (written.contains(transition.range.Start.getPointer())) {
+        crashes.insert(transition.action.label);
+        if (!transition.isRestart)
+          afterCrash[number] = transition.to;
+      }
+}
 
 bool Inputs::isSent(const StepRule &rule) const {
   const Program &program = subject.programs.components[rule.leader()];
@@ -47,7 +59,19 @@ Input Inputs::numberOf(const NamedAction &action, ArrayRef<int64_t> message) {
   return entry->second;
 }
 
-/// The last name of the label is the action. Indices behind it come first among the values.
+/// How many parts at the end of a label name its action. That is the last, or all of `c[1].out` for a buffer.
+static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
+  for (size_t length = parts.size(); length > 1; --length) {
+    LabelId label = 0;
+    std::optional<uint32_t> channel =
+        model.labels->lookup(join(parts.take_back(length), "."), label) ? model.findChannel(label) : std::nullopt;
+    if (channel && model.channels[*channel].buffer && model.channels[*channel].buffer->writes.front() == *channel)
+      return length;
+  }
+  return 1;
+}
+
+/// Indices behind the name of the action come first among the values.
 json::Object Inputs::lineOf(Input input) const {
   ArrayRef<std::string> parts = actionOf(input).parts;
   json::Array values;
@@ -56,10 +80,23 @@ json::Object Inputs::lineOf(Input input) const {
   ArrayRef<int64_t> rest = argumentsOf(input);
   for (const DataType &parameter : actionOf(input).type->parameters)
     values.push_back(takeJson(parameter, rest));
-  json::Object line{{"action", parts.back()}, {"values", std::move(values)}};
-  if (parts.size() > 1)
-    line["who"] = writtenName(parts.drop_back());
+  size_t length = lengthOfName(parts, subject.lowering.theModel());
+  json::Object line{{"action", writtenName(parts.take_back(length))}, {"values", std::move(values)}};
+  if (parts.size() > length)
+    line["who"] = writtenName(parts.drop_back(length));
   return line;
+}
+
+/// Whether nothing but an input or a crash can happen. A crash that no reply shows may always have happened, so the
+/// states behind it do not count: they would forbid every input.
+bool Inputs::onlyWaits(const Row &row) {
+  if (any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; }))
+    return false;
+  bool moves = false;
+  for (const StepRule *rule : rulesAt(subject.rules, row))
+    if (!moves && (rule->isUnseen || !rule->isInput) && !crashes.contains(rule->transition->action.label))
+      stepper.take(*rule, row, {}, [&](const Move &) { moves = true; });
+  return !moves;
 }
 
 /// If silent steps never come to rest, whatever some state takes may be sent.
@@ -73,7 +110,7 @@ Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
     std::vector<Input> own;
     bool speaks = false;
     for (const StepRule *rule : rulesAt(subject.rules, row))
-      if (!rule->isUnseen && (!rule->isInput || isSent(*rule)))
+      if (!rule->isUnseen && (!rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
         stepper.take(*rule, row, {}, [&](const Move &move) {
           if (!move.step.fails && rule->isInput)
             own.push_back(numberOf(*rule->action, move.message));
@@ -83,7 +120,9 @@ Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
     llvm::sort(own);
     own.erase(llvm::unique(own), own.end());
     mayBeSilent |= !own.empty() || (isStable && !speaks);
-    if (!isStable)
+    if (own.empty() && onlyWaits(row))
+      common.emplace();
+    else if (!isStable)
       any.insert(own.begin(), own.end());
     else if (!own.empty() && common)
       llvm::erase_if(*common, [&](Input input) { return !binary_search(own, input); });

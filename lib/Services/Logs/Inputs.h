@@ -34,8 +34,11 @@ public:
 
 private:
   Offers findOffers(llvm::ArrayRef<NodeRef> states);
+  bool onlyWaits(const Row &row);
 
   Subject &subject;
+  llvm::DenseSet<LabelId> crashes;         ///< The labels of crashes and restarts, which are never due.
+  std::map<uint32_t, Location> afterCrash; ///< Where each component is once it has crashed.
   std::vector<std::pair<const NamedAction *, Numbers>> all;
   std::map<std::pair<const NamedAction *, Numbers>, Input> numbers;
   llvm::StringMap<Offers> known;
