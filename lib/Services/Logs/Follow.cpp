@@ -106,8 +106,10 @@ static void noteUnchecked(const Subject &subject, const EventOrder &order, LogRe
   auto watched = map_range(subject.watchers, std::mem_fn(&Watcher::name));
   for (const Goal *goal : subject.lowering.theModel().goalsAbout(subject.options.system))
     if (goal->kind == Goal::Kind::Satisfies && !is_contained(watched, goal->property.text))
-      result.notes.push_back(goal->property.text.str() +
-                             " was not watched; only invariants, properties and safety formulas over actions are");
+      result.notes.push_back(
+          goal->property.text.str() +
+          " was not watched; only invariants, properties and safety formulas are, and no formula that "
+          "tests variables or depends on steps that it does not name");
 }
 
 LogResult Follower::follow(ArrayRef<LogSource> sources) {

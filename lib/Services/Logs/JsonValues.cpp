@@ -72,7 +72,9 @@ static Error readScalar(bool isBool, const NamedType *enumeration, const json::V
   } else if (isBool && number != 0 && number != 1) {
     number = value.getAsBoolean();
   }
-  if (!number || number == Open)
+  if (number == Open)
+    return problem(jsonText(value) + " is too small: the least integer in a log is " + std::to_string(Open + 1));
+  if (!number)
     return problem(jsonText(value) + " is not " + (isBool ? "a bool" : "an integer of 64 bits"));
   numbers.push_back(*number);
   return Error::success();

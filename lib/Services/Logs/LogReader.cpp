@@ -62,9 +62,18 @@ std::optional<StringRef> LogReader::nextLine() {
 
 /// Whether a line that is no JSON only lacks its end: it is an object whose mistake lies in its last word.
 static bool isCutOff(StringRef text, size_t column) {
-  return !text.ends_with("\n") && text.ltrim().starts_with("{") &&
-         text.substr(column).find_first_of(",:]}") == StringRef::npos &&
-         (text.count('{') > text.count('}') || text.count('"') % 2 == 1);
+  int depth = 0;
+  bool isQuoted = false;
+  for (size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '"')
+      isQuoted = !isQuoted;
+    else if (!isQuoted)
+      depth += (text[i] == '{') - (text[i] == '}');
+    else if (text[i] == '\\')
+      ++i;
+  }
+  return depth > 0 && !text.ends_with("\n") && text.ltrim().starts_with("{") &&
+         text.substr(column).find_first_of(",:]}") == StringRef::npos;
 }
 
 std::optional<Event> LogReader::next() {
