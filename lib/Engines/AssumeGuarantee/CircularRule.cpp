@@ -3,6 +3,8 @@
 #include "PlainPremises.h"
 #include "RuleReport.h"
 
+#include "tenon/Support/Plural.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -74,7 +76,7 @@ Expected<RuleEvidence> CircularRule::run() {
   result.satVariables = found.satVariables;
   result.satClauses = found.satClauses;
   if (found.assumptions) {
-    result.notes.push_back("largest premise: " + std::to_string(found.largestPremise) + " states");
+    result.notes.push_back("largest premise: " + countOf(found.largestPremise, "state"));
     auto taking = static_cast<size_t>(count_if(*found.assumptions, [](const auto &a) { return a.has_value(); }));
     if (taking < sides.size())
       result.notes.push_back(std::to_string(taking) + " of " + std::to_string(sides.size()) +
