@@ -92,8 +92,8 @@ TEST(ValueSampler, TriesAllOfFewValuesAndOtherwiseThoseNearNumbers) {
   ValueSampler sampler(number(-7), 4);
   EXPECT_EQ(textOf(sampler.choicesFor(small, terms)), "3 4 5 6");
   EXPECT_EQ(textOf(sampler.choicesFor(any, terms)), "0 1 6 -6 7 -7 8 -8 ...");
-  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms)), "5:3 5:6 6:3 6:6 7:3 7:6 8:3 8:6 ...");
-  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms, /*important=*/1)), "5:3 6:6 7:3 8:6 ...");
+  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms)), "5:3 5:6 6:3 6:6 7:3 7:6 8:3 8:6 1000:3 1000:6 ...");
+  EXPECT_EQ(textOf(sampler.choicesFor({large, small}, terms, /*important=*/1)), "5:3 6:6 7:3 8:6 1000:3 ...");
 }
 
 TEST(ConcreteStates, ReachThePlacesOfTheInterpreter) {
