@@ -160,6 +160,9 @@ private:
       found.acts = true;
       break;
     }
+    // An expression can read the length of a buffer.
+    if (step.kind != Kind::Label && isBuffered(*step.target))
+      found.writes.insert(step.target->parts.front().name);
     visitIndices(step.target->parts);
   }
 

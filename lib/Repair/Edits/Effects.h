@@ -28,7 +28,7 @@ struct OperationCall {
 
 /// What some code may do, with the functions that it calls. An element or a field counts as its whole variable.
 struct Effects {
-  std::set<llvm::StringRef> reads, writes; ///< These also have constants and parameters, and declared variables.
+  std::set<llvm::StringRef> reads, writes; ///< These also have constants, parameters, buffers and declared variables.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
   std::vector<OperationCall> calls;                 ///< In the order of the text.
   bool readsShared = false, writesShared = false;

@@ -76,7 +76,7 @@ private:
       made.actions.push_back(step->word.str());
     SystemCode::Likeness likeness = system.likenessOf(row, at, count, steps);
     made.familiarity = likeness.gain;
-    if (likeness.gain > 0 && (made.kind == EditKind::Insert || made.kind == EditKind::Exchange)) {
+    if (!likeness.evidence.empty() && (made.kind == EditKind::Insert || made.kind == EditKind::Exchange)) {
       made.claim = RepairKind::Slip;
       made.evidence = std::move(likeness.evidence);
     }
@@ -194,14 +194,9 @@ private:
     if (row.alternative)
       made.familiarity += int(system.repeatsPrefixes(row, system[next], system[step]));
     // What a process waits for in its other choices is an input, and comes before the reaction to it.
-    int inputs = row.alternative && at == 0
-                     ? int(beginsOtherChoice(row, system[next])) - int(beginsOtherChoice(row, system[step]))
-                     : 0;
-    made.familiarity += inputs;
-    if (inputs < 0) {
-      made.familiarity = std::min(made.familiarity, 0);
-      made.claim = RepairKind::Guess;
-    }
+    if (!row.alternative || at != 0 || beginsOtherChoice(row, system[next]) == beginsOtherChoice(row, system[step]))
+      return;
+    made.familiarity = beginsOtherChoice(row, system[next]) ? made.familiarity + 1 : std::min(made.familiarity - 1, 0);
   }
 
   ModelEdit &moveTo(const Row &target, size_t to, const Row &row, size_t at) {

@@ -51,7 +51,8 @@ private:
         // To call a provider under its own lock, or not, changes only who waits.
         bool commute = countOf(CallRole::Read) == 2 || countOf({CallRole::Take, CallRole::Release}) == 1 ||
                        (countOf(CallRole::Read) == 1 && countOf(CallRole::Enlist) == 1);
-        if (providerKeyOf(first) == providerKeyOf(second) && !commute)
+        if ((providerKeyOf(first) == providerKeyOf(second) && !commute) || code.roles.affects(first, second) ||
+            code.roles.affects(second, first))
           return false;
       }
     return true;

@@ -40,8 +40,9 @@ private:
   bool changesAnswer(const Effects &effects) const {
     for (const OperationCall &call : effects.calls)
       for (const OperationCall &asked : test.calls)
-        if (providerKeyOf(call) == providerKeyOf(asked) &&
-            !is_contained({CallRole::Read, CallRole::Take, CallRole::Release, CallRole::Wait}, code.roles.of(call)))
+        if (code.roles.affects(call, asked) ||
+            (providerKeyOf(call) == providerKeyOf(asked) &&
+             !is_contained({CallRole::Read, CallRole::Take, CallRole::Release, CallRole::Wait}, code.roles.of(call))))
           return true;
     return !set_intersection(effects.writes, test.reads).empty();
   }
@@ -61,7 +62,7 @@ private:
 
   /// `if (empty) wait();` becomes a loop.
   void loopAroundWait() {
-    if (!code.waits(body) || body.jumps || body.acts || changesAnswer(body) || countsRounds())
+    if (!code.waits(body) || body.jumps || body.isVisible() || changesAnswer(body) || countsRounds())
       return;
     StringRef text = block.text(at), keyword = text.take_front(strlen("if"));
     code.add(EditKind::Sibling, block, at, {code.edit(keyword, "while")},

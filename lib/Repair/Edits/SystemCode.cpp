@@ -42,7 +42,7 @@ void SystemCode::add(const Outline::Row &row, const Outline &owner) {
     const StepForm &first = written[&step], &second = written[&next];
     if (first.key.empty() || second.key.empty())
       continue;
-    Sequence sequence{&owner, &row, step.text.begin()};
+    Sequence sequence{&owner, &row, step.text.begin(), &next == &row.steps.back()};
     neighbors[{first.key, second.key}].push_back(sequence);
     neighbors[{first.keyOfRest, second.keyOfRest}].push_back(sequence);
     if (first.kind == StepForm::Kind::Action && second.kind == first.kind && first.word != second.word)
@@ -156,7 +156,8 @@ SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, 
   after.push_back(before.back());
   std::vector<Sequence> gained = sequencesLike(after, row);
   auto gain = static_cast<int>(std::ssize(gained) - std::ssize(sequencesLike(before, row)));
-  if (gain <= 0)
+  erase_if(gained, std::mem_fn(&Sequence::endsInState));
+  if (gain <= 0 || gained.empty())
     return {gain, {}};
   const Sequence &model = gained.front();
   std::string place =

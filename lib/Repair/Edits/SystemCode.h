@@ -68,7 +68,7 @@ public:
 
   struct Likeness {
     int gain = 0;         ///< As ModelEdit::familiarity.
-    std::string evidence; ///< If the gain is positive, this says where the new order stands.
+    std::string evidence; ///< If the gain is positive, this says where two steps stand in the new order, if any do.
   };
   /// Compares a row with all others, before and after `count` steps from `at` give way to `steps`.
   Likeness likenessOf(const Outline::Row &row, size_t at, size_t count, llvm::ArrayRef<const StepForm *> steps) const;
@@ -92,6 +92,7 @@ private:
     const Outline *owner;
     const Outline::Row *row;
     const char *start;
+    bool endsInState = false; ///< It is only one step and the next state.
   };
   WrittenStep describe(const Outline::Step &step, const ast::Definition &owner) const;
   void add(const Outline::Row &row, const Outline &owner);
