@@ -103,7 +103,8 @@ std::optional<bool> certifyAnswer(LoweredText &text, const Network &network, Che
   Alphabet alphabet(network.table, occurring);
   const TemporalFormula &formula = *model.assertions.front().formula;
   return certifyFormula(network,
-                        {model, formula, fair ? Choice::Fair : Choice::Arbitrary, isSafety(model, formula, &alphabet)},
+                        {model, formula, fair ? Choice::Fair : Choice::Arbitrary,
+                         isSafety(model, formula, &alphabet) && (fair || isSafety(model, formula))},
                         text.budget);
 }
 
