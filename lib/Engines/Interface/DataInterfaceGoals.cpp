@@ -238,19 +238,18 @@ VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
 LoweredInPlace DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
   if (options.alphabet.empty()) {
-    Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, componentName, all, /*countsNested=*/true);
-    if (!shared)
-      return shared.failure();
-    std::vector<LabelId> open = openOperations(*system);
-    auto isShared = [&](LabelId label) { return shared->contains(label); };
     auto isForeign = [&](LabelId label) {
       return system->monitor && is_contained(system->components.back().events, label) &&
              system->components.back().name == "Environment";
     };
-    auto isOpenOperation = [&](LabelId label) { return is_contained(open, label); };
-    bool isAlone = all_of(*shared, isForeign);
-    copy_if(all, std::back_inserter(chosen),
-            [&](LabelId label) { return isAlone || isShared(label) || isForeign(label) || isOpenOperation(label); });
+    std::vector<LabelId> own = all, open = openOperations(*system);
+    erase_if(own, isForeign);
+    Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, question.component, own, /*isMayMust=*/true);
+    if (!shared)
+      return shared.failure();
+    copy_if(all, std::back_inserter(chosen), [&](LabelId label) {
+      return shared->empty() || shared->contains(label) || isForeign(label) || is_contained(open, label);
+    });
   }
   for (const std::string &prefix : options.alphabet) {
     size_t before = chosen.size();

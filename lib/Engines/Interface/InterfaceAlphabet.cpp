@@ -67,15 +67,13 @@ std::optional<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> 
 }
 
 Lowered<std::vector<LabelId>> Selection::byModel() {
-  std::vector<LabelId> labels = allLabels(), own = labels;
-  erase_if(own, [&](LabelId label) { return !component.alphabet().contains(label); });
-  Lowered<DenseSet<LabelId>> shared =
-      sharedActions(lowering, question.componentName(model), own, /*countsNested=*/false);
+  std::vector<LabelId> labels = allLabels(), own;
+  copy_if(labels, std::back_inserter(own), [&](LabelId label) { return component.alphabet().contains(label); });
+  Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, question.component, own, /*isMayMust=*/false);
   if (!shared)
     return shared.failure();
-  auto isInternal = [&](LabelId label) { return component.alphabet().contains(label) && !shared->contains(label); };
   if (!shared->empty())
-    erase_if(labels, isInternal);
+    erase_if(labels, [&](LabelId label) { return component.alphabet().contains(label) && !shared->contains(label); });
   return labels;
 }
 

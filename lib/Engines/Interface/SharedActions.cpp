@@ -2,9 +2,10 @@
 
 #include "SharedActions.h"
 
-#include "tenon/Lower/Participants.h"
+#include "tenon/Lower/StateNames.h"
 
-#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
@@ -12,185 +13,263 @@ namespace tenon {
 
 namespace {
 
-/// Which leaves of a system take part in which of its actions.
-struct ActionUsers {
-  std::vector<SystemLeaf> leaves;
-  DenseSet<LabelId> channels;
-  /// A channel stands for all its values here.
-  DenseMap<LabelId, SmallSetVector<uint32_t, 2>> byAction;
+/// One copy of the component in a system.
+struct Occurrence {
+  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
+  DenseSet<const SystemLeaf *> leaves;
+  bool isPlain = true;   ///< It has neither a prefix nor arguments.
+  bool isNested = false; ///< Another composite stands between it and the system.
+};
+
+/// Knows which leaves of a system take part in each of its actions. Properties take part in none.
+class ActionUsers {
+public:
+  ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
+
+  /// Adds those of the copy's `labels` to `shared` in which a leaf outside of it takes part.
+  LoweredInPlace addShared(const Occurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+                           DenseSet<LabelId> &shared);
+
+  const SystemModel system;
+
+private:
+  LoweredInPlace findUsers(Lowering &lowering);
+  std::vector<LabelId> namesOf(LabelId label, const SystemLeaf &leaf) const;
+  std::optional<LabelId> channelOfValue(LabelId name) const;
+
+  const Model &model;
+  DenseMap<LabelId, const ChannelModel *> channels;
+  DenseMap<LabelId, std::vector<const SystemLeaf *>> users;
+  DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfValues; ///< These name single values of the channel.
+  bool hasUsers = false;
 };
 
 /// All questions about one model share this.
-struct KnownUsers {
-  std::optional<StringMap<SmallSetVector<const CompositeModel *, 2>>> compositesByPart;
-  std::optional<ActionUsers> ofFile;
-};
-
-class PartnerSearch {
-public:
-  PartnerSearch(Lowering &lowering, StringRef name, ArrayRef<LabelId> actions)
-      : lowering(lowering), model(lowering.theModel()), name(name), actions(actions) {}
-
-  Lowered<DenseSet<LabelId>> run(bool countsNested);
-
-private:
-  std::vector<SystemLeaf> leavesOf(const CompositeModel *composite, StringRef whole = {});
-  std::vector<LabelId> channelsOf(const SystemLeaf &leaf) const;
-  Lowered<ActionUsers> usersAmong(std::vector<SystemLeaf> leaves);
-  LoweredInPlace findComposites();
-  LoweredInPlace collectFromFile();
-  void collect(const ActionUsers &users, const SystemLeaf &own, function_ref<bool(const SystemLeaf &)> isPartner);
-
-  Lowering &lowering;
-  const Model &model;
-  StringRef name;
-  ArrayRef<LabelId> actions;
-  KnownUsers &known = lowering.memo<KnownUsers>();
-  Budget::Limit limit = Budget::Limit::None; ///< It has cut a list of leaves short.
-  DenseSet<LabelId> shared;
+struct ModelUsers {
+  StringMap<std::shared_ptr<ActionUsers>> composites;
+  StringMap<std::vector<ActionUsers *>> containing; ///< It has the composites by the definitions in them.
+  std::shared_ptr<ActionUsers> file;                ///< It has a leaf for each definition that is no composite.
 };
 
 } // namespace
 
-/// The leaves of a composite, or of DEFAULT if it is null. The composite with the name `whole` is one leaf.
-std::vector<SystemLeaf> PartnerSearch::leavesOf(const CompositeModel *composite, StringRef whole) {
-  if (composite && (composite->control != ControlKind::None || !composite->deferredErrors.empty()))
-    return {};
-  if (composite) // This elaborates its components with their arguments.
-    model.findSystem(composite->name.text);
-  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager()); // The question is not about this system.
-  Evaluator evaluator(*model.labels, unheard, lowering.theEvaluator().languageOptions());
-  FlatteningOptions how;
-  how.staysWhole = [&](const CompositeModel &inner) { return inner.name.text == whole || isComposedFirst(inner); };
-  how.goesOn = [&](size_t count) {
-    if (limit == Budget::Limit::None)
-      limit = lowering.pollBudget(count);
+/// Whoever uses one end of a buffer also has a say in what happens at the other.
+static std::vector<LabelId> declaredLabels(const ComponentModel &component, const Model &model) {
+  std::vector<LabelId> labels = component.alphabet;
+  for (uint32_t number : concat<const uint32_t>(component.reads, component.writes)) {
+    const ChannelModel &channel = model.channels[number];
+    labels.push_back(channel.label);
+    if (channel.buffer && !component.isBuffer)
+      append_range(labels, declaredLabels(*channel.buffer, model));
+  }
+  return labels;
+}
+
+/// The names that a label of a leaf has in the system. Single values of a channel may have got names of their own.
+std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf) const {
+  LabelTable &table = *model.labels;
+  std::vector<LabelId> names = labelsInSystem(label, leaf, table);
+  if (auto channel = model.findChannel(label))
+    for (const LongerLabel &longer : longerLabels(label, leaf, table))
+      if (model.channels[*channel].valuesNamed(longer.rest))
+        append_range(names, labelsInSystem(table.intern((table.text(label) + "." + longer.rest).str()), leaf, table));
+  return names;
+}
+
+/// Returns `c` for a name such as `c.3`, or for one that stands for a failure on `c`.
+std::optional<LabelId> ActionUsers::channelOfValue(LabelId name) const {
+  StringRef text = model.labels->text(name).split('#').first, scope = model.labels->text(name).substr(text.size());
+  bool isFailure = text.ends_with(".failed") || text.ends_with(".undefined");
+  for (size_t dot = text.rfind('.'); dot != StringRef::npos; dot = text.take_front(dot).rfind('.')) {
+    LabelId channel = 0;
+    if (model.labels->lookup((text.take_front(dot) + scope).str(), channel) && channels.contains(channel) &&
+        (isFailure || channels.at(channel)->valuesNamed(text.substr(dot + 1))))
+      return channel;
+  }
+  return std::nullopt;
+}
+
+LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
+  if (hasUsers)
+    return IsLowered;
+  users.clear(); // An earlier question may have reached a limit here.
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (isDeclaredProperty(leaf.definition, model))
+      continue;
+    std::vector<LabelId> labels;
+    if (leaf.component)
+      labels = declaredLabels(*leaf.component, model);
+    else if (LoweredLts process = lowering.process(leaf))
+      labels = process->alphabet().labels();
+    else
+      return process.failure();
+    for (LabelId label : labels) {
+      for (LabelId name : namesOf(label, leaf))
+        users[name].push_back(&leaf);
+      if (auto channel = model.findChannel(label))
+        for (LabelId name : labelsInSystem(label, leaf, *model.labels))
+          channels[name] = &model.channels[*channel];
+    }
+  }
+  for (const auto &[name, leaves] : users)
+    if (std::optional<LabelId> channel = channelOfValue(name))
+      append_range(usersOfValues[*channel], leaves);
+  hasUsers = true;
+  return IsLowered;
+}
+
+LoweredInPlace ActionUsers::addShared(const Occurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+                                      DenseSet<LabelId> &shared) {
+  if (LoweredInPlace found = findUsers(lowering); !found)
+    return found;
+  auto hasPartner = [&](const auto &table, LabelId name) {
+    auto entry = table.find(name);
+    return entry != table.end() &&
+           any_of(entry->second, [&](const SystemLeaf *leaf) { return !copy.leaves.contains(leaf); });
+  };
+  for (LabelId label : labels)
+    for (LabelId name : namesOf(label, copy.outside))
+      if (hasPartner(users, name) || hasPartner(usersOfValues, name) ||
+          hasPartner(users, channelOfValue(name).value_or(name)))
+        shared.insert(label);
+  return IsLowered;
+}
+
+/// Whether the body of a composite does not tell who takes part in its actions.
+static bool hasOpaqueBody(const CompositeModel &composite) {
+  return composite.modifiers.property || composite.control != ControlKind::None || !composite.deferredErrors.empty();
+}
+
+static Lowered<SystemModel> leavesOfComposite(const CompositeModel &composite, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (const SystemModel *data = model.findSystem(composite.name.text))
+    return SystemModel(*data);
+  Budget::Limit limit = Budget::Limit::None;
+  auto isWithinBudget = [&](size_t leaves) {
+    limit = lowering.pollBudget(leaves);
     return limit == Budget::Limit::None;
   };
-  std::optional<SystemModel> system = flatten(composite, {}, model, evaluator, how);
-  return system ? std::move(system->leaves) : std::vector<SystemLeaf>();
-}
-
-/// The channels and operations of a leaf, as its system calls them.
-std::vector<LabelId> PartnerSearch::channelsOf(const SystemLeaf &leaf) const {
-  std::vector<LabelId> written, channels;
-  if (leaf.component) {
-    for (uint32_t channel : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
-      written.push_back(model.channels[channel].label);
-  } else if (const SystemModel *inner =
-                 leaf.kind == DefinitionKind::Composite ? model.findSystem(leaf.definition) : nullptr) {
-    for (const SystemLeaf &part : inner->leaves)
-      if (part.component)
-        append_range(written, channelsOf(part));
-  }
-  for (LabelId channel : written)
-    if (!model.labels->text(channel).contains('#'))
-      append_range(channels, labelsInSystem(channel, leaf, *model.labels));
-  return channels;
-}
-
-Lowered<ActionUsers> PartnerSearch::usersAmong(std::vector<SystemLeaf> leaves) {
-  if (limit != Budget::Limit::None)
+  std::optional<SystemModel> system =
+      flatten(&composite, {}, model, lowering.theEvaluator(), {hasOpaqueBody, isWithinBudget});
+  if (!system)
     return LoweringFailure::at(limit, lowering.theBudget());
-  erase_if(leaves,
-           [](const SystemLeaf &leaf) { return leaf.isProperty || (leaf.component && leaf.component->isShared); });
-  ActionUsers users;
-  for (auto [number, leaf] : enumerate(leaves))
-    for (LabelId channel : channelsOf(leaf)) {
-      users.channels.insert(channel);
-      users.byAction[channel].insert(number);
-    }
-  for (auto [number, leaf] : enumerate(leaves)) {
-    std::vector<LabelId> written;
-    if (leaf.component)
-      written = leaf.component->alphabet;
-    else if (leaf.kind == DefinitionKind::Composite && leaf.definition == name)
-      written = actions;
-    else if (LoweredLts lts = lowering.process(leaf))
-      written = lts->alphabet().labels();
-    else
-      return lts.failure();
-    for (LabelId label : written)
-      for (LabelId image : labelsInSystem(label, leaf, *model.labels))
-        users.byAction[withoutValue(image, users.channels, *model.labels)].insert(number);
-  }
-  users.leaves = std::move(leaves);
-  return users;
+  return std::move(*system);
 }
 
-LoweredInPlace PartnerSearch::findComposites() {
-  if (known.compositesByPart)
+static SystemModel leavesOfFile(const Model &model) {
+  SystemModel system;
+  for (const DefinitionRef &definition : model.definitions) {
+    if (definition.kind == DefinitionKind::Composite)
+      continue;
+    SystemLeaf &leaf = system.leaves.emplace_back();
+    leaf.kind = definition.kind;
+    leaf.definition = model.definitionName(definition).str();
+    if (definition.kind == DefinitionKind::Component)
+      leaf.component = &model.components[definition.index];
+  }
+  return system;
+}
+
+static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
+  if (known.file)
     return IsLowered;
-  StringMap<SmallSetVector<const CompositeModel *, 2>> byPart;
-  for (const CompositeModel &composite : model.composites)
-    for (const SystemLeaf &leaf : leavesOf(&composite)) {
-      byPart[leaf.definition].insert(&composite);
+  const Model &model = lowering.theModel();
+  for (const CompositeModel &composite : model.composites) {
+    if (hasOpaqueBody(composite) || known.composites.contains(composite.name.text))
+      continue;
+    Lowered<SystemModel> system = leavesOfComposite(composite, lowering);
+    if (!system)
+      return system.failure();
+    auto users = std::make_shared<ActionUsers>(std::move(*system), model);
+    known.composites[composite.name.text] = users;
+    StringSet<> parts;
+    for (const SystemLeaf &leaf : users->system.leaves) {
+      parts.insert(leaf.definition);
       for (const LabelOperation *operation : leaf.operations)
-        if (operation->kind == LabelOperation::Kind::Enclose && operation->composite != &composite)
-          byPart[operation->composite->name.text].insert(&composite);
+        if (operation->kind == LabelOperation::Kind::Enclose)
+          parts.insert(operation->composite->name.text);
     }
-  if (limit != Budget::Limit::None)
-    return LoweringFailure::at(limit, lowering.theBudget());
-  known.compositesByPart = std::move(byPart);
+    for (StringRef part : parts.keys())
+      known.containing[part].push_back(users.get());
+  }
+  known.file = std::make_shared<ActionUsers>(leavesOfFile(model), model);
   return IsLowered;
 }
 
-void PartnerSearch::collect(const ActionUsers &users, const SystemLeaf &own,
-                            function_ref<bool(const SystemLeaf &)> isPartner) {
-  for (LabelId action : actions)
-    for (LabelId image : labelsInSystem(action, own, *model.labels)) {
-      auto found = users.byAction.find(withoutValue(image, users.channels, *model.labels));
-      if (found != users.byAction.end() &&
-          any_of(found->second, [&](uint32_t number) { return isPartner(users.leaves[number]); }))
-        shared.insert(action);
+static std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name) {
+  auto isBorder = [&](const LabelOperation *operation) {
+    return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
+  };
+  auto addsPrefix = [](const LabelOperation *operation) {
+    return operation->kind == LabelOperation::Kind::Prefix || operation->kind == LabelOperation::Kind::Share;
+  };
+  std::vector<Occurrence> copies;
+  MapVector<const LabelOperation *, Occurrence> byBorder;
+  for (const SystemLeaf &leaf : system.leaves) {
+    bool isWhole = leaf.definition == name;
+    auto border = isWhole ? leaf.operations.begin() : find_if(leaf.operations, isBorder);
+    if (!isWhole && border == leaf.operations.end())
+      continue;
+    Occurrence &copy = isWhole ? copies.emplace_back() : byBorder[*border];
+    if (copy.leaves.empty()) {
+      copy.outside.operations.assign(border, leaf.operations.end());
+      bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->instance != name;
+      copy.isPlain = !hasArguments && none_of(copy.outside.operations, addsPrefix);
+      copy.isNested = any_of(copy.outside.operations, [&](const LabelOperation *operation) {
+        return operation->kind == LabelOperation::Kind::Enclose && !isBorder(operation);
+      });
     }
+    copy.leaves.insert(&leaf);
+  }
+  append_range(copies, make_second_range(byBorder));
+  return copies;
 }
 
-LoweredInPlace PartnerSearch::collectFromFile() {
-  if (!known.ofFile) {
-    Lowered<ActionUsers> users = usersAmong(leavesOf(nullptr));
-    if (!users)
-      return users.failure();
-    known.ofFile = std::move(*users);
-  }
+/// The component among the definitions of the file, where a composite stands for its parts.
+static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name) {
   StringSet<> own{name};
-  if (const CompositeModel *composite = model.findComposite(name))
-    for (const SystemLeaf &leaf : leavesOf(composite))
+  if (std::shared_ptr<ActionUsers> composite = known.composites.lookup(name))
+    for (const SystemLeaf &leaf : composite->system.leaves)
       own.insert(leaf.definition);
-  if (limit != Budget::Limit::None)
-    return LoweringFailure::at(limit, lowering.theBudget());
-  // A buffer is no definition of the file.
-  collect(*known.ofFile, SystemLeaf(), [&](const SystemLeaf &leaf) {
-    return !own.contains(leaf.definition) && !(leaf.component && leaf.component->isBuffer);
-  });
-  return IsLowered;
+  Occurrence copy;
+  for (const SystemLeaf &leaf : known.file->system.leaves)
+    if (own.contains(leaf.definition))
+      copy.leaves.insert(&leaf);
+  return copy;
 }
 
-Lowered<DenseSet<LabelId>> PartnerSearch::run(bool countsNested) {
-  if (LoweredInPlace found = findComposites(); !found)
-    return found.failure();
-  bool hasOthers = false;
-  for (const CompositeModel *composite : known.compositesByPart->lookup(name)) {
-    Lowered<ActionUsers> users = usersAmong(leavesOf(composite, name));
-    if (!users)
-      return users.failure();
-    bool isMixed = any_of(users->leaves, [&](const SystemLeaf &leaf) { return leaf.definition != name; });
-    auto isBorder = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Enclose; };
-    for (const SystemLeaf &own : users->leaves)
-      if (own.definition == name && (countsNested || none_of(own.operations, isBorder))) {
-        hasOthers |= isMixed;
-        collect(*users, own, [&](const SystemLeaf &leaf) { return &leaf != &own; });
-      }
+Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component, ArrayRef<LabelId> labels,
+                                         bool isMayMust) {
+  const Model &model = lowering.theModel();
+  auto &known = lowering.memo<ModelUsers>();
+  if (LoweredInPlace listed = listSystems(known, lowering); !listed)
+    return listed.failure();
+  StringRef name = model.definitionName(component);
+  DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
+  bool isPart = false;
+  for (ActionUsers *users : known.containing.lookup(name))
+    for (const Occurrence &copy : occurrencesIn(users->system, name)) {
+      auto isPartner = [&](const SystemLeaf &leaf) {
+        return !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
+      };
+      bool ignoresNesting = users->system.isFlat || (isMayMust && model.findSystem(users->system.name));
+      bool isDirect = !copy.isNested || ignoresNesting;
+      isPart |= isDirect && copy.isPlain && any_of(users->system.leaves, isPartner);
+      DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.isPlain ? shared : sharedByVariants;
+      if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
+        return added.failure();
+    }
+  bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
+  if (!isPart || seesParts) {
+    sharedByVariants.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
+    Occurrence copy = seesParts ? Occurrence() : occurrenceInFile(known, name);
+    if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
+      return added.failure();
   }
-  if (!hasOthers)
-    if (LoweredInPlace collected = collectFromFile(); !collected)
-      return collected.failure();
-  return std::move(shared);
-}
-
-Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, StringRef definition, ArrayRef<LabelId> actions,
-                                         bool countsNested) {
-  return PartnerSearch(lowering, definition, actions).run(countsNested);
+  // A component that shares nothing shows all its actions. Its other copies must not narrow that.
+  if (!shared.empty())
+    shared.insert(sharedByVariants.begin(), sharedByVariants.end());
+  return shared;
 }
 
 } // namespace tenon

@@ -5,14 +5,16 @@
 
 #include "tenon/Lower/Lower.h"
 
+#include "llvm/ADT/DenseSet.h"
+
 namespace tenon {
 
-/// Those of a definition's `actions` that have a partner in a composition, under whatever name they have there. If no
-/// composition has it beside something else, the partners are the other definitions. Properties are no partners. An
-/// action may be a channel or one of its values. The states of components are not explored. With `countsNested`, a
-/// composition also has the definition if one of its inner composites does.
-Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, llvm::StringRef definition,
-                                               llvm::ArrayRef<LabelId> actions, bool countsNested);
+/// Returns those of a component's `labels` that it shares with the rest of the model, as docs/contracts.md
+/// defines that. A label may be a channel or one of its values. The rest is wider for the method maymust.
+///
+/// It lowers the processes of the rest, and fails if that fails. It lowers no component, so these may be unbounded.
+Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component,
+                                               llvm::ArrayRef<LabelId> labels, bool isMayMust);
 
 } // namespace tenon
 
