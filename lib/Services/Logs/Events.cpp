@@ -58,11 +58,11 @@ const json::Value *EventParser::member(const json::Value &line, Field field) {
       value = &(*array)[index];
     else
       value = value->getAsObject() ? value->getAsObject()->get(name) : nullptr;
-    if (!value || value->getAsNull())
+    if (!value)
       return nullptr;
   }
   isAwaited[field] = false;
-  return value;
+  return value && value->getAsNull() ? nullptr : value;
 }
 
 std::vector<std::string> EventParser::missedPaths() const {
@@ -195,8 +195,12 @@ Error EventParser::parse(const json::Value &line, Event &event) {
     }
   }
   event.kind = &kind;
-  if (kind.isIgnored)
+  if (kind.isIgnored) {
+    // Looking a member up notes that some line has it.
+    for (Field field : {Values, Result, State, Clock})
+      member(line, field);
     return Error::success();
+  }
   ArrayRef<json::Value> values;
   if (const json::Value *given = member(line, Values))
     values =
