@@ -10,6 +10,8 @@
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
