@@ -404,7 +404,8 @@ void SlipEditor::visit(const Statement *statement) {
     visit(item);
     insertions(item,
                [&](Rarity rarity, const std::string &added) { add(rarity, back(place), lineBreak(place) + added); });
-    if (item->kind != Statement::Kind::Declare && !text(item->range).contains("assert"))
+    if (item->kind != Statement::Kind::Declare && !text(item->range).contains("assert") &&
+        !text(item->range).contains("assume"))
       add(isOutput(item->expr) ? Common : Occasional, withBlanks(place), "");
     if (item->kind == Statement::Kind::Expression && !isClaim(item->expr))
       for (const Statement *other : statement->items)
