@@ -74,6 +74,15 @@ static Lowered<Network> networkOf(const SimulationSide &side) {
   return networkOfOne(whole);
 }
 
+/// Where the actions that the simulating side lacks are ignored, its plain `c` has to stand for the values of `c`.
+/// Otherwise none of them would be checked.
+static LoweredLts followerOf(const SimulationSide &side, const Network &system, const SimulationOptions &options) {
+  std::optional<DefinitionRef> definition = side.lowering.theModel().findDefinition(side.name);
+  if (definition && options.ignoreForeign)
+    return side.lowering.property(*definition, system.visibleAlphabet());
+  return side.lowering.ltsNamed(side.name);
+}
+
 static void certifyResult(const LtsRef &composed, const Lts &right, const SimulationOptions &options,
                           const SimulationSearch &search, const Budget &budget, Answer &result) {
   if (composed && !search.simulated) {
@@ -97,7 +106,7 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
   result.system = left.title;
   result.property = right.title;
   Lowered<Network> network = networkOf(left);
-  LoweredLts specification = network ? right.lowering.ltsNamed(right.name) : network.failure();
+  LoweredLts specification = network ? followerOf(right, *network, options) : network.failure();
   if (!specification) {
     if (!specification.failure().isLimit())
       return std::nullopt;
