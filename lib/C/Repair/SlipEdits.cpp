@@ -63,6 +63,14 @@ private:
   static bool isClaim(const Node *node) {
     return node && node->kind == Kind::Call && (node->name.ends_with("assert") || node->name.ends_with("assume"));
   }
+  static bool hasClaim(const Node *node) {
+    return node && (isClaim(node) || any_of(node->operands, [](const Node *operand) { return hasClaim(operand); }));
+  }
+  static bool hasClaim(const Statement *statement) {
+    return statement && (hasClaim(statement->expr) || hasClaim(statement->initial) || hasClaim(statement->step) ||
+                         hasClaim(statement->first) || hasClaim(statement->second) ||
+                         any_of(statement->items, [](const Statement *item) { return hasClaim(item); }));
+  }
   /// Whether it needs parentheses as an operand.
   static bool isLoose(const Node *node) {
     return is_contained({Kind::Binary, Kind::Conditional, Kind::Assign, Kind::Comma}, node->kind) &&
@@ -404,8 +412,7 @@ void SlipEditor::visit(const Statement *statement) {
     visit(item);
     insertions(item,
                [&](Rarity rarity, const std::string &added) { add(rarity, back(place), lineBreak(place) + added); });
-    if (item->kind != Statement::Kind::Declare && !text(item->range).contains("assert") &&
-        !text(item->range).contains("assume"))
+    if (item->kind != Statement::Kind::Declare && !hasClaim(item))
       add(isOutput(item->expr) ? Common : Occasional, withBlanks(place), "");
     if (item->kind == Statement::Kind::Expression && !isClaim(item->expr))
       for (const Statement *other : statement->items)
