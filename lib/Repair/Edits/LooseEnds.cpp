@@ -25,7 +25,7 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
   return names;
 }
 
-/// The variables without an initial value that the definition names at most in assumptions.
+/// The variables without an initial value that the definition names at most in assumptions and assertions.
 static std::set<StringRef> unusedInputsOf(const Outline &own) {
   Contents all(&own.definition), assumed;
   std::set<StringRef> inputs;

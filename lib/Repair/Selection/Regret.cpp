@@ -367,7 +367,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
     bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
     revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);
-    // What a synchronization loses has needed an interruption.
+    // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       weighInvariants(revision, system, lowering, 2 * effort, work);
     if (before.contract)

@@ -666,7 +666,8 @@ private:
     auto verdictsIn = [&](StringRef text) {
       Allowance brief(budget, ProofSeconds / 4, /*isTimed=*/false);
       LoadedModel version(text, file, settings.sema, brief);
-      version.lowering().setMaxStates(1); // As in refute().
+      // Searching the system is quicker than finding out whether its components are small by themselves.
+      version.lowering().setMaxStates(1);
       work += ShortWork;
       return defaultVerdictsOf(system, version.lowering(), settings);
     };
