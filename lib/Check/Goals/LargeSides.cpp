@@ -177,7 +177,7 @@ std::optional<ComparisonResult> refinesPrograms(const Lts &system, const Simulat
   if (!part || seen.empty())
     return std::nullopt;
   std::optional<ComparisonResult> result = expectedToStdOptional(refinesTraces(system, *part, lowering.theBudget()));
-  // A value that the specification never sends or takes is not in its alphabet, so it does not refuse that.
+  // A process of the specification watches only the values that it names, so it may not refuse one that was not seen.
   bool isCertain = result && (result->equivalent || (!result->trace.empty() && seen.contains(result->trace.back())));
   return isCertain ? result : std::nullopt;
 }

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/OpenVariables.h"
 
+#include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/VariableTypes.h"
@@ -324,16 +325,8 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
       append_range(watched, values);
   if (LtsRef alone = right.lowering.ltsNamed(right.name))
     append_range(watched, alone->alphabet().labels());
-  LtsBuilder builder(watcher.alphabet().table());
-  for (LabelId label : watched)
-    builder.addLabel(label);
-  builder.reserveStates(watcher.stateCount());
-  for (StateId state = 0; state < watcher.stateCount(); ++state)
-    for (const Transition &transition : watcher.successors(state))
-      builder.add(state, watcher.alphabet().label(transition.action), transition.target);
-  builder.copyMarks(watcher);
   return compare(std::make_shared<const Lts>(std::move(*one)),
-                 std::make_shared<const Lts>(builder.build(right.name.str())));
+                 std::make_shared<const Lts>(blocking(watcher, watched).renamed(right.name.str())));
 }
 
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {

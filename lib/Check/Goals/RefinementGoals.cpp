@@ -10,6 +10,7 @@
 #include "tenon/Check/Certify/CertifyRefinement.h"
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -28,7 +29,12 @@ static Answer refinementAnswer(const ComparisonResult &comparison, const Questio
   result.counterexample = runOfWord(comparison.trace);
   if (comparison.endsInError)
     result.counterexample->ending = Run::Ending::Error;
-  result.reason = question.property + " does not have this trace of " + question.system;
+  if (!comparison.differsOnlyInError)
+    result.reason = question.property + " does not have this trace of " + question.system;
+  else if (comparison.endsInError)
+    result.reason = "this trace can lead " + question.system + " to ERROR, but not " + question.property;
+  else
+    result.reason = "this trace always leads " + question.property + " to ERROR, but not " + question.system;
   return result;
 }
 
@@ -125,8 +131,8 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   std::optional<Network> network = lowering.networkNamed(question.system);
   if (!network || !specification)
     return std::nullopt;
-  LtsRef property =
-      propertyOfTraces(lowering.property(*specification, network->visibleAlphabet()), most, lowering.theBudget());
+  LtsRef property = propertyOfTraces(lowerSpecification(*specification, network->visibleAlphabet(), lowering), most,
+                                     lowering.theBudget());
   if (!property)
     return std::nullopt;
   network->components.insert(network->components.begin(),
@@ -163,8 +169,9 @@ std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
   std::optional<Lts> part = partAlong(*network, *system, lowering.theBudget());
   if (!part)
     return std::nullopt;
+  Lts watcher = blocking(*part, watchedMessages(question.property, system->alphabet(), lowering));
   std::optional<ComparisonResult> comparison =
-      expectedToStdOptional(refinesTraces(*system, *part, lowering.theBudget()));
+      expectedToStdOptional(refinesTraces(*system, watcher, lowering.theBudget()));
   if (!comparison)
     return std::nullopt;
   return refinementAnswer(*comparison, question);
@@ -190,7 +197,8 @@ void Checker::checkRefines(const Question &question) {
   if (!result) {
     LoweredLts left = lowering.ltsNamed(question.system);
     LoweredLts right =
-        left ? lowering.property(*lowering.theModel().findDefinition(question.property), left->alphabet()) : left;
+        left ? lowerSpecification(*lowering.theModel().findDefinition(question.property), left->alphabet(), lowering)
+             : left;
     if (!right)
       return addLimit(question, right.failure());
     if (Error error = compare(left, right).moveInto(result))

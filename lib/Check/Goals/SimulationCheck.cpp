@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Certify/CertifySimulation.h"
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/Specification.h"
 
 using namespace llvm;
 
@@ -79,7 +80,7 @@ static Lowered<Network> networkOf(const SimulationSide &side) {
 static LoweredLts followerOf(const SimulationSide &side, const Network &system, const SimulationOptions &options) {
   std::optional<DefinitionRef> definition = side.lowering.theModel().findDefinition(side.name);
   if (definition && options.ignoreForeign)
-    return side.lowering.property(*definition, system.visibleAlphabet());
+    return lowerSpecification(*definition, system.visibleAlphabet(), side.lowering);
   return side.lowering.ltsNamed(side.name);
 }
 

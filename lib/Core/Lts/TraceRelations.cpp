@@ -232,10 +232,11 @@ private:
     for (size_t begin = 0, end = 0; begin < steps.size() && result.equivalent; begin = end) {
       uint32_t place = steps[begin].first;
       std::vector<Item> next;
-      bool lacks = false, errs = false;
+      bool lacks = false, errs = false, hasActions = false;
       for (; end < steps.size() && steps[end].first == place; ++end) {
         auto [target, set] = steps[end].second;
         std::optional<Subsets::Id> after = isRightLabel[place] ? rightSets.after(set, place) : std::optional(set);
+        hasActions |= after.has_value();
         if (target == ErrorState)
           errs |= !after || !rightSets.hasError(*after);
         else if (!after || !rightSets.hasState(*after))
@@ -244,7 +245,7 @@ private:
           next.push_back({target, *after});
       }
       if (lacks || errs)
-        report({at, place}, !lacks);
+        report({at, place}, !lacks, hasActions);
       else
         addGroup(next, {at, place});
     }
@@ -266,7 +267,7 @@ private:
         if (t.target != ErrorState)
           visit({t.target, item.set});
         else if (!rightSets.hasError(item.set))
-          return report(link, true);
+          return report(link, /*endsInError=*/true, /*differsOnlyInError=*/true);
       }
     }
     meter.spend(6 * (candidates.size() + group.size()) + 8);
@@ -276,7 +277,8 @@ private:
     links.push_back(link);
   }
 
-  void report(Link link, bool endsInError) {
+  void report(Link link, bool endsInError, bool differsOnlyInError) {
+    result.differsOnlyInError = differsOnlyInError;
     result.equivalent = false;
     result.leftHas = true;
     result.endsInError = endsInError;

@@ -32,6 +32,8 @@ struct ComparisonResult {
   std::string formula;
   /// Simulation: a tree that one side can do and the other cannot; which side is `leftHas`.
   std::optional<SpelledTree> tree;
+  /// Refinement: the right side has the actions of the trace, too, and the two differ in whether they end in ERROR.
+  bool differsOnlyInError = false;
 };
 
 /// Compares two LTSs over their labels by text: trace equivalence (ERROR counts as an observation after which nothing

@@ -1,0 +1,70 @@
+//===- Specification.cpp - What a specification watches -------------------===//
+
+#include "tenon/Check/Goals/Specification.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Lts blocking(const Lts &lts, ArrayRef<LabelId> labels) {
+  LtsBuilder builder(lts.alphabet().table());
+  for (LabelId label : lts.alphabet().labels())
+    builder.addLabel(label);
+  for (LabelId label : labels)
+    builder.addLabel(label);
+  builder.reserveStates(lts.stateCount());
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &transition : lts.successors(state))
+      builder.add(state, lts.alphabet().label(transition.action), transition.target);
+  builder.copyMarks(lts);
+  return builder.build(lts.name());
+}
+
+/// Whether a label is the name of one of the channels, followed by a value. An action such as `c.close` is not.
+static bool isMessageOn(const StringSet<> &channels, StringRef label, const Model &model) {
+  for (size_t dot = label.find('.'); dot != StringRef::npos; dot = label.find('.', dot + 1)) {
+    auto takesRest = [&](const ChannelModel &channel) {
+      return channel.valuesNamed(label.substr(dot + 1)).has_value();
+    };
+    if (channels.contains(label.take_front(dot)) && any_of(model.channels, takesRest))
+      return true;
+  }
+  return false;
+}
+
+std::vector<LabelId> watchedMessages(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(specification);
+  if (!data)
+    return {};
+  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+  if (!programs)
+    return {};
+  StringSet<> channels;
+  for (const Program &program : programs->components)
+    for (LabelId channel : program.channels)
+      if (LabelId seen = programs->visible(channel); program.process.empty() && seen != LabelTable::Tau)
+        channels.insert(model.labels->text(seen));
+  std::vector<LabelId> messages;
+  copy_if(occurring.labels(), std::back_inserter(messages),
+          [&](LabelId label) { return isMessageOn(channels, model.labels->text(label), model); });
+  return messages;
+}
+
+LoweredLts lowerSpecification(const DefinitionRef &specification, const Alphabet &occurring, Lowering &lowering) {
+  LoweredLts own = lowering.property(specification, occurring);
+  if (!own)
+    return own;
+  std::vector<LabelId> missing =
+      watchedMessages(lowering.theModel().definitionName(specification), occurring, lowering);
+  erase_if(missing, [&](LabelId label) { return own->alphabet().contains(label); });
+  if (missing.empty())
+    return own;
+  return std::make_shared<const Lts>(blocking(*own, missing));
+}
+
+} // namespace tenon
