@@ -275,7 +275,10 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
             return;
           }
   }
-  if (meant.empty())
+  if (what != "array" && analyzer.isInSomeSet(name))
+    error.note("a member of a set can stand only where its type is expected; to use it as an index or a number, "
+               "store it in a variable of that type");
+  else if (meant.empty())
     error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length"
                                                  : declarationOf(name, type ? *type : DataType())));
 }

@@ -306,6 +306,9 @@ private:
   StatementRef junctionTest(const ast::BinaryExpr &e, const llvm::Twine &what);
   StatementRef quantifierTest(const ast::QuantifierExpr &e, const llvm::Twine &what);
   static std::optional<bool> outcomeOf(const Statement &test);
+  /// Whether constants keep a test from having any other outcome, even if it takes steps. The test may be null.
+  static bool alwaysGives(bool outcome, const StatementRef &test);
+  static bool alwaysGives(bool outcome, const DataExprRef &condition);
   /// Gives an If or a Loop its condition.
   static void setTest(Statement &statement, const StatementRef &test);
 

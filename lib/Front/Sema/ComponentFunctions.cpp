@@ -26,8 +26,6 @@ void ComponentElaborator::declareFunctions() {
     if (!isNew)
       diagnostics.error(function->name.range, "duplicate function '" + function->name.name + "'")
           .note(entry->second->name.range, "it is defined here already");
-    if (!function->result.sizes.empty())
-      diagnostics.error(function->result.range, "a function cannot return an array");
   }
 }
 

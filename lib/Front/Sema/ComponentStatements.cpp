@@ -177,10 +177,14 @@ ComponentElaborator::Flow ComponentElaborator::conditional(const ast::IfStatemen
     Flow body;
   };
   std::vector<Branch> branches;
+  SaveAndRestore deferred(typer.defersFailures);
   for (const ast::IfStatement::Branch &branch : statement.branches) {
     StatementRef condition = test(*branch.condition, "the condition of 'if'");
     Block region(*this);
+    bool isRuledOut = typer.defersFailures;
+    typer.defersFailures = isRuledOut || alwaysGives(false, condition);
     branches.push_back({condition, this->statement(*branch.body)});
+    typer.defersFailures = isRuledOut || alwaysGives(true, condition);
   }
   Flow rest;
   bool hasRest = statement.otherwise != nullptr;
@@ -267,6 +271,8 @@ ComponentElaborator::Flow ComponentElaborator::loop(const ast::LoopStatement &st
   if (condition && outcomeOf(*condition) != true)
     setTest(*result, condition);
 
+  SaveAndRestore deferred(typer.defersFailures,
+                          typer.defersFailures || (result->testFirst && alwaysGives(false, condition)));
   unsigned errorsBefore = diagnostics.errorCount();
   Loop context;
   loops.push_back(&context);

@@ -26,6 +26,11 @@ ComponentElaborator::Flow ComponentElaborator::atomically(SMRange range, functio
   return {makeAction(std::move(action)), flow.completes};
 }
 
+/// The condition of an assumption, which stands behind the calls that it needs.
+static DataExprRef lastCondition(const Statement &assumption) {
+  return assumption.children.empty() ? assumption.action.value : lastCondition(*assumption.children.back());
+}
+
 ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement &statement) {
   // An `unfair` or `synchronized` within a step has an error of its own.
   if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
@@ -40,6 +45,8 @@ ComponentElaborator::Flow ComponentElaborator::guarded(const ast::WhenStatement 
   }
   return atomically(statement.range, [&] {
     StatementRef guard = assumption(*statement.condition, "the condition of 'when'");
+    SaveAndRestore deferred(typer.defersFailures,
+                            typer.defersFailures || (guard && alwaysGives(false, lastCondition(*guard))));
     Flow step = this->statement(*statement.step);
     return Flow{makeStatement(Statement::Kind::Block, statement.range, {guard, step.statement}), step.completes};
   });

@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "ComponentElaborator.h"
+#include "DataValues.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -17,6 +18,28 @@ std::optional<bool> ComponentElaborator::outcomeOf(const Statement &test) {
   bool isKnown =
       test.kind == Statement::Kind::Test && !test.before && !test.action.body && test.condition->isConstant();
   return isKnown ? std::optional(test.condition->constant.numerator != 0) : std::nullopt;
+}
+
+bool ComponentElaborator::alwaysGives(bool outcome, const DataExprRef &condition) {
+  if (!condition)
+    return false;
+  if (condition->op == DataOp::Not)
+    return alwaysGives(!outcome, condition->operands.front());
+  auto gives = [&](const DataExprRef &operand) { return alwaysGives(outcome, operand); };
+  if (condition->op == DataOp::And || condition->op == DataOp::Or)
+    return outcome == (condition->op == DataOp::And) ? all_of(condition->operands, gives)
+                                                     : any_of(condition->operands, gives);
+  return isSurely(outcome, condition);
+}
+
+bool ComponentElaborator::alwaysGives(bool outcome, const StatementRef &test) {
+  if (!test)
+    return false;
+  auto gives = [&](const StatementRef &part) { return alwaysGives(outcome, part); };
+  if (test->kind == Statement::Kind::All || test->kind == Statement::Kind::Any)
+    return outcome == (test->kind == Statement::Kind::All) ? all_of(test->children, gives)
+                                                           : any_of(test->children, gives);
+  return test->kind == Statement::Kind::Test && alwaysGives(outcome, test->condition);
 }
 
 void ComponentElaborator::setTest(Statement &statement, const StatementRef &test) {
@@ -67,6 +90,7 @@ StatementRef ComponentElaborator::junctionTest(const ast::BinaryExpr &e, const T
   std::optional<bool> known = lhs ? outcomeOf(*lhs) : std::nullopt;
   if (known == !needsAll && !typer.quantified.empty())
     return lhs;
+  SaveAndRestore deferred(typer.defersFailures, typer.defersFailures || alwaysGives(!needsAll, lhs));
   StatementRef rhs = test(*e.rhs, what);
   if (!lhs || !rhs)
     return nullptr;

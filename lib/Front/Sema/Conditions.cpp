@@ -97,7 +97,10 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (fits(invariant, *system, own))
       return true;
     composites += !system->isAlone;
-    if (size_t owners = ownersIn(*system, *invariant.conditions.front()->expression); owners >= mostOwners) {
+    // Of two that are equally near, the user would rather hear of the one that the file names.
+    bool winsTies = nearest.empty() || model.goals.empty() || !model.goalsAbout(name, invariant.name).empty();
+    size_t owners = ownersIn(*system, *invariant.conditions.front()->expression);
+    if (owners > mostOwners || (owners == mostOwners && winsTies)) {
       mostOwners = owners;
       nearest = own.takeSince(0);
     }

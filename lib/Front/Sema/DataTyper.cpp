@@ -257,7 +257,7 @@ DataExprRef DataTyper::initializer(const ast::Expr &e, const DataType &wanted, S
     first = cast<ast::ListExpr>(first)->items.front();
   if (isa<ast::ListExpr>(first))
     depth += depthOfEmptySet(wanted);
-  if (wanted.isArray() && isa<ast::NameExpr, ast::PathExpr>(first) && !lacksType(*first)) {
+  if (wanted.isArray() && isa<ast::NameExpr, ast::PathExpr, ast::CallExpr>(first) && !lacksType(*first)) {
     DataExprRef value = names.withoutSteps([&] { return type(*first); });
     if (!value)
       return nullptr;

@@ -128,7 +128,8 @@ public:
   /// The variables of the quantifiers at work, the innermost last. They hide all other names.
   std::vector<std::pair<llvm::StringRef, IndexValue>> quantified;
   /// A constant index outside of its array and a constant divisor of zero are no errors, but fail when they are run.
-  /// That is for constants that come from the arguments of a call, since the function may test them first.
+  /// That is for constants that come from the arguments of a call, since the function may test them first, and for code
+  /// that a constant condition rules out.
   bool defersFailures = false;
   const IndexValue *findQuantified(llvm::StringRef name) const;
   /// The label that an index stands for, if it is no number.

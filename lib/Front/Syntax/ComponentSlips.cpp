@@ -10,7 +10,7 @@ namespace tenon {
 bool SyntaxErrorReporter::component() {
   if (inside(P::RuleChannelDefinition))
     return channelDefinition();
-  if (foreignWord() || bareGuard() || protocolWord() || misplacedConstruct())
+  if (foreignWord() || habitOfC() || bareGuard() || protocolWord() || misplacedConstruct())
     return true;
   if (type(at - 1) == T::Question && inside(P::RuleOperation)) {
     error(at, "expected a variable after `?`, found " + quoted(at));
@@ -50,6 +50,24 @@ bool SyntaxErrorReporter::foreignWord() {
     return false;
   error(i, "Tenon has no " + quoted(i)).note(foreignAdvice(text(i)));
   return true;
+}
+
+/// `f(void)` and `++x;`
+bool SyntaxErrorReporter::habitOfC() {
+  if (!hasStatements(type(first)))
+    return false;
+  if (text(at) == "void" && type(at - 1) == T::LeftParen && type(at + 1) == T::RightParen) {
+    error(at, "an empty list of parameters is written `()`");
+    return true;
+  }
+  size_t i = type(at - 1) == type(at) ? at - 1 : at;
+  if (is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i) && type(i + 2) == T::Lower &&
+      is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else})) {
+    std::string sign = (text(i) + text(i)).str();
+    error(i, "`" + sign + "` stands behind its variable, as in `x" + sign + "`");
+    return true;
+  }
+  return false;
 }
 
 bool SyntaxErrorReporter::protocolWord() {

@@ -150,6 +150,7 @@ private:
   bool component();
   static llvm::StringRef foreignAdvice(llvm::StringRef word);
   bool foreignWord();
+  bool habitOfC();
   bool misplacedConstruct();
   bool protocolWord();
   bool reservedVariable();
