@@ -170,7 +170,7 @@ public:
   /// The text is read as if a file of this name had it, which need not exist. So `include` starts in its folder.
   static Model fromText(std::string_view text, std::string_view name = "model.fsp", const Values &constants = {});
 
-  /// Says whether loading has succeeded. If not, each call reports the same diagnostics.
+  /// Says whether loading has succeeded. If not, each call reports the same diagnostics, but repair() fills holes.
   explicit operator bool() const;
   /// The errors and warnings of loading. Some mistakes show only when a goal is checked.
   std::vector<Diagnostic> diagnostics() const;

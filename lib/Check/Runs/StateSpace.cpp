@@ -184,14 +184,21 @@ public:
     return names;
   }
 
+  bool breaksInvariant(StateId state) override {
+    if (state == 0 || !hasInvariant())
+      return false;
+    return any_of(system.monitor->program.transitions, [&](const ProgramTransition &t) {
+      return packed ? packed->evaluator().holds(t.action.guard, packed->row(state - 1))
+                    : holdsIn((*concrete)[state], t.action.guard);
+    });
+  }
+
   std::vector<bool> partsOfInvariant(StateId state) override {
-    if (!packed || state == 0 || !system.monitor || system.monitor->role != Monitor::Role::Invariant)
+    if (!packed || state == 0 || !hasInvariant() || breaksInvariant(state))
       return {};
     std::vector<int64_t> row = packed->row(state - 1);
     auto holds = [&](Term condition) { return packed->evaluator().holds(condition, row); };
     ArrayRef<ProgramTransition> violations = system.monitor->program.transitions;
-    if (any_of(violations, [&](const ProgramTransition &t) { return holds(t.action.guard); }))
-      return {};
     if (atoms.empty())
       atoms = atomsOfGuards(violations);
     work += atoms.size();
@@ -202,6 +209,8 @@ public:
 
 private:
   static constexpr uint64_t FewValues = 32, EdgeWork = 4;
+
+  bool hasInvariant() const { return system.monitor && system.monitor->role == Monitor::Role::Invariant; }
 
   Place placeOf(StateId state) const {
     return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : (*concrete)[state].place;

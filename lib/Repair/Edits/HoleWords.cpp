@@ -179,6 +179,11 @@ private:
         for (const ast::Declarator &mutex : shared->declaration.items)
           for (const char *operation : {".lock", ".unlock"})
             addStep({Form::Call, mutex.name.name.str() + operation});
+    // An array of mutexes gets the indices that the model writes.
+    for (const ast::LabelElement *callee : usage.callees)
+      if (std::string text = borrowed(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
+        for (const char *operation : {".lock", ".unlock"})
+          addStep({Form::Call, text.substr(0, text.rfind('.')) + operation});
     for (const ast::LabelElement *channel : usage.channels)
       addStep({Form::Channel, borrowed(channel->range), {types.ofChannel(*channel).sort}});
     for (const ast::LabelElement *action : usage.actions) {

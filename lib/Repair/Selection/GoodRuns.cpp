@@ -33,6 +33,7 @@ std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork) {
 
 BitVector goodStatesOf(StateSpace &space, StateId count, GoodEnding ending) {
   std::vector<StateId> states = reachableIn(space, UINT64_MAX);
+  erase_if(states, [&](StateId state) { return space.breaksInvariant(state); });
   std::vector<ArrayRef<StateSpace::Edge>> edges(count);
   for (StateId state : states)
     edges[state] = space.edges(state);

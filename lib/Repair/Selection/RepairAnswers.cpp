@@ -25,11 +25,11 @@ static RepairQuestion questionOf(const Answer &result) {
           result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
 }
 
-std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings) {
+std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings, StringRef system) {
   std::vector<RepairQuestion> questions;
   transform(lowering.theModel().goals, std::back_inserter(questions), RepairQuestion::of);
   if (questions.empty())
-    transform(Checker(lowering, checkOptionsOf(settings)).run(), std::back_inserter(questions), questionOf);
+    transform(Checker(lowering, checkOptionsOf(settings)).run(system), std::back_inserter(questions), questionOf);
   return questions;
 }
 

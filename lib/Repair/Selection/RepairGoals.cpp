@@ -192,7 +192,7 @@ private:
         weight += weightOf(change.kind);
       return std::pair(found.repairs.front().kind == RepairKind::Guess, weight);
     };
-    if (second && rankOf(*second) < rankOf(*first))
+    if (second && (first->editable.empty() || rankOf(*second) < rankOf(*first)))
       return std::move(*second);
     return first;
   }

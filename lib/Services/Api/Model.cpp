@@ -321,7 +321,8 @@ api::Report api::Model::follow(const std::vector<Log> &logs, const LogOptions &h
 }
 
 api::Report api::Model::repair(const Options &options) const {
-  return Source::answer(*this, options, std::mem_fn(&ApiCall::repair));
+  // A model with holes has failed to load, and yet has a repair.
+  return source ? answerCall(source->given, options, std::mem_fn(&ApiCall::repair)) : Report();
 }
 
 } // namespace tenon

@@ -147,7 +147,7 @@ static bool isExpectedToFail(const Model &model, const RepairQuestion &question)
 static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const RepairScope &scope,
                                          ArrayRef<RepairTask> known) {
   std::vector<RepairTask> tasks;
-  for (RepairQuestion &question : questionsOf(lowering, settings)) {
+  for (RepairQuestion &question : questionsOf(lowering, settings, scope.system)) {
     auto isSame = [&](const RepairTask &other) { return other.question.asksTheSame(question); };
     question.component = scope.component;
     if (fits(scope.system, question.system) &&

@@ -226,13 +226,24 @@ void Workspace::review(Goal::Kind aim, Answer &result, bool isAsWritten) {
   if (!isAsWritten || (aim != Goal::Kind::Satisfies && !wantsVacuous))
     return checker->reviewer().warnAbout(result.system);
   Question asked = question(result.system, aim, property);
+  // Only the checker knows what a formula or a progress test watches.
+  if (!wantsVacuous && result.verdict == Verdict::Holds &&
+      (model().findAssertion(property) || !model().findProgressTests(property).empty())) {
+    if (ArrayRef<const Goal *> goals = model().goalsAbout(result.system, property); goals.size() == 1)
+      asked.meaning = question(*goals.front()).meaning;
+    for (const Answer &answer : ask(asked))
+      if (answer.vacuous) {
+        result.vacuous = true;
+        result.reason = answer.reason;
+      }
+    return;
+  }
   if (!wantsVacuous) {
     std::vector<Answer> results{result};
     checker->reviewer().run(results, asked);
     result = std::move(results.front());
     return;
   }
-  // Only the checker knows what a formula or a progress test watches.
   result.expectation = Expectation::Vacuous;
   result.vacuous = any_of(ask(asked), std::mem_fn(&Answer::vacuous));
   if (Budget::Limit limit = budget.exceeded(); !result.vacuous && limit != Budget::Limit::None) {

@@ -41,6 +41,8 @@ public:
   /// If an invariant watches and holds in a state, this returns the truth of each comparison and flag that it is made
   /// of. The result is empty otherwise, and where not all values are tried.
   virtual std::vector<bool> partsOfInvariant(StateId) { return {}; }
+  /// Whether an invariant watches and is false in a state. Such a state has an edge to ERROR beside its others.
+  virtual bool breaksInvariant(StateId) { return false; }
 
   std::shared_ptr<LabelTable> labels;
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.

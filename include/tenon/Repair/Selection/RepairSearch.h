@@ -43,8 +43,10 @@ llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, l
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
 
-/// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals.
-std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings);
+/// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals. Those are
+/// about `system`, if one is named.
+std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings,
+                                        llvm::StringRef system = {});
 
 /// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated, and under
 /// `expect vacuous` every other one does. Returns nullopt after an error.
