@@ -84,6 +84,20 @@ std::string quoteOf(SMRange range) {
   return text;
 }
 
+/// Whether the text is an `assert` or `assume` statement.
+static bool isClaimText(StringRef text) {
+  return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
+}
+
+std::string asWritten(const ProgramTransition &transition, const std::string &described) {
+  bool isAssignment = transition.action.kind == ActionKind::Assign && !transition.action.isCompound;
+  bool isTest = described.starts_with('[');
+  if (!transition.range.isValid() || (!isAssignment && !isTest))
+    return described;
+  std::string statement = quoteOf(transition.range);
+  return isAssignment || isClaimText(statement) ? statement : described;
+}
+
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {
   std::vector<std::string> names;
   for (WrittenState &state : writtenStates(lts.name(), lts.stateCount(), lowering))

@@ -55,8 +55,10 @@ static std::string negatedText(const DataExpr &condition) {
     return comparedText(condition.operand(0)) + negated.str() + comparedText(condition.operand(1));
   if (condition.op == DataOp::Not && isSpelledOut)
     return textOf(condition.operand(0));
-  bool isAtom = condition.op == DataOp::Variable || condition.op == DataOp::Element;
   std::string text = textOf(condition);
+  // A temporary has the text of the whole comparison or junction whose value it keeps.
+  bool isAtom = (condition.op == DataOp::Variable || condition.op == DataOp::Element) &&
+                text.find_first_of("<>=&|?") == std::string::npos;
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 

@@ -40,6 +40,11 @@ template <typename Event> std::string describe(const Event &event) {
                                       : event.action + " (" + event.hiddenAction + ")";
 }
 
+/// A move in the list from which the user chooses.
+static std::string describeOffer(const Animation::Move &move) {
+  return move.statement.empty() ? describe(move) : move.statement;
+}
+
 /// What tells a move from others, in a file of steps.
 static std::string describeWithMovers(const Animation::Move &move) {
   return describe(move) + " by " + llvm::join(move.movers, ", ");
@@ -144,8 +149,17 @@ namespace {
 
 /// Whether a command begins with this name of an action; then its value is left.
 bool consumeName(StringRef &line, StringRef name) {
-  StringRef rest = line;
-  if (name.empty() || !rest.consume_front(name) || (!rest.empty() && rest.front() != ' '))
+  // The source writes the label `a.1` as `a[1]`.
+  auto [word, rest] = line.split(' ');
+  std::string dotted = word.str();
+  std::ranges::replace(dotted, '[', '.');
+  std::erase(dotted, ']');
+  if (dotted != name) {
+    rest = line;
+    if (!rest.consume_front(name) || (!rest.empty() && rest.front() != ' '))
+      return false;
+  }
+  if (name.empty())
     return false;
   line = rest.trim();
   return true;
@@ -167,7 +181,9 @@ bool Console::isListed(const Animation::Move &move) const {
   if (!menu)
     return true;
   const LabelTable &labels = *lowering.theModel().labels;
-  return any_of(menu->labels, [&](LabelId label) { return isLabelPrefix(labels.text(label), move.action); });
+  return any_of(menu->labels, [&](LabelId label) {
+    return isLabelPrefix(labels.text(label), move.action) || isLabelPrefix(labels.text(label), channelOf(move.action));
+  });
 }
 
 std::vector<size_t> Console::offered(ArrayRef<Animation::Move> moves) const {
@@ -182,10 +198,10 @@ void Console::showMoves() {
   std::vector<Animation::Move> moves = animation->moves();
   size_t width = 0;
   for (size_t number : offered(moves))
-    width = std::max(width, describe(moves[number]).size());
+    width = std::max(width, describeOffer(moves[number]).size());
   for (size_t number : offered(moves)) {
     const Animation::Move &move = moves[number];
-    os << right_justify(std::to_string(number + 1), 5) << "  " << left_justify(describe(move), width) << "  "
+    os << right_justify(std::to_string(number + 1), 5) << "  " << left_justify(describeOffer(move), width) << "  "
        << shownNames(*animation, move.movers) << (move.takesValue ? "  takes a value" : "")
        << (move.leadsToError ? "  leads to ERROR" : "") << '\n';
   }
@@ -312,6 +328,7 @@ Error Console::takeStep(StringRef line) {
 
 Error Console::takeNamed(StringRef line) {
   std::string canonical = canonicalName(line.trim());
+  StringRef typed = line.trim();
   line = canonical;
   std::vector<Animation::Move> moves = animation->moves();
   std::vector<size_t> found;
@@ -319,8 +336,10 @@ Error Console::takeNamed(StringRef line) {
   for (size_t number : offered(moves)) {
     const Animation::Move &move = moves[number];
     StringRef rest = line;
-    if (!consumeName(rest, move.text) && !consumeName(rest, move.action) && !consumeName(rest, move.hiddenAction) &&
-        !consumeName(rest, channelOf(move.action)))
+    if (!typed.empty() && typed == move.statement)
+      rest = {};
+    else if (!consumeName(rest, move.text) && !consumeName(rest, move.action) &&
+             !consumeName(rest, move.hiddenAction) && !consumeName(rest, channelOf(move.action)))
       continue;
     found.push_back(number);
     value = rest;
@@ -348,7 +367,8 @@ Error Console::undo(StringRef text) {
   size_t done = animation->trace().size();
   if (*count > done)
     return problem(done == 0 ? Twine("this is the beginning")
-                             : "only " + Twine(static_cast<uint64_t>(done)) + " steps were done");
+                             : "only " + Twine(static_cast<uint64_t>(done)) +
+                                   (done == 1 ? " step was done" : " steps were done"));
   animation->goBack(done - *count);
   return Error::success();
 }

@@ -33,6 +33,10 @@ std::vector<WrittenState> writtenStates(llvm::StringRef instance, size_t count, 
 /// The statement at a place of the source, on one line. The middle of a long one is left out.
 std::string quoteOf(llvm::SMRange range);
 
+/// The text of a transition for people. An assignment, an `assert` and an `assume` read as they do in the source, and
+/// any other stays as describeAction() has `described` it.
+std::string asWritten(const ProgramTransition &transition, const std::string &described);
+
 /// Names the states of a process that `lowering` has made, even if it was relabelled. A state's name is its local
 /// process (`INSIDE[2]`), STOP, END, or its number if it lies within a sequence of actions. The result is empty for an
 /// LTS that was composed, minimized or imported.

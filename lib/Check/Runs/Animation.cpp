@@ -388,7 +388,8 @@ public:
   Error setInitial(StringRef name, StringRef text) override {
     auto found = find_if(system.variables, [&](const ProgramVariable &variable) { return variable.name == name; });
     if (found == system.variables.end())
-      return createStringError("there is no variable '" + name.str() + "'");
+      return createStringError("there is no variable '" + name.str() + "'" +
+                               (name.ends_with("]") ? "; an array is set as a whole" : ""));
     if (found->initial)
       return createStringError("'" + name.str() + "' has an initial value");
     if (!taken.empty())
@@ -421,12 +422,17 @@ private:
 
   Move describe(const SystemStep &step) const {
     const ConcreteState &now = recorder.state();
-    return {describeStep(system, step),
+    std::string action = describeStep(system, step), written = writtenStep(system, step);
+    std::string message = step.inputs.empty() ? describeMessage(system, step, messageOf(now, step, {})) : "";
+    if (std::string hidden = hiddenNameOf(system, step); !hidden.empty() && message.empty())
+      written = "tau (" + hidden + ")";
+    return {action,
             "",
             moversOf(system, step, now.place),
             isInput(step),
             is_contained(step.target, ErrorLocation),
-            step.inputs.empty() ? describeMessage(system, step, messageOf(now, step, {})) : ""};
+            message,
+            written == action ? "" : written};
   }
 
   bool isPossible(const SystemStep &step) const {
@@ -466,7 +472,9 @@ private:
   Expected<std::vector<DataValue>> parseInputs(const SystemStep &step, StringRef text) const {
     SmallVector<StringRef, 4> parts{text};
     const ProgramAction &action = transitionAt(system, step.movers.front()).action;
-    if (action.message && action.kind == ActionKind::Read && action.message->parameters.size() == 1 &&
+    // A saved run has a flag for each value in place of a set's members.
+    bool hasFlags = text.starts_with("true") || text.starts_with("false");
+    if (!hasFlags && action.message && action.kind == ActionKind::Read && action.message->parameters.size() == 1 &&
         action.message->parameters.front().isSet()) {
       const NamedType &set = *action.message->parameters.front().named;
       Expected<DataValue> flags = parseValue(sortOf(set.types.front()), text, &set);

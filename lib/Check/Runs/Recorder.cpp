@@ -125,20 +125,14 @@ std::string Recorder::nameOf(uint32_t program) const {
   return component && component->origin->leaf ? component->name : programAt(*recorded.programs, program).name;
 }
 
-/// Whether the text is an `assert` or `assume` statement.
-static bool isClaimText(StringRef text) {
-  return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
+std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
+  return asWritten(transitionAt(system, step.movers.front()), describeStep(system, step));
 }
 
-std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
-  const ProgramTransition &transition = transitionAt(system, step.movers.front());
-  std::string described = describeStep(system, step);
-  bool isAssignment = transition.action.kind == ActionKind::Assign && !transition.action.isCompound;
-  bool isTest = described.starts_with('[');
-  if (!transition.range.isValid() || (!isAssignment && !isTest))
-    return described;
-  std::string statement = quoteOf(transition.range);
-  return isAssignment || isClaimText(statement) ? statement : described;
+std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
+  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  bool isHidden = action.label != LabelTable::Tau && !action.isAccess() && binary_search(system.hidden, action.label);
+  return isHidden ? nameOfRule(system.labels->text(action.label)) : "";
 }
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
@@ -181,7 +175,9 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   described.text = describeMessage(system, step, messageOf(now, step, inputs));
   if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
     std::string reads = sharedReadsOf(system, step, now);
-    described.text = writtenStep(system, step) + (reads.empty() ? "" : " (reads " + reads + ")");
+    std::string hidden = hiddenNameOf(system, step);
+    described.text = (hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")") +
+                     (reads.empty() ? "" : " (reads " + reads + ")");
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
@@ -198,7 +194,8 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
            program.isLibrary || program.isBuffer || mover.first == system.components.size()});
     for (const ProgramAction::Store &store : transition.action.stores)
       if (!step.updates.empty() && !system.variables[store.variable].isScratch &&
-          (!transition.action.isCompound || now.values[store.variable] != after.values[store.variable] ||
+          (!transition.action.isCompound || program.isBuffer ||
+           now.values[store.variable] != after.values[store.variable] ||
            !is_contained(variablesOf(store.value), store.variable)))
         set.insert(store.variable);
   }
@@ -214,6 +211,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
 void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after) {
   Run::Step &described = recorded.trace.emplace_back();
   described.action = describeStep(*recorded.programs, step);
+  described.hiddenAction = hiddenNameOf(*recorded.programs, step);
   described.movers = moversOf(*recorded.programs, step, now.place);
   describe(step, inputs, std::move(after), described);
 }

@@ -23,6 +23,8 @@ ConcreteState leastInitialState(const ProgramSystem &system);
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
 /// As describeStep(), but for people: an assignment, an `assert` and an `assume` read as they do in the source.
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
+/// The action or channel of a step that the system hides. It is empty for any other step.
+std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
 /// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);
 

@@ -256,7 +256,9 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       ++rows.counts.back();
       const ProgramAction &action = transition.action;
       bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
-      std::string text = picksValue ? transition.text : describeAction(action, transition.text, *system.labels, nameOf);
+      std::string text = picksValue
+                             ? transition.text
+                             : asWritten(transition, describeAction(action, transition.text, *system.labels, nameOf));
       if (action.guard && action.label != LabelTable::Tau)
         text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));

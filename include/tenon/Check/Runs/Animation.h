@@ -20,7 +20,8 @@ public:
     std::vector<std::string> movers; ///< The components that take part.
     bool takesValue = false;         ///< A value from the environment is needed.
     bool leadsToError = false;       ///< The move leads to ERROR whatever the value is.
-    std::string text;                ///< As Run::Step::text.
+    std::string text;                ///< A message or call with its values. Saved runs name the move by it.
+    std::string statement;           ///< The source's words, where they differ from `action`.
   };
 
   virtual ~Animation() = default;
