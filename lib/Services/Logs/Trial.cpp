@@ -45,7 +45,18 @@ void Trial::sendAll(ArrayRef<Input> test) {
       send(input);
 }
 
-/// An object with another action is an output. Any other one has the result and the state of the input.
+/// Whether an object of a reply is an event of its own, and does not just repeat the input. Channels of one name can
+/// differ in their prefixes and in their indices, which lead the values.
+static bool isOutput(const json::Object &object, const json::Object &input, const NamedAction *action) {
+  auto differsIn = [&](StringRef member) {
+    return object.get(member) && (!input.get(member) || *object.get(member) != *input.get(member));
+  };
+  if (!object.get("action") || differsIn("action"))
+    return differsIn("action");
+  return action && !action->type->isOperation && (differsIn("who") || differsIn("values"));
+}
+
+/// An object that is no output has the result and the state of the input.
 Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *action, std::vector<Event> &events) {
   size_t column = 0;
   Expected<json::Value> value = parseLine(reply, column);
@@ -58,7 +69,7 @@ Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *ac
     if (!object)
       return problem("a reply is an object, or an array of objects");
     object->erase("clock");
-    if (object->get("action") && object->getString("action") != line.getString("action")) {
+    if (isOutput(*object, line, action)) {
       lines.push_back(std::move(part));
       continue;
     }
