@@ -218,8 +218,16 @@ void CPreprocessor::readFile(llvm::StringRef text) {
 
 bool CPreprocessor::run(llvm::StringRef text) {
   for (const auto &[name, value] : surroundings.macros) {
-    macros[name].body = lex(context.copy(llvm::StringRef(value)), true);
-    macros[name].isGiven = true;
+    Words words = lex(context.copy(llvm::StringRef((llvm::Twine(name) + " " + value).str())), true);
+    llvm::ArrayRef<Word> rest = llvm::ArrayRef(words).drop_front(!words.empty());
+    Macro macro;
+    if (words.empty() || !readParameters(rest, macro)) {
+      fail({}, "`" + llvm::Twine(name) + "` is no name of a macro, with or without parameters");
+      continue;
+    }
+    macro.body = rest;
+    macro.isGiven = true;
+    macros[words.front().text] = std::move(macro);
   }
   includeStandard("");
   readFile(text);

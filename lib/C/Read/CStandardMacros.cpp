@@ -134,7 +134,7 @@ static llvm::StringMap<std::vector<std::string>> standardHeaders() {
       "FLT_MIN_10_EXP (-37)", "DBL_MIN_10_EXP (-307)", "LDBL_MIN_10_EXP (-4931)",
       "FLT_MAX 0x1.fffffep127f", "DBL_MAX 0x1.fffffffffffffp1023", "LDBL_MAX 0x1.fffffffffffffp1023L",
       "FLT_MIN 0x1p-126f", "DBL_MIN 0x1p-1022", "LDBL_MIN 0x1p-1022L",
-      "FLT_TRUE_MIN 0x1p-149f", "DBL_TRUE_MIN 0x1p-1074",
+      "FLT_TRUE_MIN 0x1p-149f", "DBL_TRUE_MIN 0x1p-1074", "LDBL_TRUE_MIN 0x1p-1074L",
       "FLT_EPSILON 0x1p-23f", "DBL_EPSILON 0x1p-52", "LDBL_EPSILON 0x1p-52L"};
   // clang-format on
   headers["iso646.h"] = {"and &&", "or ||",   "not !",     "not_eq !=", "bitand &", "bitor |",

@@ -66,9 +66,9 @@ private:
 struct PlainRun : RunObserver {
   PlainRun(const Program &program, RunOptions options) {
     // Where undefined behavior is ignored, a variable without a value is an input. That matters only if it is read.
-    options.checkUnset = program.floating.isValid();
+    options.checkUnset = true;
     outcome = Interpreter(program).run({}, options, Substitution(), {}, this);
-    hasTaken |= options.checkUnset && !options.checkUndefined && outcome.kind == Outcome::Kind::Undefined;
+    hasTaken |= !options.checkUndefined && outcome.kind == Outcome::Kind::Undefined;
   }
   void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
 
@@ -105,7 +105,7 @@ public:
       decide(/*followsConstants=*/false, most);
       if (isTooLarge)
         return std::nullopt;
-      if (isCut && (hasInputs || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
+      if (isCut && ((hasInputs && options.checkUndefined) || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
       if (result.verdict == Verdict::Unknown && !cutOff.empty() && !limitOfRun().empty())
         unknown(limitOfRun() + "; the " + cutOff + " can go on");
