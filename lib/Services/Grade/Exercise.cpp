@@ -110,8 +110,12 @@ static bool isAbout(const Goal &goal, const StringSet<> &names) {
 /// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
 void Exercise::chooseSystems() {
   const Model &model = written->theModel();
-  if (auto first = find_if(model.goals, [](const Goal &goal) { return !goal.contract; }); systems.empty())
-    systems.emplace_back().name = first == model.goals.end() ? "" : systemOf(*first);
+  auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? sidesOf(goal).first : systemOf(goal); };
+  auto isAboutOwn = [&](const Goal &goal) {
+    return !subjectOf(goal).empty() && written->definitionOf(subjectOf(goal));
+  };
+  if (auto first = find_if(model.goals, isAboutOwn); systems.empty())
+    systems.emplace_back().name = first == model.goals.end() ? "" : subjectOf(*first);
   Mentions mentions(*written);
   StringSet<> covered, means;
   auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
