@@ -106,12 +106,14 @@ ChoiceOption<OutputFormat>
                       clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only"),
                       clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options; man only")),
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<bool> quiet("quiet", cl::desc("Leave out the results that are as expected"), cl::sub(cl::SubCommand::getAll()),
-                    cl::cat(category));
-cl::opt<bool> verbose("verbose", cl::desc("Also print times, peak memory, methods and search statistics"),
+cl::opt<bool> quiet("quiet", cl::desc("Leave the verdicts that are as expected out of a report in text"),
+                    cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<bool> verbose("verbose", cl::desc("Add details to verdicts, such as times, peak memory and search statistics"),
                       cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<std::string> output("o", cl::desc("Write the output to a file; '-' is standard output"), cl::value_desc("file"),
-                            cl::init("-"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<std::string> output("o",
+                            cl::desc("Write the output to a file, except in animate and lsp; '-' is standard output"),
+                            cl::value_desc("file"), cl::init("-"), cl::sub(cl::SubCommand::getAll()),
+                            cl::cat(category));
 cl::opt<double> timeout("timeout",
                         cl::desc("Stop after this time (default: no limit; 60 for each file in test, 10 for each "
                                  "submission in grade, 60 for each check in lsp)"),
@@ -120,17 +122,17 @@ cl::opt<double> maxMemory("max-memory",
                           cl::desc("Stop at this much memory (default: 85% of RAM; 2 for each file in test, 1 for each "
                                    "submission in grade, 4 for each check in lsp)"),
                           cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<uint64_t> maxStates("max-states",
-                            cl::desc("Stop a search at N states (default: no limit, but 1000000 for one component with "
-                                     "data). In view, it limits the graphs instead (default: 100000)"),
-                            cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
-                            cl::cat(category));
-cl::opt<unsigned>
-    jobs("jobs",
-         cl::desc("Use N threads, or work on N files at a time in test and grade (default: 1; in check, verify, test, "
-                  "grade and repair, as many as processors and memory allow, but at most 8 in repair and 64 in check "
-                  "and verify)"),
-         cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<uint64_t> maxStates(
+    "max-states",
+    cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for one component with "
+             "data). In view, it limits the graphs instead (default: 100000)"),
+    cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<unsigned> jobs(
+    "jobs",
+    cl::desc("Use up to N threads, or work on N files at a time in test and grade (default: 1; in check, verify, test, "
+             "grade and repair, as many as processors and memory allow, but at most 8 in repair and 64 in check "
+             "and verify)"),
+    cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
 ChoiceOption<Compatibility>
     compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
@@ -157,16 +159,18 @@ cl::opt<std::string> systemName("system",
                                 cl::sub(logCommands), cl::cat(category));
 cl::opt<bool> each("each",
                    cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
-                            "invariants) on every definition"),
+                            "invariants) on every process, component and composition"),
                    cl::sub(checkingCommands), cl::cat(category));
 cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; tenon test always does"),
                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                      cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
                      cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands),
                      cl::cat(category));
-cl::opt<bool> certify("certify", cl::desc("Check verdicts again with an independent checker; repair does so anyway"),
-                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
-                      cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
+cl::opt<bool>
+    certify("certify",
+            cl::desc("Check verdicts again with an independent checker; the repair of a model does so anyway"),
+            cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+            cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> coverage(
     "coverage",
     cl::desc(
@@ -210,7 +214,8 @@ cl::opt<uint64_t>
          cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::sub(driveCommand), cl::cat(category));
 
 cl::opt<unsigned>
-    unwind("unwind", cl::desc("C: follow each loop for at most N iterations, and recursion to depth N (default: 5)"),
+    unwind("unwind",
+           cl::desc("C: follow a loop or a recursion that depends on input for at most N rounds (default: 5)"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
 enum class Integers { Words, Math };
@@ -253,9 +258,8 @@ cl::opt<unsigned> level(
     cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> firstRepair("first", cl::desc("Repair by mutation: stop at the first repair"), cl::sub(repairCommand),
                           cl::cat(category));
-cl::opt<bool> allRepairs("all",
-                         cl::desc("Repair by mutation: list all minimal repairs, however many places they change"),
-                         cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> allRepairs("all", cl::desc("Repair by mutation: lift the limit of --max-size"), cl::sub(repairCommand),
+                         cl::cat(category));
 cl::opt<unsigned>
     maxSize("max-size",
             cl::desc("Repair by mutation: change at most N places in one repair (default: 2, or 1 in view)"),
@@ -353,11 +357,11 @@ ChoiceOption<SatEncoding> encoding(
     cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "one variable for each pair of a trace and a state (default)"),
                clEnumValN(SatEncoding::Binary, "binary", "the bits of a state's number for each trace")),
     cl::sub(verifyCommand), cl::cat(category));
-cl::list<std::string>
-    splitNames("split",
-               cl::desc("Divide the system into sides for a proof by parts: A,B+C sets A against B and C (default: the "
-                        "operands of the composition, or its components for nway)"),
-               cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
+cl::list<std::string> splitNames(
+    "split",
+    cl::desc("Divide the system into sides for an assume-guarantee rule: A,B+C sets A against B and C (default: the "
+             "operands of the composition, or its components for nway)"),
+    cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> assume("assume",
                             cl::desc("With the methods asym-learn, asym-sat and simulation: the side that the "
                                      "assumption is about (default: the second, if there are two)"),
@@ -388,9 +392,8 @@ ChoiceOption<RepairMethod> repairMethod(
                    "search only edits that take behavior away; for FSP processes"),
         clEnumValN(RepairMethod::Best, "best",
                    "search all kinds of edits, and take the best repair (default for models)"),
-        clEnumValN(
-            RepairMethod::Mutation, "mutation",
-            "list the smallest sets of edits that work; --level says which edits are tried (always used for C)")),
+        clEnumValN(RepairMethod::Mutation, "mutation",
+                   "list small sets of edits that work; --level says which edits are tried (always used for C)")),
     cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<Placement> place(
     "place",
@@ -407,11 +410,14 @@ cl::opt<bool> allowTrivial(
     "allow-trivial",
     cl::desc("If every repair makes an action impossible or breaks another goal, take the best of them anyway"),
     cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> noGuess("no-guess", cl::desc("Take only repairs that Tenon can vouch for, and leave out guesses"),
-                      cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool>
+    noGuess("no-guess",
+            cl::desc("Take only repairs that Tenon can vouch for, and leave out guesses; not for repair by mutation"),
+            cl::sub(repairCommand), cl::cat(category));
 cl::opt<unsigned> alternatives(
     "alternatives",
-    cl::desc("Show up to N repairs, best first (default: 1; 3 in view, all for repair by mutation, 5 with --tests)"),
+    cl::desc(
+        "Show up to N repairs, best first (default: 1; 3 in view, no limit for repair by mutation, 5 with --tests)"),
     cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));

@@ -224,8 +224,7 @@ Coverage findCoverage(ArrayRef<Answer> answers, Lowering &lowering) {
   CoverageSearch search(lowering);
   StringSet<> systems;
   for (const Answer &answer : answers)
-    if (answer.kind != CheckKind::Interface && answer.kind != CheckKind::Simulation &&
-        systems.insert(answer.system).second)
+    if (answer.kind != CheckKind::Interface && systems.insert(answer.system).second)
       search.addSystem(answer.system);
   return search.finish();
 }

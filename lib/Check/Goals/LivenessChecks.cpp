@@ -19,7 +19,8 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr const char *ReachesError = "no violation was found, but the system can reach ERROR; see its safety";
+static constexpr const char *ReachesError =
+    "no violation was found, but the system can reach ERROR; `check errorfree` shows how";
 
 /// The network whose steps are looked at: LTSA does not hide what the target itself hides.
 static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {

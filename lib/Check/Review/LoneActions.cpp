@@ -6,6 +6,8 @@
 
 #include "LoneActions.h"
 
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+
 #include "llvm/ADT/SetOperations.h"
 
 #include <map>
@@ -205,6 +207,11 @@ private:
       for (const Fluent &fluent : model.fluents)
         for (const std::vector<LabelId> *labels : {&fluent.starting, &fluent.ending})
           set_union(*watched, *labels);
+      for (const AssertionModel &assertion : model.assertions) {
+        std::vector<LabelId> named;
+        collectLabels(model, *assertion.formula, named);
+        set_union(*watched, named);
+      }
       for (const Goal &goal : model.goals)
         if (const ProcessModel *process = model.findProcess(goal.property.text))
           if (LtsRef property = lowering.process(*process, {}))

@@ -53,8 +53,9 @@ void Review::warnOfStuckThreads(const SystemModel &data, const LiveSystem &syste
   warning.note(traceNote(run));
   if (any_of(make_second_range(threads.byRule), std::mem_fn(&ThreadRoles::Role::isCrash)))
     warning.note("a crash does not count as a way out");
-  warning.note("`check stuckfree " + data.name +
-               ";` shows the run in full; write `idle` before a statement at which it is fine to wait");
+  std::string goal = data.name == "DEFAULT" ? "with a name for the system, as in `||S = (…).`, `check stuckfree S;`"
+                                            : "`check stuckfree " + data.name + ";`";
+  warning.note(goal + " shows the run in full; write `idle` before a statement at which it is fine to wait");
 }
 
 } // namespace tenon

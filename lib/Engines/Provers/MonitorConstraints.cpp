@@ -14,6 +14,11 @@ using namespace llvm;
 
 namespace tenon {
 
+/// A state within a sequence of steps has no name.
+static std::string ofState(const ProgramLocation &location) {
+  return location.name.empty() ? "" : " of '" + location.name + "'";
+}
+
 namespace {
 
 class ConstraintChecker {
@@ -105,8 +110,8 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
     answer = tryValues(terms.andOf(parts), variables, values);
   if (answer == SmtAnswer::Unknown && hasSolver() && solver.limit() == Budget::Limit::None)
     diagnostics.warning(Warning::UncoveredValues, location.range,
-                        "whether the constraints of '" + location.name +
-                            "' cover all cases, and each once, is too hard to decide");
+                        "whether the constraints" + ofState(location) +
+                            " cover all cases, and each once, is too hard to decide");
   isOpen |= answer == SmtAnswer::Unknown && !hasSolver();
   if (answer != SmtAnswer::Satisfiable)
     return std::nullopt;
@@ -126,7 +131,7 @@ void ConstraintChecker::checkGap(const ProgramLocation &location, const Constrai
   if (!values)
     return;
   bool isSingle = constraints.size() == 1;
-  report(location.range, Twine(isSingle ? "the constraint" : "the constraints") + " of '" + location.name + "' " +
+  report(location.range, Twine(isSingle ? "the constraint" : "the constraints") + ofState(location) + " " +
                              (isSingle ? "does" : "do") + " not cover all cases")
       .note((isSingle ? "it does not hold with " : "none holds with ") + *values)
       .note(monitor.partial ? "the observer waits there until one holds; `[else]` stands for all other cases"

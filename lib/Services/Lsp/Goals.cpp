@@ -89,6 +89,13 @@ static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange 
   return found - definitions.begin();
 }
 
+/// A goal of another file is shown where that is included.
+static GoalPlace placeOfGoal(const ParsedText &parsed, SMRange range) {
+  if (const ast::IncludeDefinition *include = parsed.isMain(range.Start) ? nullptr : parsed.includeOf(range.Start))
+    return {std::nullopt, include->file.range};
+  return {definitionAt(parsed, range), range};
+}
+
 /// The definition of the system that a default check is about.
 static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
@@ -188,15 +195,14 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
   json::Array results;
   auto hear = [&](const tenon::Question &question, ArrayRef<Answer> answers) {
     for (const Answer &answer : answers) {
-      SMRange range = question.range();
       results.push_back(resultJson(snapshot, answer,
-                                   question.goal ? GoalPlace{definitionAt(snapshot.parsed, range), range}
+                                   question.goal ? placeOfGoal(snapshot.parsed, question.range())
                                                  : placeOf(snapshot.parsed, answer)));
       if (withPage)
         tell(json::Object{{"result", results.back()}});
     }
   };
-  if (wanted && !workspace->model().goals.empty()) {
+  if (wanted && isa<ast::GoalDefinition>(snapshot.parsed.definitions()[*wanted])) {
     for (const Goal &goal : workspace->model().goals)
       if (definitionAt(snapshot.parsed, goal.range) == wanted)
         hear(workspace->question(goal), workspace->ask(workspace->question(goal)));
