@@ -96,6 +96,27 @@ Program withoutAssertions(Program program) {
   return program;
 }
 
+Outcome BehaviorSample::failureBeyondBound() {
+  constexpr unsigned Tries = 100, Small = 12;
+  RunOptions unbounded = options;
+  unbounded.bound = NoBound;
+  // All runs share these steps. Mathematical integers can grow with each, so they get no more than a run of the sample.
+  if (!program.isMath)
+    unbounded.maxSteps = RunOptions().maxSteps;
+  std::mt19937_64 random(7);
+  for (unsigned i = 0; i < Tries; ++i) {
+    InputValues inputs = draw(random, {0, 1, 2, 3});
+    for (std::vector<Number> &values : inputs)
+      for (Number &value : values)
+        value = mod(value, Number(Small));
+    Outcome outcome = interpreter.run(inputs, unbounded);
+    if (outcome.isError() || outcome.steps >= unbounded.maxSteps)
+      return outcome;
+    unbounded.maxSteps -= outcome.steps;
+  }
+  return {};
+}
+
 bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Number> constants) {
   constexpr unsigned Tries = 100, Small = 12, Patience = 50;
   constexpr uint64_t Steps = 10'000;

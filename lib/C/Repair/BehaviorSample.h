@@ -25,6 +25,9 @@ public:
   /// Whether a mutant ends without an error, whatever the bound is, on small inputs on which the program ends.
   bool holdsBeyondBound(const Substitution &mutants, llvm::ArrayRef<Number> constants);
 
+  /// Runs the original on small inputs without a bound. The outcome is an error if one of these runs fails.
+  Outcome failureBeyondBound();
+
 private:
   struct Run {
     InputValues inputs;

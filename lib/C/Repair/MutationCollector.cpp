@@ -411,7 +411,8 @@ bool MutationCollector::isVisible(VarId variable, const Site &site) const {
   if (info.isHidden || isForeign[variable] || !isInScope(variable, site))
     return false;
   for (VarId other = 0; other < program.variables.size(); ++other)
-    if (other != variable && program.variables[other].name == info.name && isInScope(other, site))
+    if (other != variable && !program.variables[other].isHidden && program.variables[other].name == info.name &&
+        isInScope(other, site))
       return false;
   return true;
 }
@@ -422,12 +423,14 @@ bool MutationCollector::isKnown(FunctionId callee, const Site &site) const {
   return function.isLibrary || program.isDeclared(function.declared, at(site.id).source.range.Start);
 }
 
-/// Whether a condition, or a part of one, means the same there.
+/// Whether a condition, or a part of one, means the same there and calls no protected function.
 bool MutationCollector::isUsable(ExprId condition, const Site &site) const {
   const Expr &node = at(condition);
   if (is_contained({Op::Variable, Op::Element, Op::Address}, node.op) && !isVisible(node.variable, site))
     return false;
   if (node.op == Op::Call && (rank[node.callee] >= rank[site.function] || !isKnown(node.callee, site)))
+    return false;
+  if (node.op == Op::Call && isFixed[node.callee] && !program.functions[node.callee].isLibrary)
     return false;
   return llvm::all_of(node.operands, [&](ExprId operand) { return isUsable(operand, site); });
 }

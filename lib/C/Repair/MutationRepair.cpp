@@ -301,7 +301,9 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
   switch (answer) {
   case MutantValidator::Answer::Repair:
     result.verdict = Verdict::Correct;
-    result.isComplete = true;
+    if (result.hasCuts && !mutants.rules.mustEnd)
+      result.failure = behavior.failureBeyondBound();
+    result.isComplete = !result.failure.isError();
     return;
   case MutantValidator::Answer::Unknown:
     result.limit = budget.exceeded();

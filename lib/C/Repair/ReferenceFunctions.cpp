@@ -33,6 +33,11 @@ public:
   bool writesOutside(FunctionId function) const { return writers.contains(function); }
 
 private:
+  bool pointsToLocal(const Expr &pointer) const {
+    if (pointer.op == Op::Offset || pointer.op == Op::Convert)
+      return pointsToLocal(program.expr(pointer.operands[0]));
+    return pointer.op == Op::Address && program.variables[pointer.variable].function == current;
+  }
   void visit(StmtId id) {
     if (id == None)
       return;
@@ -47,7 +52,8 @@ private:
   void visit(const Expr &node, bool isInClaim) {
     if (node.op == Op::Call && !program.functions[node.callee].isLibrary)
       calls[current].emplace_back(node.callee, isInClaim);
-    if (node.op == Op::Store || (node.op == Op::Assign && program.variables[node.variable].function == None))
+    if ((node.op == Op::Store && !pointsToLocal(program.expr(node.operands[1]))) ||
+        (node.op == Op::Assign && program.variables[node.variable].function == None))
       writers.insert(current);
     for (ExprId operand : node.operands)
       visit(program.expr(operand), isInClaim);
@@ -94,7 +100,6 @@ ReferenceFunctions findReferences(const Program &program, const MutationOptions 
   // Where assertions make all calls, they call what is tested, too. And who names a function knows the reference.
   if (result.isGuess && (working.size() == 1 || any_of(drop_begin(all), isFixed)))
     return result;
-  erase_if(named, isFixed);
   SetVector<FunctionId> rest = uses.reached(result.isGuess ? claimed : named, true);
   for (FunctionId id : all)
     if (!rest.contains(id) && !isFixed(id) && !isFree(id) && !all_of(rest, isFixed))

@@ -49,7 +49,8 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   MutationReport report;
   report.files = files;
   report.system = program.functions[program.entry].name;
-  if (result.verdict != RepairVerdict::Unknown)
+  bool failsBeyondBound = result.verdict == RepairVerdict::Correct && result.failure.isError();
+  if (result.verdict != RepairVerdict::Unknown && !failsBeyondBound)
     report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
   report.isComplete = result.isComplete;
   report.finishedSize = result.finishedSize;
@@ -83,7 +84,10 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
                            " may need a higher --unwind");
   if (result.hasCuts && report.verdict == Verdict::Holds)
     report.summary = " where loops are entered at most " + std::to_string(options.bound) + " times";
-  if (result.verdict == RepairVerdict::Correct)
+  if (failsBeyondBound)
+    report.summary = "no repair found: the program fails, but only where a loop or recursion is entered more than " +
+                     countOf(options.bound, "time") + "; --unwind raises the bound";
+  else if (result.verdict == RepairVerdict::Correct)
     report.summary = "no assertion fails" + report.summary + ": nothing to repair";
   else if (program.floating.isValid())
     report.summary = "a program with floating point numbers is only repaired with --tests";

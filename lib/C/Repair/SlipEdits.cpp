@@ -361,6 +361,7 @@ bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
 }
 
 /// Makes variables `long long`, or `double`. The formats that read and print them change with their type.
+/// A `char` becomes an `int`, and keeps its formats.
 void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal) {
   Changes changes;
   std::vector<StringRef> widened;
@@ -379,7 +380,15 @@ void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> 
         changes.emplace_back(format, format.rtrim("diuhlf").str() + (!toReal ? "lld" : isScan ? "lf" : printed));
     }
   add(rarity, changes);
-  if (hasReals && !toReal)
+  if (toReal)
+    return;
+  // This is an edit of its own, because most characters are no numbers.
+  Changes characters;
+  for (StringRef type : make_first_range(declared))
+    if (is_contained({"char", "signed char", "unsigned char"}, type))
+      characters.emplace_back(type, "int");
+  add(rarity, characters);
+  if (hasReals)
     widen(rarity, declared, true);
 }
 

@@ -13,39 +13,105 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The path with `*` for each of the words, in any case; empty if it has none of them.
-static std::string withWordsMasked(StringRef path, ArrayRef<StringRef> words) {
-  std::string masked;
-  for (StringRef rest = path; !rest.empty();) {
-    StringRef word = isAlpha(rest.front()) ? rest.take_while(isAlpha) : rest.take_front();
-    masked += is_contained(words, word.lower()) ? "*" : word;
-    rest = rest.drop_front(word.size());
+static constexpr StringLiteral InputWords[] = {"in", "inp", "input", "inputs", "stdin"};
+/// An `x.out` beside an `x.ans` is what some run has printed, so the latter comes first.
+static constexpr StringLiteral OutputWords[] = {"ans", "answer", "answers", "expected", "exp",   "ok",
+                                                "sol", "out",    "output",  "outputs",  "stdout"};
+
+namespace {
+
+struct TestFile {
+  explicit TestFile(StringRef name) : path(name), extension(sys::path::extension(name).substr(1).lower()) {
+    for (StringRef rest = name; !rest.empty();) {
+      StringRef word = isAlpha(rest.front()) ? rest.take_while(isAlpha) : rest.take_front();
+      bool isRole = is_contained(InputWords, word.lower()) || is_contained(OutputWords, word.lower());
+      if (isRole)
+        words.push_back(word.lower());
+      pattern += isRole ? "*" : word;
+      rest = rest.drop_front(word.size());
+    }
   }
-  return masked == path ? "" : masked;
+
+  std::string path, extension;
+  std::string pattern;            ///< The path with `*` for each word that can stand for input or output.
+  std::vector<std::string> words; ///< Those words, in lower case.
+};
+
+/// Two files whose paths differ only in that one has words for output where the other has words for input.
+struct TestFilePair {
+  /// Such a word can also be a part of the name of a test, so the pairs that leave the least doubt come first.
+  struct Doubt {
+    size_t inputWords = 0, keptWords = 0, firstChange = SIZE_MAX;
+    auto operator<=>(const Doubt &) const = default;
+  };
+  std::string input, output;
+  Doubt doubt;
+  ptrdiff_t wordRank = 0; ///< The position in OutputWords.
+};
+
+} // namespace
+
+static std::optional<TestFilePair> pairByWords(const TestFile &input, const TestFile &output) {
+  if (input.words == output.words || is_contained(OutputWords, input.extension) ||
+      is_contained(InputWords, output.extension))
+    return std::nullopt;
+  TestFilePair pair{input.path, output.path, {}};
+  for (size_t i = 0; i < std::min(input.words.size(), output.words.size()); ++i) {
+    bool isInputWord = is_contained(InputWords, input.words[i]);
+    if (isInputWord)
+      ++pair.doubt.inputWords;
+    if (input.words[i] == output.words[i]) {
+      ++pair.doubt.keptWords;
+      continue;
+    }
+    if (!isInputWord || !is_contained(OutputWords, output.words[i]))
+      return std::nullopt;
+    pair.doubt.firstChange = std::min(pair.doubt.firstChange, i);
+    pair.wordRank = std::max(pair.wordRank, find(OutputWords, output.words[i]) - std::begin(OutputWords));
+  }
+  return pair;
+}
+
+/// The best come first.
+static std::vector<TestFilePair> possibleTestPairs(ArrayRef<std::string> names) {
+  std::map<std::string, std::vector<TestFile>> byPattern;
+  for (const std::string &name : names) {
+    TestFile file(name);
+    byPattern[file.pattern].push_back(file);
+  }
+  std::vector<TestFilePair> pairs;
+  for (const std::vector<TestFile> &files : make_second_range(byPattern))
+    for (const TestFile &input : files)
+      for (const TestFile &output : files)
+        if (std::optional<TestFilePair> pair = pairByWords(input, output))
+          pairs.push_back(std::move(*pair));
+  stable_sort(pairs, [](const TestFilePair &a, const TestFilePair &b) {
+    return std::tie(a.doubt, a.wordRank) < std::tie(b.doubt, b.wordRank);
+  });
+  return pairs;
 }
 
 /// For each input among the files, its output; an empty name if that is missing.
 static std::map<std::string, std::string> pairTestFiles(ArrayRef<std::string> sorted) {
-  std::map<std::string, std::string> pairs, outputs;
-  // An `x.out` beside an `x.ans` is what some run has printed, so the latter comes first.
-  std::vector<StringRef> words;
-  for (StringRef word :
-       {"ans", "answer", "answers", "expected", "exp", "ok", "sol", "out", "output", "outputs", "stdout"}) {
-    words.push_back(word);
-    for (const std::string &name : sorted)
-      outputs.try_emplace(withWordsMasked(name, words), name);
+  std::map<std::string, std::string> pairs;
+  std::map<std::string, TestFilePair::Doubt> taken;
+  for (const TestFilePair &pair : possibleTestPairs(sorted)) {
+    auto hasBetter = [&](const std::string &name) { return taken.contains(name) && taken[name] < pair.doubt; };
+    if (hasBetter(pair.input) || hasBetter(pair.output))
+      continue;
+    taken[pair.input] = taken[pair.output] = pair.doubt;
+    pairs.try_emplace(pair.input, pair.output);
   }
   for (const std::string &name : sorted) {
+    if (taken.contains(name))
+      continue;
     StringRef stem = name;
     bool isInput = stem.consume_back_insensitive(".in");
-    std::string key = withWordsMasked(name, {"in", "inp", "input", "inputs", "stdin"});
-    if (!key.empty() && outputs.contains(key))
-      pairs[name] = outputs[key];
     for (const char *ending : {".ans", ".a", ".expected", ".out", ".ANS", ".A", ".EXPECTED", ".OUT"})
       if (binary_search(sorted, stem.str() + ending) && (isInput || !sys::path::has_extension(name)))
         pairs.try_emplace(name, stem.str() + ending);
-    if (isInput ||
-        (sys::path::filename(key).starts_with("*") && is_contained({"", ".txt"}, sys::path::extension(name).lower())))
+    if (isInput || (is_contained(InputWords, sys::path::filename(name).take_while(isAlpha).lower()) &&
+                    is_contained({"", ".txt"}, sys::path::extension(name).lower())))
       pairs.try_emplace(name);
   }
   return pairs;
