@@ -536,9 +536,11 @@ cl::opt<bool> checkFormat("check",
 bool parseDefinitions(Options &options) {
   for (const std::string &text : definitions) {
     auto [name, value] = StringRef(text).split('=');
-    if (name.empty() || !StringRef(text).contains('='))
+    bool hasValue = StringRef(text).contains('=');
+    if (name.empty() || (!hasValue && none_of(options.arguments, isCFile)))
       return usageError("-D" + text + ": NAME=VALUE is needed");
-    options.definitions[canonicalName(name)] = canonicalName(value);
+    // A macro without a value is 1, as for a C compiler.
+    options.definitions[canonicalName(name)] = hasValue ? canonicalName(value) : "1";
   }
   return true;
 }

@@ -973,6 +973,7 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
     error(expr, "the value of statements within an expression is outside the subset of C");
     return None;
   case Kind::Integer:
+    return integerLiteral(expr);
   case Kind::Floating:
     return number(static_cast<int64_t>(expr->value), scalar(expr->type), expr, false);
   case Kind::Name:
@@ -1013,6 +1014,17 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
     return sizeOf(expr);
   }
   return None;
+}
+
+/// A node holds a mathematical integer only below 2^63, so a larger one is computed from its half.
+ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
+  ScalarType type = scalar(expr->type);
+  if (!program.isMath || type.isSigned || expr->value <= INT64_MAX)
+    return number(static_cast<int64_t>(expr->value), type, expr, false);
+  UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
+  auto piece = [&](uint64_t amount) { return number(static_cast<int64_t>(amount), type, &nowhere, true); };
+  ExprId even = implicit(make(Op::Multiply, type, {}, {}, {piece(expr->value / 2), piece(2)}));
+  return make(Op::Add, type, expr->source, expr->mark, {even, piece(expr->value % 2)});
 }
 
 ExprId CElaborator::name(const ast::CExpr *expr) {
@@ -1233,7 +1245,13 @@ ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
   ScalarType sizeType{64, false};
   if (int64_t bytes = program.types[type].bytes)
     return number(bytes, sizeType, expr, false);
-  return make(Op::Convert, sizeType, expr->source, expr->mark, size(type, &ObjectType::bytes));
+  // Where undefined behavior is ignored, an array of negative length has no elements.
+  UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
+  auto zero = [&] { return number(0, ScalarType::wide(), &nowhere, true); };
+  ExprId isNegative = implicit(make(Op::Less, ScalarType::truth(), {}, {}, {size(type, &ObjectType::cells), zero()}));
+  ExprId total =
+      implicit(make(Op::Conditional, ScalarType::wide(), {}, {}, {isNegative, zero(), size(type, &ObjectType::bytes)}));
+  return make(Op::Convert, sizeType, expr->source, expr->mark, total);
 }
 
 //===----------------------------------------------------------------------===//
@@ -1492,15 +1510,60 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
 }
 
+/// As `fold`, but mathematical integers do not wrap around.
+std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
+  using Exact = llvm::DynamicAPInt;
+  const Expr &expr = node(id);
+  if (!program.isMath || expr.op < Op::Not || expr.op > Op::Conditional || expr.type.isFloat ||
+      node(expr.operands[0]).type.isFloat) {
+    std::optional<int64_t> word = fold(id);
+    return word ? std::optional(Exact(*word)) : std::nullopt;
+  }
+  llvm::SmallVector<Exact, 3> operands;
+  for (ExprId operand : expr.operands) {
+    std::optional<Exact> value = foldExactly(operand);
+    if (!value)
+      return std::nullopt;
+    operands.push_back(*value);
+  }
+  const Exact &first = operands.front(), &last = operands.back();
+  switch (expr.op) {
+  case Op::Not:
+    return Exact(first == 0);
+  case Op::Negate:
+    return -first;
+  case Op::Convert:
+    return MathArithmetic::normalize(expr.type, first);
+  case Op::And:
+    return Exact(first != 0 && last != 0);
+  case Op::Or:
+    return Exact(first != 0 || last != 0);
+  case Op::Conditional:
+    return first != 0 ? operands[1] : last;
+  default:
+    break;
+  }
+  if (expr.op >= Op::Less)
+    return Exact(compareValues(expr.op, first, last));
+  if (MathArithmetic::fault(expr, first, last))
+    return std::nullopt;
+  return MathArithmetic::binary(expr.op, expr.type, first, last);
+}
+
 std::optional<int64_t> CElaborator::constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type) {
   size_t errors = diagnostics.errorCount();
   Trial trial(program);
-  bool isConverted = type != None && (!program.isMath || valueType(type).isPointer());
-  ExprId id = isConverted ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
-  std::optional<int64_t> result = id == None || node(id).type.isStruct ? std::nullopt : fold(id);
+  ExprId id = type != None ? valueAs(expr, valueType(type)) : integral(numeric(expr), expr);
+  std::optional<llvm::DynamicAPInt> result = id == None || node(id).type.isStruct ? std::nullopt : foldExactly(id);
   if (!result && id != None && diagnostics.errorCount() == errors && !what.empty())
     error(expr, what + " must be constant");
-  return result;
+  if (!result)
+    return std::nullopt;
+  if (*result >= INT64_MIN && *result <= INT64_MAX)
+    return static_cast<int64_t>(*result);
+  if (!what.empty())
+    error(expr, what + " must fit into 64 bits with a sign, even with `--int=math`");
+  return std::nullopt;
 }
 
 } // namespace tenon::seq

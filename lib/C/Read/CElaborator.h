@@ -8,6 +8,7 @@
 #include "tenon/Support/Diagnostics.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
 
@@ -157,6 +158,7 @@ private:
   // Constants.
   std::optional<int64_t> constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type = None);
   std::optional<int64_t> fold(ExprId id) const;
+  std::optional<llvm::DynamicAPInt> foldExactly(ExprId id) const;
 
   // Statements.
   seq::StmtId statement(const ast::CStmt *stmt);
@@ -195,6 +197,7 @@ private:
   ExprId logical(const ast::CExpr *expr);
   ExprId conditional(const ast::CExpr *expr);
   ExprId assignment(const ast::CExpr *expr);
+  ExprId integerLiteral(const ast::CExpr *expr);
   ExprId sizeOf(const ast::CExpr *expr);
   ExprId operand(const ast::CExpr *expr, bool isUnit);
   ExprId arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr);

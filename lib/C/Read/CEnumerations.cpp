@@ -21,7 +21,7 @@ CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, cons
   if (constant.value) {
     if (std::optional<int64_t> given = constantValue(constant.value, "the value of an enumeration's constant")) {
       symbol.value = *given;
-      symbol.type = valueType(typeOf(constant.value));
+      symbol.type = program.isMath ? ScalarType::wide() : valueType(typeOf(constant.value));
     }
   } else if (previous) {
     symbol.type = previous->type;

@@ -60,9 +60,12 @@ size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
 size_t strnlen(char *s, size_t most) { int n = 0; while (n != most && s[n]) n++; return n; }
 void __keep_apart(long gap, int n) { if (__is_strict() && labs(gap) < 2147483647 && labs(gap) < n) __overlap(); }
 char *strcpy(char *to, char *from) {
+  long gap = __address(to) - __address(from);
+  /* The loop would overwrite the end of such a source. */
+  if (gap > 0 && gap < 2147483647 && strlen(from) >= gap) return memcpy(to, from, strlen(from) + 1);
   int i = 0;
   while ((to[i] = from[i])) i++;
-  __keep_apart(__address(to) - __address(from), i + 1);
+  __keep_apart(gap, i + 1);
   return to;
 }
 char *strncpy(char *to, char *from, size_t n) {
