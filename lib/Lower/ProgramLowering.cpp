@@ -87,6 +87,15 @@ Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowe
   return result;
 }
 
+/// Whether the name is a path like `Outer.Inner.P` that leads to the leaf, or to a composite around it.
+static bool isPathTo(const SystemLeaf &leaf, llvm::StringRef name, const LabelTable &labels) {
+  std::string path = leaf.operandName(labels);
+  for (size_t level = leaf.operations.size(); level-- > 0 && path != name;)
+    if (leaf.operations[level]->kind == LabelOperation::Kind::Enclose)
+      path += "." + leaf.operandName(labels, level);
+  return path == name;
+}
+
 bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Model &model) {
   const SystemModel *around = model.findSystem(name);
   auto encloses = [&](const auto &level) {
@@ -95,12 +104,36 @@ bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Mode
                : leaf.operandName(*model.labels, level.index() + 1) == name;
   };
   return name == leaf.name || name == leaf.definition || name == leaf.prefix + ":" + leaf.definition ||
-         llvm::any_of(llvm::enumerate(leaf.operations), encloses) ||
+         llvm::any_of(llvm::enumerate(leaf.operations), encloses) || isPathTo(leaf, name, *model.labels) ||
          (around &&
           llvm::any_of(around->leaves, [&](const SystemLeaf &inner) { return inner.range.Start == leaf.range.Start; }));
 }
 
+/// The call that a step is, like `m[1].lock()`, if it takes or releases a fixed mutex.
+static std::optional<std::string> mutexCallOf(const ProgramAction &action, const Program &part) {
+  if (action.stores.size() != 1)
+    return std::nullopt;
+  const ProgramVariable &mutex = part.variables[action.stores.front().variable];
+  if (!mutex.written || !mutex.written->isMutex)
+    return std::nullopt;
+  std::string name = mutex.name;
+  Term isHeld = action.stores.front().value;
+  if (isHeld->op() == TermOp::Store && isHeld->operand(1)->op() == TermOp::Constant) {
+    name += "[" + printValue({Sort::integer(), {isHeld->operand(1)->constant()}}) + "]";
+    isHeld = isHeld->operand(2);
+  }
+  if (isHeld->op() != TermOp::Constant)
+    return std::nullopt;
+  return name + (isHeld->constant() == Rational() ? ".unlock()" : ".lock()");
+}
+
 std::string tenon::printPart(Program part, const Model &model) {
+  // A source cannot read or assign a mutex, so the step is printed as an event that has the text of the call.
+  for (ProgramTransition &transition : part.transitions)
+    if (std::optional<std::string> call = mutexCallOf(transition.action, part)) {
+      transition.action = {};
+      transition.action.label = model.labels->intern(*call);
+    }
   for (const ChannelModel &channel : model.channels) {
     if (channel.isOperation() || channel.buffer)
       llvm::erase(part.channels, channel.label);

@@ -193,6 +193,8 @@ private:
       return all_of(drop_begin(options.split.items), [&](StringRef side) { return addSide(side, covered); });
     covered = leavesWith([](const SystemLeaf &leaf) { return leaf.component && leaf.operand > 0; });
     if (covered.empty())
+      covered = leavesWith([](const SystemLeaf &leaf) { return !leaf.isProperty && leaf.operand > 0; });
+    if (covered.empty())
       covered = {leavesWith([](const SystemLeaf &leaf) { return leaf.component != nullptr; }).back()};
     return true;
   }

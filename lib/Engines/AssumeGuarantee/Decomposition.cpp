@@ -38,8 +38,14 @@ static StringRef definitionOf(StringRef component) {
   return parts ? parts->back().split('(').first : component;
 }
 
+/// A component without the composites around it: `P(2)` for `Inner.P(2)`.
+static StringRef withoutPath(StringRef component) {
+  std::optional<SmallVector<StringRef, 8>> parts = splitOutsideBrackets(component, '.');
+  return parts ? parts->back() : component;
+}
+
 /// What a name means: an operand, else a component, else all instances of a process, else a nested composite or all its
-/// instances. Empty: nothing.
+/// instances, else the instances of a process in nested composites. Empty: nothing.
 static std::vector<Piece *> named(StringRef name, MutableArrayRef<Piece> pieces) {
   std::vector<Piece *> found;
   auto collect = [&](auto nameOf) {
@@ -52,7 +58,8 @@ static std::vector<Piece *> named(StringRef name, MutableArrayRef<Piece> pieces)
       collect([](const Piece &piece) { return StringRef(piece.component->name); }) ||
       collect([](const Piece &piece) { return definitionOf(piece.component->name); }) ||
       collect([&](const Piece &piece) { return isLabelPrefix(name, piece.component->name) ? name : StringRef(); }) ||
-      collect([](const Piece &piece) { return definitionOf(piece.operand); });
+      collect([](const Piece &piece) { return definitionOf(piece.operand); }) ||
+      collect([](const Piece &piece) { return definitionOf(withoutPath(piece.component->name)); });
   return found;
 }
 
@@ -82,14 +89,17 @@ static std::vector<Piece> piecesOf(ArrayRef<Operand> operands) {
 Split splitAround(ArrayRef<Operand> operands, StringRef about) {
   std::vector<Piece> pieces = piecesOf(operands);
   bool isSide = any_of(operands, [&](const Operand &operand) { return operand.name == about; });
-  for (Piece *piece : named(about, pieces))
+  std::vector<Piece *> covered = named(about, pieces);
+  for (Piece *piece : covered)
     piece->isTaken = true;
   std::vector<StringRef> others;
   for (const Piece &piece : pieces)
-    if (!piece.isTaken && !is_contained(others, StringRef(piece.component->name)))
+    if (!piece.isTaken) {
       others.push_back(piece.component->name);
-  if ((isSide && operands.size() < 3) || others.empty() ||
-      none_of(pieces, [](const Piece &piece) { return piece.isTaken; }))
+      for (Piece *meant : named(others.back(), pieces)) // The name may also be that of its whole operand.
+        meant->isTaken = true;
+    }
+  if ((isSide && operands.size() < 3) || others.empty() || covered.empty())
     return {};
   return {{join(others, "+"), about.str()}};
 }

@@ -41,10 +41,23 @@ struct WatchedSystem {
 
 } // namespace
 
-/// The operands of a flat system are named after leaves. This makes one of what a definition or composite stands for.
+/// The operands of a flat system are named after their first leaves. This gives nested composites their own names.
+static void nameNestedOperands(const SystemModel &system, const Model &model, MutableArrayRef<Operand> operands) {
+  auto isBorder = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Enclose; };
+  for (Operand &operand : operands) {
+    if (operand.components.size() < 2)
+      continue;
+    auto first = find_if(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == operand.name; });
+    if (first != system.leaves.end() && any_of(first->operations, isBorder))
+      operand.name = first->operandName(*model.labels);
+  }
+}
+
+/// Makes one operand of a flat system from what the name of a leaf, a definition or a composite stands for.
 static void gatherOperand(StringRef name, const SystemModel &system, const Model &model,
                           std::vector<Operand> &operands) {
-  if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; }))
+  bool isLeaf = any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; });
+  if (isLeaf && any_of(operands, [&](const Operand &operand) { return operand.name == name; }))
     return;
   StringSet<> meant;
   DenseSet<const char *> places; // A buffer or shared variable has the place of a user, and goes with it.
@@ -58,7 +71,8 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
   Operand gathered{name.str(), {}};
   for (Operand &operand : operands)
     for (Component &component : std::exchange(operand.components, {}))
-      (meant.contains(component.name) ? gathered : operand).components.push_back(std::move(component));
+      ((isLeaf ? component.name == name : meant.contains(component.name)) ? gathered : operand)
+          .components.push_back(std::move(component));
   operands.push_back(std::move(gathered));
   erase_if(operands, [](const Operand &operand) { return operand.components.empty(); });
 }
@@ -146,10 +160,13 @@ static Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question
     return monitor.failure();
   if (isTarget(question.property))
     blockFailures(*network, *monitor, *operands);
-  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat)
+  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat) {
+    if (options.split.items.empty()) // In a split, the first leaf also stands for what is left of its operand.
+      nameNestedOperands(*data, lowering.theModel(), *operands);
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
         gatherOperand(name.trim(), *data, lowering.theModel(), *operands);
+  }
   return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
 }
 

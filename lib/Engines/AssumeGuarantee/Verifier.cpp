@@ -53,7 +53,8 @@ Expected<RuleEvidence> verify(const Network &network, ArrayRef<Operand> operands
                               const LtsRef &monitor, const VerifyOptions &options, const Budget &budget) {
   Split split = options.split;
   split.leaves |= options.rule == Rule::NWay;
-  bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
+  bool isAsymmetric =
+      options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat || options.rule == Rule::Simulation;
   if (isAsymmetric && split.items.empty() && !options.assume.empty())
     split = splitAround(operands, options.assume);
   Expected<Decomposition> decomposition = decompose(network, operands, property, monitor, split);
