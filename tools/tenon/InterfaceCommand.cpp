@@ -8,6 +8,8 @@
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/Support/Regex.h"
+
 using namespace llvm;
 
 namespace tenon::driver {
@@ -34,6 +36,14 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
     return error;
   question.property = *property;
   return question;
+}
+
+/// Reports print `n[-1]` as `n.-1`, which is no label in a set.
+static std::string withNegativeIndices(std::string list) {
+  Regex printed(R"(([^.])\.(-[0-9]+))");
+  while (printed.match(list))
+    list = printed.sub(R"(\1[\2])", list);
+  return list;
 }
 
 /// The model has a say in the method, so only the result tells which options were of use.
@@ -69,7 +79,7 @@ ExitCode runInterface(Session &session) {
     return session.fail(
         problem("--given is for properties that are processes, and '" + options.property + "' is none"));
   for (const std::string &list : options.alphabet)
-    if (!workspace->frontend().expandLabels(list, "--alphabet", how.alphabet)) {
+    if (!workspace->frontend().expandLabels(withNegativeIndices(list), "--alphabet", how.alphabet)) {
       session.printDiagnostics(*workspace);
       return ExitCode::BadInput;
     }
@@ -80,6 +90,7 @@ ExitCode runInterface(Session &session) {
   std::optional<Answer> result = workspace->interface(*question, how, given.get());
   if (session.printDiagnostics(*workspace) || !result)
     return ExitCode::BadInput;
+  result->isAfterTranslation = model.hasData(options.component) || model.hasData(options.property);
   remarkOnOptionsOfMethods(session, result->method);
   return conclude(session, {options.arguments[0], {std::move(*result)}}, /*asSource=*/options.given.empty());
 }

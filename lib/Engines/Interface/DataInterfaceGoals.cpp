@@ -192,9 +192,29 @@ std::vector<LabelId> DataInterfaceTask::allLabels() const {
   return labels;
 }
 
+/// The declared type of the channels that get this label in the system, if they agree on it.
+static std::optional<ProgramVariable> renamedChannelType(const SystemModel &system, LabelId label, const Model &model) {
+  const ChannelModel *found = nullptr;
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (!leaf.component)
+      continue;
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
+      const ChannelModel &channel = model.channels[number];
+      if (!is_contained(labelsInSystem(channel.label, leaf, *model.labels), label))
+        continue;
+      if (found && found->type != channel.type)
+        return std::nullopt;
+      found = &channel;
+    }
+  }
+  return found ? channelType(model, found->label) : std::nullopt;
+}
+
 /// The type of a channel of the system, and what conditions call its values: as the only variable that reads them.
 std::optional<ProgramVariable> DataInterfaceTask::valueOf(LabelId label) const {
   std::optional<ProgramVariable> type = channelType(model, label);
+  if (const SystemModel *data = model.findSystem(componentName); data && !type)
+    type = renamedChannelType(*data, label, model);
   std::optional<VariableId> reader;
   bool isChannel = false, isOne = true;
   for (const Program &component : system->components) {
@@ -352,7 +372,12 @@ AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const
   bool isPlain = all_of(automaton.letters, [&](const InterfaceLetter &letter) {
     return !letter.condition && !uses[letter.label].isUndefined;
   });
-  if (!isPlain && none_of(uses, [](const LabelUse &use) { return use.message != nullptr; })) {
+  // A component can send and receive only under the name that a channel is declared with.
+  auto isActionOrPlainChannel = [&](const LabelUse &use) {
+    std::optional<uint32_t> channel = model.findChannel(use.label);
+    return !use.message && (!use.value || (channel && !model.channels[*channel].buffer));
+  };
+  if (!isPlain && all_of(uses, isActionOrPlainChannel)) {
     report.source = writeComponent(automaton, name);
     return report;
   }

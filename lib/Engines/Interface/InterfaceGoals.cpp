@@ -27,10 +27,13 @@ public:
         options(options) {}
 
   std::optional<InterfaceEvidence> find();
-  std::optional<InterfaceEvidence> check(const Lts &given);
+  std::optional<InterfaceEvidence> check(Lts given);
 
 private:
-  LoweredInPlace prepare(const Lts *given);
+  /// `given` may be null. It gets the labels of the system.
+  LoweredInPlace prepare(Lts *given);
+  bool isAbsentValue(LabelId label) const;
+  Lts overSystemLabels(const Lts &given) const;
   LoweredInPlace compose();
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
@@ -127,7 +130,45 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
-LoweredInPlace InterfaceTask::prepare(const Lts *given) {
+/// Whether the label is a message that never passes on a channel or operation of the system.
+bool InterfaceTask::isAbsentValue(LabelId label) const {
+  if (system->alphabet().contains(label))
+    return false;
+  StringRef text = model.labels->text(label);
+  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
+    LabelId name = LabelTable::Tau;
+    if (!model.labels->lookup(text.take_front(dot), name) ||
+        lowering.overValues(name, system->alphabet()).front() == name)
+      continue;
+    std::optional<uint32_t> channel = model.findChannel(name);
+    if (!channel || model.channels[*channel].valuesNamed(text.substr(dot + 1)))
+      return true;
+  }
+  return false;
+}
+
+/// As in a property, the name of a channel or operation stands for those of its messages that are not named themselves.
+Lts InterfaceTask::overSystemLabels(const Lts &given) const {
+  LtsBuilder builder(model.labels);
+  builder.reserveStates(given.stateCount());
+  std::vector<std::vector<LabelId>> images(given.alphabet().size() + size_t(1));
+  images[TauAction].push_back(LabelTable::Tau);
+  for (Action action = 1; action <= given.alphabet().size(); ++action) {
+    LabelId label = model.labels->intern(given.alphabet().text(action));
+    for (LabelId image : lowering.overValues(label, system->alphabet()))
+      if (image == label ? !isAbsentValue(label) : !given.alphabet().find(model.labels->text(image))) {
+        images[action].push_back(image);
+        builder.addLabel(image);
+      }
+  }
+  for (StateId s = 0; s < given.stateCount(); ++s)
+    for (const Transition &t : given.successors(s))
+      for (LabelId image : images[t.action])
+        builder.add(s, image, t.target);
+  return builder.build(given.name());
+}
+
+LoweredInPlace InterfaceTask::prepare(Lts *given) {
   if (LoweredInPlace composed = compose(); !composed)
     return composed;
   Lowered<std::vector<LabelId>> visible =
@@ -138,6 +179,8 @@ LoweredInPlace InterfaceTask::prepare(const Lts *given) {
     for (LabelId label : lowering.overValues(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
+  if (given && lowering.hasChannels())
+    *given = overSystemLabels(*given);
   chooseAlphabet(std::move(*visible), given);
   return IsLowered;
 }
@@ -257,7 +300,7 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
 // Interfaces that are given
 //===----------------------------------------------------------------------===//
 
-std::optional<InterfaceEvidence> InterfaceTask::check(const Lts &given) {
+std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
   result.technique = "given";
   if (LoweredInPlace prepared = prepare(&given); !prepared)
     return unknown(prepared.failure());
@@ -308,15 +351,33 @@ static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &questio
   return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
 }
 
+static ptrdiff_t copiesIn(const SystemModel &system, const ComponentModel &component) {
+  return count_if(system.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.component && leaf.component->range.Start == component.range.Start;
+  });
+}
+
+/// Whether some composition has `part`, and a copy of the component outside of it.
+static bool hasCopyBeside(const SystemModel &part, const ComponentModel &component, const Model &model) {
+  auto isInPart = [&](const SystemLeaf &leaf) {
+    return leaf.definition == part.name || any_of(leaf.operations, [&](const LabelOperation *operation) {
+             return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == part.name;
+           });
+  };
+  return any_of(model.systems, [&](const SystemModel &whole) {
+    return any_of(whole.leaves, isInPart) && copiesIn(whole, component) > copiesIn(part, component);
+  });
+}
+
 /// An interface speaks of actions and calls, so it cannot say what others may do to a variable. Reports if they could.
 static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(model.definitionName(question.component));
   for (const ComponentModel &other : model.components) {
-    auto isOther = [&](const SystemLeaf &leaf) {
-      return leaf.component && leaf.component->range.Start == other.range.Start;
-    };
-    if (!data || other.shared.empty() || any_of(data->leaves, isOther))
+    if (!data || other.shared.empty())
+      continue;
+    bool isOwn = copiesIn(*data, other) != 0;
+    if (isOwn && !hasCopyBeside(*data, other, model))
       continue;
     for (const SystemLeaf &leaf : data->leaves)
       for (const VariableModel &variable :
@@ -324,7 +385,7 @@ static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &questio
         if (is_contained(map_range(other.shared, std::mem_fn(&VariableModel::name)), variable.name)) {
           lowering.theDiagnostics()
               .error(variable.range, "'" + data->name + "' has no interface: it shares the variable '" + variable.name +
-                                         "' with '" + other.declaredName +
+                                         (isOwn ? "' with another copy of '" : "' with '") + other.declaredName +
                                          "', and an interface has only actions and calls")
               .note(other.range, "ask for the interface of a composition that has this component, too, or put the "
                                  "variable into a component with operations");
