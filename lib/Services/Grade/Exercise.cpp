@@ -182,6 +182,49 @@ Error Exercise::loadJudge(const Budget &budget) {
     system.users = mentions.usersOf(system.name);
     users.insert(system.users.keys().begin(), system.users.keys().end());
   }
+  return refuseSharing();
+}
+
+/// The shared variables and shared buffers that these leaves use.
+static std::set<StringRef> sharedNamesOf(ArrayRef<SystemLeaf> leaves) {
+  std::set<StringRef> names;
+  for (const SystemLeaf &leaf : leaves)
+    if (leaf.component)
+      for (const VariableModel &variable : leaf.component->shared)
+        names.insert(StringRef(variable.name).split('.').first);
+  return names;
+}
+
+/// A name that a graded system shares with another leaf of a composition of the judge. It is empty if there is none.
+static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSystem> systems, const Model &written) {
+  StringSet<> used, usedByGraded;
+  for (const SystemLeaf &leaf : composition.leaves) {
+    bool isGraded = std::ranges::count(systems, leaf.definition, &GradedSystem::name) > 0;
+    const SystemModel *graded = isGraded ? written.findSystem(leaf.definition) : nullptr;
+    for (StringRef name : graded ? sharedNamesOf(graded->leaves) : sharedNamesOf(leaf)) {
+      if (graded)
+        usedByGraded.insert(name);
+      if (!used.insert(name).second && usedByGraded.contains(name))
+        return name;
+    }
+  }
+  return {};
+}
+
+/// The judge connects a system only by its actions, so a goal that needs more would be asked of another composition.
+Error Exercise::refuseSharing() {
+  const Model &model = judge->theModel();
+  DiagnosticEngine unheard(judge->frontend().sourceManager());
+  Evaluator evaluator(*model.labels, unheard, settings.sema.language);
+  for (auto [goal, source] : zip(model.goals, written->theModel().goals))
+    for (StringRef side : {goal.subject.text, goal.property.text}) {
+      if (!isCheck(goal) || !users.contains(side) || !written->theModel().hasData(side))
+        continue;
+      if (std::optional<SystemModel> composition = flattenToProcesses(side, model, evaluator))
+        if (StringRef name = nameSharedIn(*composition, systems, written->theModel()); !name.empty())
+          return refuse(source.range, "this goal sees only the actions of a submission, so the rest of " + side +
+                                          " cannot share '" + name + "' with it");
+    }
   return Error::success();
 }
 
@@ -391,10 +434,10 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   auto stuck = [&](const Lts &lts) {
     return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
   };
-  if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0)
-    return stuck(visible);
   // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
   auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
+  if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0 && settled(reference).deadlockCount() == 0)
+    return stuck(visible);
   Lts own = settled(visible);
   if (own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
     return {"violated",
@@ -449,6 +492,13 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
   return actions;
 }
 
+/// A composition around a system may avoid the ERROR of that system.
+static bool mayReachError(const EngineTable &engines, StringRef name, Lowering &lowering) {
+  std::optional<Network> network = lowering.networkNamed(name);
+  lowering.theDiagnostics().takeSince(0);
+  return network && !runToFailure(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
+}
+
 /// A short direct search comes first, because its runs are shortest. Then comes the method that the goal names. It is
 /// not binding, because a rule may be unable to divide the submission.
 std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
@@ -470,10 +520,8 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
   if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
     return results;
   // ERROR fails the goal in any case, and only the direct search could tell whether something else does, too.
-  if (errs && goal.kind == Goal::Kind::Satisfies)
-    if (std::optional<Network> subject = lowering.networkNamed(goal.subject.text);
-        subject && !runToFailure(*options.check.engines, *subject, /*isDeadlock=*/false, budget).holds())
-      return results;
+  if (errs && goal.kind == Goal::Kind::Satisfies && mayReachError(*check.engines, goal.subject.text, lowering))
+    return results;
   decides(named, {});
   return results;
 }
@@ -500,6 +548,10 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   if (erring && (needsRun || (result != results.end() && result->verdict == Verdict::Unknown)))
     return *erring;
   if (result == results.end()) {
+    // The checker may stop where a formula is fulfilled, and so miss an ERROR that comes later.
+    if (erring && goal.kind == Goal::Kind::Satisfies &&
+        mayReachError(*options.check.engines, asked.subject.text, lowering))
+      return *erring;
     auto own = concerns.find({goal.subject.text, goal.property.text});
     if (own != concerns.end() && !doesAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
       return {.verdict = "vacuous", .reason = "nothing happens that this goal is about"};

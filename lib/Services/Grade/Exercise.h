@@ -73,6 +73,7 @@ private:
   void chooseSystems();
   void leaveUngraded(size_t number);
   llvm::Error loadJudge(const Budget &budget);
+  llvm::Error refuseSharing();
   llvm::Error chooseActions(const SystemVersions &versions, Lowering &lowering);
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);

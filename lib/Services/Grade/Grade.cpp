@@ -140,6 +140,8 @@ static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector
       *place = std::move(submission);
     else if (exercise.modes.partialCredit)
       place->remarks.push_back("the search for edits did not end, so it may deserve more: " + submission.reason);
+    else if (book.stopped.empty())
+      place->remarks.push_back("the search for edits did not end: " + submission.reason);
 }
 
 static void formGroups(std::vector<Submission> all, Gradebook &book) {

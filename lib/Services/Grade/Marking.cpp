@@ -114,6 +114,13 @@ private:
         });
   }
 
+  static const char *whyWithoutText(const SavedFile &saved) {
+    if (!saved.problem.empty())
+      return "it could not be read";
+    return isModelName(saved.path) || saved.path.ends_with(".aut") ? "it is empty"
+                                                                   : "its name does not end in .fsp, .lts or .txt";
+  }
+
   /// An export changes the names and folders of files, so the name alone is enough where the path is not there. A file
   /// that is not found is left out, as a missing one on the disk is.
   std::string readSaved(StringRef path) {
@@ -128,7 +135,9 @@ private:
                (one.upload && one.path.ends_with(std::to_string(one.upload) + "_" + name.str()));
       });
     if (found == file.own.end() || found->text.empty()) {
-      leftOut.insert("'" + name.str() + "' is left out, because it is no handout and none of this student's files");
+      leftOut.insert(
+          "'" + name.str() + "' is left out, because " +
+          (found == file.own.end() ? "it is no handout and none of this student's files" : whyWithoutText(*found)));
       return "//";
     }
     // The front end reads a file once for each path, and many paths lead to it here.

@@ -35,6 +35,18 @@ static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast:
   return {gap, ""};
 }
 
+/// The piece that an error belongs to. Text that is unfinished must not take the next definition with it.
+static std::pair<StringRef, StringRef> pieceAtFault(StringRef message, const char *place, const ast::SourceFile &file,
+                                                    StringRef text) {
+  auto [piece, name] = pieceAround(place, file, text);
+  // The parser may have taken the name of that definition for the missing value.
+  if (message.contains("found the definition of"))
+    return {piece.take_front(place - piece.begin()), name};
+  if (place == piece.begin() && message.contains(" after ") && message.ends_with(("found `" + name + "`").str()))
+    return pieceAround(text.take_front(place - text.begin()).rtrim().end(), file, text);
+  return {piece, name};
+}
+
 /// Blanks what has errors in the file itself, and adds its names to `broken`.
 static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
   StringRef text = loaded.text();
@@ -45,7 +57,7 @@ static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &b
     const char *place = (isMissed ? error.notes.front().range : error.range).Start.getPointer();
     if (error.severity != Severity::Error || place < text.begin() || place > text.end())
       continue;
-    auto [piece, name] = pieceAround(place, loaded.frontend().files().back(), text);
+    auto [piece, name] = pieceAtFault(error.message, place, loaded.frontend().files().back(), text);
     size_t offset = piece.begin() - text.begin();
     if (StringRef(reading.text).substr(offset, piece.size()).trim().empty())
       continue;

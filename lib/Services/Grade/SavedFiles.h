@@ -13,7 +13,7 @@ constexpr uint64_t MaxSavedBytes = 4 << 20;
 /// A file that is held in memory.
 struct SavedFile {
   std::string path; ///< An archive is a part of it, like a folder.
-  int64_t time = 0; ///< It only serves to order the files of one folder or archive.
+  int64_t time = 0; ///< Its last change, in seconds since 1970.
   bool isFolder = false;
   std::string text = {}, problem = {};
   bool isLitter = false;

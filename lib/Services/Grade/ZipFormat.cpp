@@ -17,6 +17,7 @@
 #include <zlib.h>
 
 #include <array>
+#include <ctime>
 #include <optional>
 
 using namespace llvm;
@@ -106,6 +107,26 @@ static std::optional<ZipDirectory> findDirectory(StringRef archive) {
   return std::nullopt;
 }
 
+/// The record has a time in the format of MS-DOS, which names no zone. Many tools add the time of Unix in a field.
+static int64_t timeOfChange(StringRef record, StringRef fields) {
+  constexpr uint64_t UnixTimesTag = 0x5455, HasTimeOfChange = 1;
+  if (StringRef field = extraField(fields, UnixTimesTag);
+      field.size() >= 5 && (numberAt(field, 0, 1) & HasTimeOfChange) != 0)
+    return int64_t(numberAt(field, 1, 4));
+  auto bits = [&](unsigned first, unsigned count) {
+    return int(numberAt(record, 12, 4) >> first & ((1U << count) - 1));
+  };
+  std::tm local{};
+  local.tm_sec = 2 * bits(0, 5);
+  local.tm_min = bits(5, 6);
+  local.tm_hour = bits(11, 5);
+  local.tm_mday = bits(16, 5);
+  local.tm_mon = bits(21, 4) - 1;
+  local.tm_year = bits(25, 7) + 80;
+  local.tm_isdst = -1;
+  return std::mktime(&local);
+}
+
 static ZipEntry entryOf(StringRef record, StringRef name, StringRef fields, StringRef data) {
   constexpr uint64_t Zip64Tag = 1, MadeOnUnix = 3, UnixKindMask = 0xf000, UnixLink = 0xa000;
   ZipEntry entry;
@@ -114,7 +135,7 @@ static ZipEntry entryOf(StringRef record, StringRef name, StringRef fields, Stri
   entry.isLink = numberAt(record, 5, 1) == MadeOnUnix && (numberAt(record, 40, 2) & UnixKindMask) == UnixLink;
   entry.hasPassword = (numberAt(record, 8, 2) & 1) != 0;
   entry.method = uint32_t(numberAt(record, 10, 2));
-  entry.time = uint32_t(numberAt(record, 12, 4));
+  entry.time = timeOfChange(record, fields);
   entry.checksum = uint32_t(numberAt(record, 16, 4));
   // The ZIP64 field has only those numbers that refer to it, in this order.
   StringRef wide = extraField(fields, Zip64Tag);

@@ -15,7 +15,7 @@ namespace tenon {
 struct ZipEntry {
   std::string name; ///< In UTF-8, with `/` or `\` between its parts.
   bool isFolder = false, isLink = false, hasPassword = false;
-  uint32_t time = 0; ///< In the format of MS-DOS, in which a later time is greater.
+  int64_t time = 0; ///< Its last change, in seconds since 1970.
   uint32_t method = 0, checksum = 0;
   uint64_t size = 0, packedSize = 0;
   llvm::StringRef record; ///< The archive from the entry's own header on.
