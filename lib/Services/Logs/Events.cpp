@@ -73,6 +73,14 @@ std::vector<std::string> EventParser::missedPaths() const {
   return missed;
 }
 
+/// Whether `who` is the name of a component in traces, however its indices are written.
+static bool isNameInTraces(std::string who, const Program &component) {
+  std::string shown = component.shownName.empty() ? component.name : component.shownName;
+  std::ranges::replace(who, ':', '.');
+  std::ranges::replace(shown, ':', '.');
+  return partsOf(who) == partsOf(shown);
+}
+
 /// `who` is the whole prefix, or else its end, or else a component that takes part.
 Error EventParser::resolve(EventKind &kind) const {
   NameParts who = partsOf(kind.who), name = partsOf(kind.action);
@@ -80,7 +88,8 @@ Error EventParser::resolve(EventKind &kind) const {
   std::set<std::string> families;
   auto isWho = [&](uint32_t component) {
     NameParts own = partsOf(rules.system.components[component].name);
-    return ArrayRef(own).take_back(who.size()).equals(who) || ArrayRef(own).take_front(who.size()).equals(who);
+    return ArrayRef(own).take_back(who.size()).equals(who) || ArrayRef(own).take_front(who.size()).equals(who) ||
+           isNameInTraces(kind.who, rules.system.components[component]);
   };
   std::vector<Reading> named;
   for (const auto &[key, action] : rules.actions)
@@ -115,8 +124,14 @@ Error EventParser::resolve(EventKind &kind) const {
 
 void EventParser::complete(EventKind &kind) const {
   std::map<NameParts, const Reading *> byLabel;
-  for (const Reading &reading : kind.readings)
+  std::set<std::string> prefixes;
+  size_t nameLength = partsOf(kind.action).size();
+  for (const Reading &reading : kind.readings) {
     byLabel[reading.action->parts] = &reading;
+    prefixes.insert(writtenName(ArrayRef(reading.action->parts).drop_back(nameLength + reading.indices.size())));
+  }
+  if (prefixes.size() == 1)
+    kind.prefix = *prefixes.begin();
   for (Reading &reading : kind.readings) {
     for (size_t cut = reading.indices.size(); cut > 0; --cut)
       if (auto shorter = byLabel.find(ArrayRef(reading.action->parts).drop_back(cut)); shorter != byLabel.end())
@@ -210,7 +225,7 @@ Error EventParser::parse(const json::Value &line, Event &event) {
   if (const json::Value *state = member(line, State))
     if (Error error = states.read(
             *state, kind.leaders.size() == 1 ? rules.system.components[kind.leaders.front()].name : kind.who,
-            event.state))
+            kind.prefix, event.state))
       return error;
   const json::Value *clock = member(line, Clock);
   return clock ? readClock(*clock, event.clock.emplace()) : Error::success();

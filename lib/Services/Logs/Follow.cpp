@@ -21,11 +21,14 @@ ExitCode LogResult::exitCode() const {
 }
 
 static std::string defaultSystemOf(const Model &model) {
+  for (const CompositeModel &composite : reverse(model.composites))
+    if (!composite.modifiers.property)
+      return composite.name.text.str();
+  if (!model.composites.empty())
+    return model.composites.back().name.text.str();
   std::vector<StringRef> names;
-  for (const DefinitionRef &definition : reverse(model.definitions)) {
+  for (const DefinitionRef &definition : model.definitions) {
     StringRef name = model.definitionName(definition);
-    if (definition.kind == DefinitionKind::Composite)
-      return name.str();
     if (!model.library.contains(name) && errorToBool(checkIsProperty(model, name)))
       names.push_back(name);
   }

@@ -219,7 +219,7 @@ std::string describeCall(const NamedAction &action, ArrayRef<int64_t> numbers) {
 //===----------------------------------------------------------------------===//
 
 ArrayRef<VariableId> StateReader::find(const std::string &name) {
-  auto [known, isNew] = found.try_emplace(prefix + " " + name);
+  auto [known, isNew] = found.try_emplace(owner + " " + prefix + " " + name);
   if (!isNew)
     return known->second;
   std::vector<VariableId> own, exact, others;
@@ -227,13 +227,17 @@ ArrayRef<VariableId> StateReader::find(const std::string &name) {
     NameParts parts = partsOf(variable.name);
     if (!variable.isScratch)
       if (parts == partsOf(name) || variable.name.ends_with("." + name))
-        (parts == partsOf(name) ? exact : parts == partsOf(prefix + "." + name) ? own : others).push_back(id);
+        (parts == partsOf(name) ? exact : parts == partsOf(owner + "." + name) ? own : others).push_back(id);
   }
+  auto isElsewhere = [&](VariableId id) { return !rules.system.variables[id].name.starts_with(prefix + "."); };
+  if (!all_of(others, isElsewhere))
+    llvm::erase_if(others, isElsewhere);
   return known->second = !own.empty() ? own : !exact.empty() ? exact : others;
 }
 
-Error StateReader::read(const json::Value &state, StringRef owner, SlotValues &values) {
-  prefix = owner;
+Error StateReader::read(const json::Value &state, StringRef component, StringRef eventPrefix, SlotValues &values) {
+  owner = component;
+  prefix = eventPrefix;
   return state.getAsObject() ? readPart(state, "", 0, 1, values)
                              : problem("the state has to be an object with variables");
 }

@@ -31,8 +31,10 @@ std::string describeCall(const NamedAction &action, llvm::ArrayRef<int64_t> numb
 class StateReader {
 public:
   explicit StateReader(const Rules &table) : rules(table) {}
-  /// A name without a prefix is first sought among the variables of `owner`.
-  llvm::Error read(const llvm::json::Value &state, llvm::StringRef owner, SlotValues &values);
+  /// A name without a prefix is first sought among the variables of `component`. Of several others, those under
+  /// `eventPrefix` are meant.
+  llvm::Error read(const llvm::json::Value &state, llvm::StringRef component, llvm::StringRef eventPrefix,
+                   SlotValues &values);
 
 private:
   /// The value is number `index` of `count` in the arrays around it.
@@ -41,7 +43,7 @@ private:
   llvm::ArrayRef<VariableId> find(const std::string &name);
 
   const Rules &rules;
-  std::string prefix;
+  std::string owner, prefix;
   llvm::StringMap<std::vector<VariableId>> found;
 };
 

@@ -5,6 +5,8 @@
 #include "Surroundings.h"
 #include "Witness.h"
 
+#include "tenon/Lower/Participants.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -82,13 +84,25 @@ std::string RefusalFinder::valueText(unsigned slot, int64_t value) const {
          printValue({isArray ? variable.sort.elementSort() : variable.sort, {DynamicAPInt(value)}}, named);
 }
 
+/// Cuts the rows of each buffer down to the messages that it holds.
+static void dropUnusedSlots(const Rules &rules, ConcreteState &state) {
+  auto count = [](const Rational &number) { return static_cast<size_t>(static_cast<int64_t>(number.numerator)); };
+  for (auto [program, own] : zip(rules.system.components, rules.components))
+    for (VariableId id = own.first + 1; program.isBuffer && id < own.end; ++id) {
+      auto &elements = state.values[id].elements;
+      elements.resize(divideCeil(elements.size() * count(state.values[own.first].scalar()),
+                                 count(*rules.system.variables[own.first].high)));
+    }
+}
+
 std::string RefusalFinder::valuesRead(const StepRule &rule) const {
   constexpr size_t Few = 6;
   ConcreteState state = subject.stepper.concrete(*row);
+  dropUnusedSlots(subject.rules, state);
   const StepSlots &slots = subject.rules.slots;
   std::vector<std::string> texts;
   for (auto [id, variable] : enumerate(programs.variables))
-    if (!variable.isScratch && texts.size() < Few &&
+    if (!variable.isScratch && !state.values[id].elements.empty() && texts.size() < Few &&
         rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) >= 0)
       texts.push_back(variable.name + " = " + printValue(state.values[id], variable.enumeration.get()));
   return texts.empty() ? "" : ", with " + join(texts, ", ");
@@ -222,6 +236,18 @@ std::vector<std::string> RefusalFinder::allowed() const {
   return texts;
 }
 
+/// Whether the event is an operation that has no steps, because nobody in the composition calls it.
+static bool lacksCaller(const EventKind &kind, Subject &subject) {
+  if (subject.isOpen || !kind.leaders.empty())
+    return false;
+  auto offersIt = [&](const Participant::Part &part) {
+    return part.role == Participant::Part::Role::Offer &&
+           partsOf(subject.programs.labels->text(part.label)) == kind.readings.front().action->parts;
+  };
+  return any_of(participantsOf(subject.options.system, subject.lowering),
+                [&](const Participant &who) { return any_of(who.parts, offersIt); });
+}
+
 void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sources, LogResult &result) {
   constexpr size_t MaxStates = 256;
   NeededSteps &steps = search.steps;
@@ -243,6 +269,9 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
   bool isComplete = visitSurroundings(subject, starts, MaxStates,
                                       [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
   result.allowed = finder.allowed();
+  if (lacksCaller(*event.kind, subject))
+    result.notes.push_back("no component calls '" + event.kind->action +
+                           "', and an operation of a composition happens only if one does");
   if (!isComplete)
     result.notes.emplace_back("many states fit the log so far, and others of them may allow more");
   for (size_t rival = 0; steps.comparing + 1 + rival < best.size(); ++rival)

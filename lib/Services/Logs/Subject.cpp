@@ -3,6 +3,7 @@
 #include "Subject.h"
 
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -61,6 +62,30 @@ static std::vector<Rational> constantsOf(const ProgramSystem &system) {
   return numbers;
 }
 
+static bool hasReals(const Sort &sort) {
+  return sort.kind == SortKind::Real || sort.element == SortKind::Real;
+}
+
+static bool passesReals(const ProgramAction &action) {
+  return any_of(action.sent, [](Term value) { return hasReals(value->sort()); }) ||
+         any_of(action.inputs, [](const StepInput &input) { return hasReals(input.name->sort()); });
+}
+
+/// Says in the names of the source where a system keeps or passes a real. It is empty if the system does not.
+static std::string useOfReals(const ProgramSystem &system) {
+  for (const ProgramVariable &variable : system.variables)
+    if (hasReals(variable.sort) && !variable.isScratch)
+      return "'" + variable.name + "' is a real";
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions)
+      if (const ProgramAction &action = transition.action; !action.isAccess() && passesReals(action))
+        return "'" + nameOfRule(system.labels->text(action.label)) + "' passes a real";
+  for (const ProgramVariable &variable : system.variables)
+    if (hasReals(variable.sort))
+      return "'" + system.components[variable.component].name + "' computes a real";
+  return "";
+}
+
 Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpen) {
   Translation result;
   const SystemModel *data = lowering.theModel().findSystem(system);
@@ -76,10 +101,8 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
   result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent);
   if (Error error = data ? Error::success() : translateProcesses(system, lowering, result))
     return error;
-  for (const ProgramVariable &variable : result.programs.variables)
-    if (variable.sort.kind == SortKind::Real || variable.sort.element == SortKind::Real)
-      return problem("'" + variable.name +
-                     "' is a real, which a log cannot give exactly; count in smaller units with an int");
+  if (std::string use = useOfReals(result.programs); !use.empty())
+    return problem(use + ", which a log cannot give exactly; count in smaller units with an int");
   result.numbers = constantsOf(result.programs);
   return result;
 }
