@@ -212,17 +212,25 @@ private:
   /// A slip is often copied with its line.
   void changeEverywhere(ArrayRef<Typo> alike) {
     ModelEdit first = edits[alike.front().edit];
-    std::vector<SourceEdit> changes;
+    StringRef shown = alike.front().shown;
+    auto start = static_cast<size_t>(shown.begin() - system.words.text.begin());
+    std::vector<SourceEdit> changes, inShown;
     std::vector<std::string> others;
-    StringSet<> seen{system.keys.of(alike.front().shown)};
+    StringSet<> seen{system.keys.of(shown)};
     for (const Typo &typo : alike) {
       append_range(changes, edits[typo.edit].changes);
       if (seen.insert(system.keys.of(typo.shown)).second)
         others.push_back(quote(typo.shown));
     }
+    for (size_t done = start; const SourceEdit &one : changes)
+      if (one.offset >= done && one.offset + one.length <= start + shown.size()) {
+        inShown.push_back({one.offset - start, one.length, one.text});
+        done = one.offset + one.length;
+      }
     function = first.function;
     std::string rest = others.empty() ? " everywhere" : cat(", and ", join(others, " and "), " likewise");
-    add(EditKind::Operand, changes, first.description + rest).changesValues = first.changesValues;
+    std::string description = cat(quote(shown), " becomes ", quote(applyEdits(shown, inShown)), rest);
+    add(EditKind::Operand, changes, description).changesValues = first.changesValues;
   }
 
   const Outline::Expression *where = nullptr;

@@ -30,6 +30,8 @@ public:
     // The parts of a term are appended, and so get their own turn.
     for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < MaxTerms;)
       addPartsOf(HoleTerm(hole.terms[next++]));
+    if (hole.role == Hole::Role::Value && hole.type.sort.empty())
+      addOtherMembers();
     erase_if(hole.terms, [](const HoleTerm &term) { return !term.type.indices.empty(); });
     std::stable_partition(hole.terms.begin(), hole.terms.end(),
                           [](const HoleTerm &term) { return term.role < Role::Parameter; });
@@ -74,14 +76,23 @@ private:
       addLiteral(value, 2);
   }
 
-  void addMembers(StringRef set) {
+  void addMembers(StringRef set, unsigned size = 1) {
     const char *quote = isa<ast::ProcessDefinition>(hole.definition) ? "'" : "";
     if (!sets.insert(set).second)
       return;
     for (double position = 0; const std::string &member : types.context.sets.lookup(set)) {
-      hole.terms.push_back({quote + member, {set, position, position}, Role::Constant});
+      hole.terms.push_back({quote + member, {set, position, position}, Role::Constant, size});
       ++position;
     }
+  }
+
+  /// A member of an enumeration that nothing in scope points to counts as two words, as an invented number does.
+  void addOtherMembers() {
+    auto isWord = [](StringRef member) { return !member.empty() && isLower(member.front()) && !member.contains('.'); };
+    for (const ast::Definition *definition : types.context.definitions)
+      if (StringRef name = definition->name.name;
+          isa<ast::SetDefinition>(definition) && all_of(types.context.sets.lookup(name), isWord))
+        addMembers(name, 2);
   }
 
   void addUsesOfSet(const HoleTerm &set) {

@@ -48,6 +48,8 @@ public:
       if (token.kind != TextToken::Kind::Comment) {
         row += token.text;
         borders.insert(row.size());
+        if (int64_t value = 0; token.kind == TextToken::Kind::Number && to_integer(token.text, value))
+          numbers.insert({value, -value});
       }
   }
 
@@ -61,6 +63,7 @@ public:
   }
 
   StringRef file;
+  std::set<int64_t> numbers; ///< Each is here with both signs.
 
 private:
   std::string row;
@@ -70,7 +73,8 @@ private:
 /// The comparisons of a site's terms, those that a person would rather write first.
 class GameAtoms {
 public:
-  GameAtoms(ArrayRef<ConditionTerm> terms, ArrayRef<GameArena::Valuation> valuations) : terms(terms) {
+  GameAtoms(ArrayRef<ConditionTerm> terms, ArrayRef<GameArena::Valuation> valuations, const WrittenCode &code)
+      : terms(terms), code(code) {
     std::vector<size_t> variables, names;
     for (auto [i, term] : enumerate(terms))
       if (term.isTruth || !term.members.empty())
@@ -136,15 +140,28 @@ private:
             join_items("", textOf(position), isEqual ? " == " : " != ", member));
   }
 
-  void addNumbers(ArrayRef<size_t> positions, ArrayRef<GameArena::Valuation> valuations) {
+  /// Among many values, a bound most likely lies near one of their ends, or beside a number of the file.
+  std::set<int64_t> likelyBounds(const std::set<int64_t> &seen) const {
     constexpr size_t MaxNumbers = 64;
+    constexpr ptrdiff_t AtEachEnd = 8;
+    if (seen.size() <= MaxNumbers)
+      return seen;
+    std::set<int64_t> bounds(seen.begin(), std::next(seen.begin(), AtEachEnd));
+    bounds.insert(std::prev(seen.end(), AtEachEnd), seen.end());
+    for (int64_t number : code.numbers)
+      if (number > *seen.begin() && number < *seen.rbegin() && bounds.size() < MaxNumbers)
+        bounds.insert(std::prev(seen.lower_bound(number)), std::next(seen.upper_bound(number)));
+    return bounds;
+  }
+
+  void addNumbers(ArrayRef<size_t> positions, ArrayRef<GameArena::Valuation> valuations) {
     auto first = static_cast<ptrdiff_t>(all.size());
     for (size_t v : positions) {
       std::set<int64_t> seen;
       for (const GameArena::Valuation &valuation : valuations)
         seen.insert(valuation[v]);
-      for (int64_t number : seen)
-        if (seen.size() > 1 && seen.size() <= MaxNumbers)
+      if (seen.size() > 1)
+        for (int64_t number : likelyBounds(seen))
           compare({0, v, 0, number}, std::to_string(number));
     }
     std::stable_partition(all.begin() + first, all.end(),
@@ -168,6 +185,7 @@ private:
   }
 
   ArrayRef<ConditionTerm> terms;
+  const WrittenCode &code;
   GameAtom::Style style = GameAtom::Plain;
 };
 
@@ -422,7 +440,7 @@ private:
 
   /// The first of each class of comparisons that agree on the known valuations. What the model spells comes first.
   std::vector<GameAtom> distinctAtoms() {
-    std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations).all;
+    std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations, code).all;
     // Skipping can get around many a goal, so it takes a plain reason.
     if (site.form == ConditionSite::Form::NewIf)
       std::erase_if(atoms, [](const GameAtom &atom) { return atom.style != GameAtom::Plain; });

@@ -30,4 +30,18 @@ Error checkNames(const RepairQuestion &question, const Model &model) {
   return Error::success();
 }
 
+RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded) {
+  if (question.kind != Goal::Kind::Simulates || question.component.empty() || !loaded.isGood())
+    return question;
+  Mentions mentions(loaded);
+  auto hasComponent = [&](const RepairQuestion &side) {
+    // The name is that of a definition, or of one of its copies.
+    return mentions.partsOf(side.system).contains(side.component) ||
+           !errorToBool(wordsFor(loaded, mentions, side, {}).takeError());
+  };
+  RepairQuestion other = question;
+  std::swap(other.system, other.property);
+  return !hasComponent(question) && hasComponent(other) ? other : question;
+}
+
 } // namespace tenon

@@ -8,6 +8,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -282,7 +283,24 @@ BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &f
   return change;
 }
 
-std::vector<std::string> Regret::describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const {
+/// The actions of the steps into ERROR, which a behavior leaves out. They are known only if it has seen all states.
+static DenseSet<LabelId> failingActionsOf(StateSpace &space, const Behavior &behavior) {
+  DenseSet<LabelId> actions;
+  if (!behavior.reachesError || !behavior.isComplete)
+    return actions;
+  SaveAndRestore work(space.work); // The wording of a report must not take work from the search.
+  DenseSet<StateId> seen{0};
+  for (SmallVector<StateId> pending{0}; !pending.empty();)
+    for (const StateSpace::Edge &edge : space.edges(pending.pop_back_val()))
+      if (edge.target == ErrorState)
+        actions.insert(edge.action);
+      else if (seen.insert(edge.target).second)
+        pending.push_back(edge.target);
+  return actions;
+}
+
+std::vector<std::string> Regret::describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
+                                              const Behavior &after, Behavior::Names dead) const {
   for (LabelId action : make_first_range(all.possible))
     dead.erase(nameOf(action).str());
   std::vector<LabelId> stillDead;
@@ -292,7 +310,17 @@ std::vector<std::string> Regret::describeDead(const Baseline &before, const Beha
   });
   if (stillDead.empty())
     return {};
-  return {"this still cannot happen: " + describeActions(stillDead, *settings.sema.labels)};
+  DenseSet<LabelId> failed = failingActionsOf(*before.space, all), fails = failingActionsOf(space, after);
+  std::map<StringRef, std::vector<LabelId>> groups;
+  for (LabelId action : stillDead)
+    groups[fails.contains(action)    ? "this always leads to ERROR: "
+           : failed.contains(action) ? "this led to ERROR, and now never happens: "
+                                     : "this still cannot happen: "]
+        .push_back(action);
+  SmallVector<std::string> clauses;
+  for (const auto &[words, actions] : groups)
+    clauses.push_back(words.str() + describeActions(actions, *settings.sema.labels));
+  return {join(clauses, "; ")};
 }
 
 void Regret::weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
@@ -356,7 +384,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   if (!dropped.empty())
     costs.push_back("this is no longer called: " + join(dropped, ", "));
   if (isWhole)
-    append_range(costs, describeDead(before, all, dead));
+    append_range(costs, describeDead(before, all, *space, after, dead));
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;

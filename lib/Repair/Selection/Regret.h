@@ -67,7 +67,8 @@ private:
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
                                  bool renames) const;
   /// Returns the sentences about the actions that the fault has kept from happening, and that still do not.
-  std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, Behavior::Names dead) const;
+  std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
+                                        const Behavior &after, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
   /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.

@@ -138,7 +138,9 @@ private:
       return {};
     LoadedModel whole(joined.text(), file, settings.sema, budget);
     std::optional<EditWords> words =
-        whole.isGood() ? expectedToStdOptional(wordsFor(whole, Mentions(whole), question, {})) : std::nullopt;
+        whole.isGood()
+            ? expectedToStdOptional(wordsFor(whole, Mentions(whole), withNamedSideFirst(question, whole), {}))
+            : std::nullopt;
     std::vector<std::string> names;
     for (const ast::Definition *definition : words ? ArrayRef(words->editable) : ArrayRef<const ast::Definition *>())
       if (none_of(original.frontend().files().back().definitions,
@@ -201,7 +203,7 @@ private:
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
     if (asWritten.verdict == Verdict::Violated)
       return searchBothSides(options);
-    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    Expected<EditWords> words = wordsFor(original, Mentions(original), withNamedSideFirst(question, original), {});
     if (!words)
       return words.takeError();
     RepairSearchResult result;

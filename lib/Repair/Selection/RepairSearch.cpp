@@ -61,6 +61,8 @@ public:
     maxStates = ShortWork;
     if (options.editsOtherSide)
       std::swap(question.system, question.property);
+    else
+      question = withNamedSideFirst(goal, original);
   }
 
   /// Answers the questions of the file as it is.
@@ -215,7 +217,7 @@ private:
 
   /// Returns the repairs of a small instance that are proved at the real size, too.
   EditSearchResult searchAtSmallSize() {
-    std::optional<SmallInstance> small = options.editsOtherSide || !settings.sema.isolated.empty()
+    std::optional<SmallInstance> small = question.system != goal.system || !settings.sema.isolated.empty()
                                              ? std::nullopt
                                              : findSmallInstance(original, file, goal, settings, budget);
     if (!small)
@@ -394,9 +396,19 @@ private:
   // Looks
   //===--------------------------------------------------------------------===//
 
+  /// Such a step is shown as its statement, which may begin with an action that only a later step does.
+  static bool hasNoAction(const Run &run, const Run::Step &step) {
+    if (!run.programs || step.inPrograms.movers.empty())
+      return false;
+    const ProgramAction &action = transitionAt(*run.programs, step.inPrograms.movers.front()).action;
+    return action.label == LabelTable::Tau || (action.isAccess() && binary_search(run.programs->hidden, action.label));
+  }
+
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
     BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
     for (const Run::Step &step : run.trace) {
+      if (hasNoAction(run, step))
+        continue;
       StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
       if (LabelId label = 0; settings.sema.labels->lookup(action.take_front(action.find_first_of("!?(")), label) &&
                              label != LabelTable::Tau)

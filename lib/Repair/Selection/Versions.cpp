@@ -295,7 +295,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
                                                  : "not defined in this file"));
   std::string meant = suggestion(named, known);
   return problem("there is no component '" + named + "' in '" + question.system + "'" +
-                 (meant.empty() ? "; there is " + join(known, ", ") : meant));
+                 (meant.empty() && !known.empty() ? "; there is " + join(known, ", ") : meant));
 }
 
 } // namespace tenon

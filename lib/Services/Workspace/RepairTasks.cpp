@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Workspace/RepairTasks.h"
 
+#include "Expectations.h"
+
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -137,12 +139,6 @@ static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &s
   return tasks;
 }
 
-static bool isExpectedToFail(const Model &model, const RepairQuestion &question) {
-  return any_of(model.goals, [&](const Goal &goal) {
-    return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
-  });
-}
-
 /// What the file asks besides `known`, each once, as far as it fits --system and --property.
 static std::vector<RepairTask> checksFor(Lowering &lowering, const RepairSettings &settings, const RepairScope &scope,
                                          ArrayRef<RepairTask> known) {
@@ -204,6 +200,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   if (!hasRepairGoals && isNamed && all_of(checks, isInterface))
     return completed(model, scope);
   auto isElsewhere = [&](const RepairTask &task) {
+    if (task.question.kind == Goal::Kind::Simulates && consistsOf(model, task.question.property, scope.component))
+      return false;
     return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, scope.component);
   };
   // A name of a place in the system is looked up there.

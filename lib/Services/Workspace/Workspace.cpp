@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Workspace/Workspace.h"
 
+#include "Expectations.h"
+
 #include "tenon/Check/Goals/ControlCheck.h"
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 #include "tenon/Engines/Provers/Enabling.h"
@@ -179,6 +181,9 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       .note("write `??` where you suspect the fault, or leave guesses out with --no-guess");
 }
 
+/// A repair never brings a violation about, but whoever expects one has to learn that the goal fails its check.
+constexpr const char *AgainstExpectation = ", although the goal says `expect violated`";
+
 Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings &how, StringRef version) {
   Stopwatch watch;
   RepairSettings all = repairSettings(how);
@@ -188,8 +193,12 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   if (!result)
     return result;
   result->seconds = watch.seconds();
-  if (result->repair()->source.empty() && !isAsWritten && result->verdict == Verdict::Holds)
-    result->reason = "nothing to repair after the other changes";
+  if (result->repair()->source.empty() && result->verdict == Verdict::Holds) {
+    if (!isAsWritten)
+      result->reason = "nothing to repair after the other changes";
+    else if (isExpectedToFail(model(), task.question))
+      result->reason += AgainstExpectation;
+  }
   if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == "guess")
     remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
   review(task.question.kind, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
@@ -206,8 +215,10 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   asWritten.system = task.question.system;
   asWritten.property = task.question.property;
   asWritten.verdict = Verdict::Holds;
-  review(task.question.kind, asWritten,
-         report->verdict == Verdict::Holds && report->repairs.empty() && !task.isDefault);
+  bool needsNone = report->verdict == Verdict::Holds && report->repairs.empty();
+  if (needsNone && isExpectedToFail(model(), task.question))
+    report->summary += AgainstExpectation;
+  review(task.question.kind, asWritten, needsNone && !task.isDefault);
   if (asWritten.asWanted())
     return report;
   report->isVacuous = asWritten.vacuous;
