@@ -81,7 +81,7 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
 /// "If a component has its own variable of the same name, the name means that variable. Where a member of an
 /// enumeration is expected, a name means that member." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
-  if (!hasIndices(frame, steps, 0))
+  if (!hasQueueIndices(frame, root.name, steps) || !hasIndices(frame, steps, 0))
     return;
   const Variable *own = find(root.name);
   if (steps.empty() && (!own || own->isConstant())) {

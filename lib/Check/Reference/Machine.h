@@ -217,6 +217,7 @@ private:
 
   // Queues.cpp
   const SharedChannel *queueOf(const ast::LabelElement &label) const;
+  bool hasQueueIndices(Frame &frame, llvm::StringRef name, llvm::ArrayRef<ast::PathStep> steps);
   Place locateQueue(const SharedChannel &channel, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
   void useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel);
   void enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel);

@@ -34,6 +34,26 @@ const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
   return channel == file().queues.end() || find(channel->first) ? nullptr : &channel->second;
 }
 
+/// As hasIndices(), for those that choose a shared channel, if the name is that of one. "Where a member of an
+/// enumeration is expected, a name means that member."
+bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
+  auto channel = file().queues.find(name);
+  if (channel == file().queues.end() || find(name))
+    return true;
+  ArrayRef<ast::LabelPart> indices = channel->second.indices;
+  for (size_t i = 0; i < std::min(indices.size(), steps.size()); ++i) {
+    if (i < frame.values.size() && frame.values[i].kind != Datum::Kind::Label)
+      continue;
+    const Type *type = Machine(file().outside).valuesOf(indices[i]).front().type;
+    if (i == frame.values.size()) {
+      evaluate(*steps[i].index, type);
+      return false;
+    }
+    frame.values[i] = fitted(frame.values[i], *type);
+  }
+  return true;
+}
+
 /// "If no channel has the index that comes out, the component goes to ERROR."
 Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
                                     ArrayRef<Datum> indices) {
@@ -51,7 +71,7 @@ void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const S
   size_t indices = channel.indices.size();
   Path steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : Path();
   steps.resize(indices);
-  if (!hasIndices(frame, steps, 0) || !hasIndices(frame, into, indices))
+  if (!hasQueueIndices(frame, channel.name.name, steps) || !hasIndices(frame, into, indices))
     return;
   if (simple.value && frame.values.size() == indices)
     return evaluate(*simple.value, &typeOf(channel.name, steps)->part(QueueItems).part(0));

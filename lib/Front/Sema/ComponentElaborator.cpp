@@ -323,10 +323,10 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
   if (symbol->isValue)
     return typer.partOf(symbol->value, path);
   DataTarget place = wholeOf(symbol->variable, symbol->type, path.range);
-  for (const ast::PathStep &step : path.steps)
-    if (!typer.descend(place, step, path.root.name))
-      return nullptr;
-  return load(place);
+  ArrayRef<DataType> indexTypes;
+  if (isShared(path.root.name))
+    indexTypes = analyzer.shared->at(path.root.name).indices;
+  return typer.follow(place, path.steps, path.root.name, indexTypes) ? load(place) : nullptr;
 }
 
 //===----------------------------------------------------------------------===//

@@ -11,7 +11,7 @@ void ComponentElaborator::noteDurable(const ast::Declaration &declaration, const
   if (!declaration.isDurable)
     return;
   durable.push_back(item.name.range.Start);
-  if (!isAtBeginning)
+  if (!isAtBeginning && definition.restarts)
     diagnostics
         .error(item.name.range,
                "a restart would run the declaration of the durable variable '" + item.name.name + "' again")

@@ -291,8 +291,8 @@ bool DataTyper::checkInitial(const DataExprRef &value, const DataType &type, con
   return true;
 }
 
-DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRef arrayName) {
-  DataExprRef index = type(e);
+DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRef arrayName, const DataType *declared) {
+  DataExprRef index = type(e, declared && lacksType(e) ? declared : nullptr);
   if (!index)
     return nullptr;
   if (!index->type.isArray() && index->type.kind == Kind::Bits)
@@ -311,10 +311,18 @@ DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRe
                                   "', which has the elements 0 to " + Twine(array.size - 1));
 }
 
-bool DataTyper::descend(DataTarget &place, const ast::PathStep &step, StringRef name) {
+bool DataTyper::follow(DataTarget &place, ArrayRef<ast::PathStep> steps, StringRef name,
+                       ArrayRef<DataType> indexTypes) {
+  for (size_t i = 0; i < steps.size(); ++i)
+    if (!descend(place, steps[i], name, i < indexTypes.size() ? &indexTypes[i] : nullptr))
+      return false;
+  return true;
+}
+
+bool DataTyper::descend(DataTarget &place, const ast::PathStep &step, StringRef name, const DataType *indexType) {
   const DataType &type = place.type;
   if (step.index && type.isArray()) {
-    DataExprRef position = index(*step.index, type, name);
+    DataExprRef position = index(*step.index, type, name, indexType);
     if (position)
       place = elementOf(place, position);
     return position != nullptr;

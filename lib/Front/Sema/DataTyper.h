@@ -71,10 +71,14 @@ public:
   /// Whether the value is a constant within the type. `otherwise` tells what to do with one that is not constant.
   bool checkInitial(const DataExprRef &value, const DataType &type, const ast::Declarator &item,
                     const llvm::Twine &otherwise);
-  /// An index of an array; one that is constant and outside is an error.
-  DataExprRef index(const ast::Expr &e, const DataType &array, llvm::StringRef arrayName);
+  /// An index of an array; one that is constant and outside is an error. If it has no type by itself, it takes the one
+  /// that is `declared`.
+  DataExprRef index(const ast::Expr &e, const DataType &array, llvm::StringRef arrayName, const DataType *declared);
   /// Goes from a place to its member or element. `name` is that of the variable. False after an error.
-  bool descend(DataTarget &place, const ast::PathStep &step, llvm::StringRef name);
+  bool descend(DataTarget &place, const ast::PathStep &step, llvm::StringRef name, const DataType *indexType = nullptr);
+  /// The same for a whole path. A shared channel declares the types of its first indices.
+  bool follow(DataTarget &place, llvm::ArrayRef<ast::PathStep> steps, llvm::StringRef name,
+              llvm::ArrayRef<DataType> indexTypes = {});
   /// Constants for all values that an expression may have, if there are at most so many.
   std::optional<std::vector<DataExprRef>> valuesOf(const DataExpr &e, int64_t most) const;
   /// Whether the ranges of the variables keep an expression within a type. Only a range can be left.

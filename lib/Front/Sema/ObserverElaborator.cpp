@@ -159,7 +159,7 @@ DataExprRef SystemNames::sharedValue(const ast::Identifier &name, ArrayRef<ast::
   if (declared.variables.empty())
     return nullptr;
   DataTarget place = wholeOf(0, *declared.variables.front().declared, range);
-  if (!all_of(steps, [&](const ast::PathStep &step) { return typer->descend(place, step, name.name); }))
+  if (!typer->follow(place, steps, name.name, declared.indices))
     return nullptr;
   for (auto [number, leaf] : enumerate(system.leaves))
     for (uint32_t v = 0; leaf.component && leaf.component->isShared && v < leaf.component->variables.size(); ++v)
@@ -209,9 +209,8 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         auto [component, variable] = found.front();
         DataTarget place =
             wholeOf(variable, *system.leaves[component].component->variables[variable].declared, path.range);
-        for (const ast::PathStep &next : path.steps.drop_front(i + 1))
-          if (!typer.descend(place, next, step.name.name))
-            return nullptr;
+        if (!typer.follow(place, path.steps.drop_front(i + 1), step.name.name))
+          return nullptr;
         return typer.read(place, component);
       }
       key += ".";

@@ -138,7 +138,8 @@ void Analyzer::checkSharedByUse() {
           .note(channel->range, "write `shared channel`; it then takes no prefix");
     else
       diagnostics
-          .remark(Warning::UnsharedChannel, step, "this step uses several buffers, so their channels count as shared")
+          .remark(Warning::UnsharedChannel, step,
+                  "this step uses several buffers, so all channels of their declarations count as shared")
           .note(channel->range, "write `shared channel`; the environment neither reads from one nor writes to it");
   }
 }
