@@ -139,8 +139,10 @@ Lowered<LiveSystem> FormulaExplorer::run() {
       (holds && (search.reachesError || (options.review && mayBeVacuous(*part)))))
     return growingGraph();
   if (holds && options.certify)
-    if (Lowered<LiveSystem> whole = graphToCertify())
+    if (Lowered<LiveSystem> whole = graphToCertify()) {
+      whole->isSearchReduced = part->isReduced();
       part = std::move(whole);
+    }
   part->searched = search.statistics;
   part->endOfSearch = search.limit;
   part->isErrorFree = holds && search.hasSeenAll;

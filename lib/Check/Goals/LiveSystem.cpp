@@ -40,7 +40,7 @@ void LiveSystem::tidy(Run &run) const {
 }
 
 void LiveSystem::creditReduction(Answer &answer) const {
-  if (isReduced())
+  if (isReduced() || isSearchReduced)
     answer.method = "reduced";
   else if (!refusal.empty())
     answer.notes.push_back(refusal);

@@ -18,8 +18,9 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
   const Model &model = lowering.theModel();
   const ObserverModel *observer = model.findObserver(question.property);
   if (observer && question.isAboutClosedSystem() && !model.hasData(question.system)) {
-    lowering.theDiagnostics().error(observer->range,
-                                    "'" + question.system + "' has no components, and so no variables to look at");
+    lowering.theDiagnostics().error(observer->range, "'" + question.system + "' has no components, " +
+                                                         (observer->unbound ? "which '" + observer->name + "' needs"
+                                                                            : "and so no variables to look at"));
     return;
   }
   if (question.aim == Goal::Kind::Reaches)

@@ -7,6 +7,7 @@
 #include "LoneActions.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/ComponentSource.h"
 
 #include "llvm/ADT/SetOperations.h"
 
@@ -107,6 +108,14 @@ private:
     return at != StringRef::npos && text.take_front(at).count('[') == text.take_front(at).count(']');
   }
 
+  /// A component that both calls and offers an operation has the role of a caller, and serves only the others.
+  bool serves(const Use &provider, const Participant *caller) const {
+    if (provider.part->role != Role::Call)
+      return provider.part->role == Role::Offer;
+    return provider.who != caller &&
+           is_contained(provider.who->leaf.component->reads, lowering.theModel().findChannel(provider.part->written));
+  }
+
   /// An operation that nobody calls is no slip, unless a process waits for it.
   void checkCall(const Use &use, ArrayRef<Use> uses) {
     auto withRole = [&](Role role) {
@@ -117,7 +126,7 @@ private:
     if (use.part->role == Role::Call && !isSingle && uses.end() == withRole(Role::Offer) &&
         none_of(use.who->parts, [&](const Participant::Part &part) {
           return familyOf({use.who, &part}) == familyOf(use) &&
-                 any_of(actions.usesOf(part.label), [](const Use &other) { return other.part->role == Role::Offer; });
+                 any_of(actions.usesOf(part.label), [&](const Use &other) { return serves(other, use.who); });
         }))
       found(use, {}, "no other component offers this operation");
     if (const Use *waiting = withRole(Role::Plain); use.part->role == Role::Offer && use.part->isChannel &&
@@ -227,8 +236,9 @@ private:
       return;
     // A named set is written for several processes, and is of use if any of its members has a partner. An action in
     // front of the extension stands in a part of the process that is never reached.
-    if (!process || (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
-                                     : !isExtensionUsed(*use.who, *process)))
+    if (!process ? mayBeInExtension(use.part->written, *use.who->leaf.component, lowering.theModel())
+                 : (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
+                                    : !isExtensionUsed(*use.who, *process)))
       found(use, {}, "an alphabet extension only blocks the actions of other processes");
   }
 

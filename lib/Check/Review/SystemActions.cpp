@@ -144,12 +144,19 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
   return sets.empty() ? "" : "the system does " + join(sets, ", ");
 }
 
+static bool hasMarks(const Participant &who) {
+  const ComponentModel *component = who.leaf.component;
+  return component && (component->hasAccept || !all_of(component->states, std::mem_fn(&ComponentState::accepting)));
+}
+
 std::string SystemActions::describeUnseen(const std::string &property, ArrayRef<LabelId> watched) const {
   std::vector<LabelId> absent;
   copy_if(watched, std::back_inserter(absent), [&](LabelId label) { return usesOf(label).empty(); });
   std::string likely = describeLikely(absent);
+  bool mayBeRejected = any_of(participants, hasMarks) && any_of(watched, [&](LabelId label) { return isDone(label); });
+  std::string never = mayBeRejected ? "does in no run that it accepts" : "never does";
   return property + " watches " + describe(watched) +
-         (likely.empty() ? ", which the system never does" : ", but " + likely);
+         (likely.empty() ? ", which the system " + never : ", but " + likely);
 }
 
 } // namespace tenon

@@ -4,6 +4,7 @@
 
 #include "Waits.h"
 
+#include "tenon/Front/Sema/ComponentSource.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelSets.h"
 #include "tenon/Support/PlacedDiagnostic.h"
@@ -219,6 +220,18 @@ static void markInnerVariables(Run &run, Lowering &lowering) {
     mark(step.values);
 }
 
+/// An argument that fails says little without its call. The action of the step stays, because saved runs name it.
+static void quoteWholeCall(Run::Failure &failure, MutableArrayRef<Run::Step> trace, const Model &model) {
+  SMRange call = callWithArgument(failure.source.range, model);
+  if (!call.isValid())
+    return;
+  std::string argument = std::exchange(failure.statement, quoteOf(call));
+  if (trace.empty())
+    return;
+  if (StringRef rest = trace.back().shown(); rest.consume_front(argument) && (rest.empty() || rest.starts_with(" (")))
+    trace.back().text = failure.statement + rest.str();
+}
+
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   constexpr size_t MaxNamedStates = 100'000;
   StringMap<std::vector<WrittenState>> processes;
@@ -227,8 +240,10 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       locate(step, lowering);
     if (run->programs)
       markInnerVariables(*run, lowering);
-    if (run->failure)
+    if (run->failure) {
       locate(run->failure->source, lowering);
+      quoteWholeCall(*run->failure, run->trace, lowering.theModel());
+    }
     if (run->condition) {
       locate(run->condition->source, lowering);
       locate(run->condition->partSource, lowering);

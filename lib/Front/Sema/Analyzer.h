@@ -160,7 +160,7 @@ private:
   void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
   const ComponentModel *componentInstance(const Name &name, llvm::ArrayRef<Value> arguments);
   void elaborateObserver(const ast::ProcessDefinition &definition);
-  void flattenSystems();
+  void flattenSystems(bool hasGoals);
   void flattenComposites();
   void warnUnusedChannels();
   bool hasComponents(llvm::StringRef composite);

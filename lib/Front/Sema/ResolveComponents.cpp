@@ -71,7 +71,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   scope = Scope();
   environment.clear();
   if (!diagnostics.hasErrors()) {
-    flattenSystems();
+    flattenSystems(any_of(definitions, IsaPred<ast::GoalDefinition>));
     warnUnusedChannels();
     checkSharedByUse();
   }
@@ -642,7 +642,7 @@ void Analyzer::flattenComposites() {
   };
 }
 
-void Analyzer::flattenSystems() {
+void Analyzer::flattenSystems(bool hasGoals) {
   if (componentDefinitions.empty())
     return;
   size_t defaults = 0;
@@ -657,7 +657,8 @@ void Analyzer::flattenSystems() {
     return;
   SystemModel &system = model->systems.emplace_back();
   SystemFlattener(*this, system).runDefault();
-  if (!isOnlyOnRequest(system, *model))
+  // Goals take the place of the default checks, and cannot name DEFAULT.
+  if (!hasGoals && !isOnlyOnRequest(system, *model))
     checkChannels(system, *model, diagnostics);
 }
 

@@ -1,6 +1,7 @@
 //===- ResolveGoals.cpp - Goals -------------------------------------------===//
 
 #include "Analyzer.h"
+#include "ObserverElaborator.h"
 #include "SystemFlattener.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -165,9 +166,16 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   if (!observer)
     return !observerDefinitions.contains(goal.property.text) && !invariants.contains(goal.property.text);
   if (!system && goal.kind != Goal::Kind::Interface) {
-    diagnostics.error(goal.property.range, "'" + name.name + "' has no components, and so no variables to look at")
-        .note(observer->unbound ? "a system of processes is checked against a `property` without constraints"
-                                : "for a system of processes, define a fluent by actions: `fluent F = <on, off>`");
+    if (observer->unbound && observer->unbound->constraints.empty())
+      diagnostics
+          .error(goal.property.range, "'" + name.name + "' has no components, which " +
+                                          (observer->isProperty ? "a property with marked states" : "an observer") +
+                                          " needs")
+          .note("a system of processes is checked against a `property`, with ERROR in place of a `reject` state");
+    else
+      diagnostics.error(goal.property.range, "'" + name.name + "' has no components, and so no variables to look at")
+          .note(observer->unbound ? "a system of processes is checked against a `property` without constraints"
+                                  : "for a system of processes, define a fluent by actions: `fluent F = <on, off>`");
     return false;
   }
   SystemModel plain;

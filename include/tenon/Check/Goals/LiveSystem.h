@@ -25,7 +25,7 @@ struct LiveSystem {
   Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
   /// Takes from such a run what only the graph has.
   void tidy(Run &run) const;
-  /// Names the reduced method in an answer if the graph is reduced, or adds the `refusal` as a note.
+  /// Names the reduced method in an answer if the graph or the search is reduced, or adds the `refusal` as a note.
   void creditReduction(Answer &answer) const;
   /// Adds a note to a proof that was certified on a reduced graph alone.
   void qualifyCertificate(Answer &answer) const;
@@ -36,8 +36,9 @@ struct LiveSystem {
   std::optional<SearchStatistics> searched; ///< The counts of a search on the fly.
   /// If that search has found no violation, this is the limit that it has reached, or None for a proof.
   std::optional<Budget::Limit> endOfSearch;
-  bool isErrorFree = false; ///< That search has seen all states, and no step to ERROR.
-  std::string refusal;      ///< Why the graph was built without the passes, if the question has asked for them.
+  bool isSearchReduced = false; ///< That search has left out orders, even if the graph has them.
+  bool isErrorFree = false;     ///< That search has seen all states, and no step to ERROR.
+  std::string refusal;          ///< Why the graph was built without the passes, if the question has asked for them.
 
 private:
   std::optional<Network> written; ///< This is the network before separate().
