@@ -45,7 +45,7 @@ private:
   struct Node {
     std::string name;
     llvm::StringRef where;    ///< Where it is mentioned first.
-    DotAttributes attributes; ///< Its own, with the style of the defaults.
+    DotAttributes attributes; ///< Its own, with the label, style and idleness of the defaults.
     std::string defaultShape; ///< It is kept apart, since only a shape of its own takes back the mark of a first state.
     bool hasDefaultRing = false, isRingedAsFirst = false;
     bool hasIncoming = false, hasOutgoing = false, hasLabelledOutgoing = false;
@@ -54,7 +54,9 @@ private:
     /// An arrow from nowhere begins here.
     bool isEntry() const { return !isDrawn() && !hasIncoming && hasOutgoing && !hasLabelledOutgoing; }
     bool isState() const { return isDrawn() || hasIncoming || hasLabelledOutgoing; }
-    bool isEnd() const { return !hasOutgoing && (name == "END" || attributes.label == "END"); }
+    bool isSinkCalled(const char *word) const { return !hasOutgoing && (name == word || attributes.label == word); }
+    bool isError() const { return isSinkCalled("ERROR"); }
+    bool isEnd() const { return isSinkCalled("END") && !isError(); }
   };
   struct Edge {
     uint32_t from, to;
@@ -212,6 +214,8 @@ uint32_t DotReader::nodeNamed(std::string name, llvm::StringRef where) {
     Node &node = nodes.emplace_back();
     node.name = std::move(name);
     node.where = where;
+    node.attributes.label = defaults.back().node.label;
+    node.attributes.isIdle = defaults.back().node.isIdle;
     node.attributes.style = defaults.back().node.style;
     node.defaultShape = defaults.back().node.shape.value_or("");
     node.hasDefaultRing = defaults.back().node.peripheries == "2";
@@ -409,7 +413,7 @@ std::vector<uint32_t> DotReader::orderedStates() const {
   bool areNumbers = true;
   std::vector<uint64_t> numbers(nodes.size());
   for (uint32_t n = 0; n < nodes.size(); ++n)
-    if (n == first || (nodes[n].isState() && (nodes[n].name != "ERROR" || nodes[n].hasOutgoing))) {
+    if (n == first || (nodes[n].isState() && !nodes[n].isError())) {
       states.push_back(n);
       areNumbers &= !llvm::StringRef(nodes[n].name).getAsInteger(10, numbers[n]);
     }
@@ -430,7 +434,9 @@ bool DotReader::build() {
       continue;
     }
     stateOf[node] = builder.addState();
-    if (nodes[node].attributes.isIdle)
+    if (nodes[node].isError()) // It is the first node, and ERROR is no state that a system could begin in.
+      builder.add(stateOf[node], LabelTable::Tau, ErrorState);
+    else if (nodes[node].attributes.isIdle)
       builder.setIdle(stateOf[node]);
     if (nodes[node].isEnd())
       end = stateOf[node];

@@ -595,11 +595,13 @@ void HoaReader::build() {
   std::optional<StateId> end;
   auto add = [&](uint32_t number) {
     const State &state = states[number];
-    bool isDead = state.acceptingEdges + state.otherEdges == 0, isFirst = number == *start;
-    if (isViolation[number] || (isDead && !isFirst && state.name == "ERROR"))
+    bool isDead = state.acceptingEdges + state.otherEdges == 0, isError = isDead && state.name == "ERROR";
+    if (isViolation[number] || (isError && number != *start))
       return;
     bool isEnd = isDead && state.name == "END";
     stateOf[number] = isEnd && end ? *end : builder.addState();
+    if (isError) // ERROR is no state that a system could begin in.
+      builder.add(stateOf[number], LabelTable::Tau, ErrorState);
     if (state.name == IdleStateMark)
       builder.setIdle(stateOf[number]);
     if (isEnd)
