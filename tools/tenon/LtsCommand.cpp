@@ -20,9 +20,9 @@ namespace tenon::driver {
 // Sizes
 //===----------------------------------------------------------------------===//
 
-/// The network of a definition that is a plain product, and that may have so many states that composing it takes long.
-/// Without a definition, it is that of DEFAULT.
-static Lowered<Network> largeProduct(Lowering &lowering, std::optional<DefinitionRef> definition) {
+/// The network of a definition that is a plain product, which saturation can count. Without a definition, it is that
+/// of DEFAULT.
+static Lowered<Network> plainProduct(Lowering &lowering, std::optional<DefinitionRef> definition) {
   if (definition && definition->kind == DefinitionKind::Composite) {
     const CompositeModel &composite = lowering.theModel().composites[definition->index];
     const ModifierSet &modifiers = composite.modifiers;
@@ -34,12 +34,17 @@ static Lowered<Network> largeProduct(Lowering &lowering, std::optional<Definitio
   Lowered<Network> network = definition ? lowering.network(*definition) : lowering.defaultNetwork();
   if (!network)
     return network;
-  if (network->components.size() > MaxSaturatedComponents)
+  if (network->components.size() < 2 || network->components.size() > MaxSaturatedComponents)
     return std::nullopt;
+  return network;
+}
+
+/// Whether a product may have so many states that composing it takes long.
+static bool mayBeLarge(const Network &network) {
   double most = 1;
-  for (const Component &component : network->components)
+  for (const Component &component : network.components)
     most *= component.lts->stateCount();
-  return most > 1e6 && network->components.size() > 1 ? std::move(network) : std::nullopt;
+  return most > 1e6;
 }
 
 /// Unless it is the last resort, saturation gives up once it has done more work than composing is known to need.
@@ -72,16 +77,16 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<Defin
   DefinitionStatistics row;
   row.name = definition ? lowering.theModel().definitionName(*definition).str() : "DEFAULT";
   row.kind = definitionKindName(definition ? definition->kind : DefinitionKind::Composite).str();
-  Lowered<Network> large = largeProduct(lowering, definition);
-  if (large && countBySaturation(row, *large, /*isLastResort=*/false, lowering.theBudget()))
+  Lowered<Network> product = plainProduct(lowering, definition);
+  if (product && mayBeLarge(*product) && countBySaturation(row, *product, /*isLastResort=*/false, lowering.theBudget()))
     return row;
-  LoweredLts lts = large.failure().isLimit() ? large.failure()
-                   : definition              ? lowering.lts(*definition)
-                                             : lowering.ltsNamed(row.name);
+  LoweredLts lts = product.failure().isLimit() ? product.failure()
+                   : definition                ? lowering.lts(*definition)
+                                               : lowering.ltsNamed(row.name);
   if (!lts) {
     row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
-    if (!large || !countBySaturation(row, *large, /*isLastResort=*/true, lowering.theBudget()))
-      undecided |= lts.failure().isLimit();
+    if (lts.failure().isLimit())
+      undecided |= !product || !countBySaturation(row, *product, /*isLastResort=*/true, lowering.theBudget());
     return row;
   }
   row.known = true;
@@ -166,14 +171,17 @@ static ExitCode emitSource(Session &session, Workspace &workspace) {
   return session.finish(session.outcome().print([&](raw_ostream &os) { os << workspace.text(); }));
 }
 
-/// Where no definition is named: the only one.
+/// Where no definition is named: the only one. Those of the library count only if there is no other.
 static Expected<StringRef> onlyName(const Model &model) {
   if (model.definitions.empty())
     return problem("the model has no process");
-  if (model.definitions.size() == 1)
-    return model.definitionName(model.definitions.front());
-  return problem("the name of a definition is needed, since the file has " + Twine(model.definitions.size()) +
-                 " (or --stats)");
+  std::vector<DefinitionRef> own = model.definitions;
+  auto isInLibrary = [&](DefinitionRef definition) { return model.library.contains(model.definitionName(definition)); };
+  if (!all_of(own, isInLibrary))
+    llvm::erase_if(own, isInLibrary);
+  if (own.size() == 1)
+    return model.definitionName(own.front());
+  return problem("the name of a definition is needed, since the file has " + Twine(own.size()) + " (or --stats)");
 }
 
 ExitCode runLts(Session &session) {
