@@ -7,6 +7,8 @@ import { LanguageClient, LanguageClientOptions, ServerOptions, TransportKind } f
 import { PagePanel } from './panel';
 
 let client: LanguageClient | undefined;
+/** It stays set if the server could not be started, so that the next document does not repeat the error. */
+let hasTriedToStart = false;
 let output: vscode.OutputChannel;
 /** The folder with the server and the page that the extension carries. */
 let carried: string;
@@ -32,20 +34,25 @@ function serverOptions(): ServerOptions {
   return { command, args: ['lsp', ...settings().get<string[]>('arguments', [])], transport: TransportKind.stdio };
 }
 
+function languages(): string[] {
+  return settings().get<boolean>('checkCPrograms', false) ? ['fsp', 'c'] : ['fsp'];
+}
+
 function makeClient(): LanguageClient {
-  const documentSelector = [{ language: 'fsp' }];
-  if (settings().get<boolean>('checkCPrograms', false)) {
-    documentSelector.push({ language: 'c' });
-  }
   const options: LanguageClientOptions = {
-    documentSelector,
+    documentSelector: languages().map((language) => ({ language })),
     outputChannel: output,
     initializationOptions: { timeout: settings().get<number>('timeout', 60) },
   };
   return new LanguageClient('tenon', 'Tenon', serverOptions(), options);
 }
 
-async function start(): Promise<void> {
+/** Any C file activates the extension, so the server waits until a document is open that it is to analyze. */
+async function startIfNeeded(): Promise<void> {
+  if (hasTriedToStart || !vscode.workspace.textDocuments.some(({ languageId }) => languages().includes(languageId))) {
+    return;
+  }
+  hasTriedToStart = true;
   client = makeClient();
   try {
     await client.start();
@@ -70,7 +77,8 @@ async function stop(): Promise<void> {
 
 async function restart(): Promise<void> {
   await stop();
-  await start();
+  hasTriedToStart = false;
+  await startIfNeeded();
 }
 
 async function execute(command: string): Promise<void> {
@@ -109,6 +117,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     vscode.commands.registerCommand('tenon.cancelFile', () => execute('tenon.cancel')),
     vscode.commands.registerCommand('tenon.restartServer', restart),
     vscode.commands.registerCommand('tenon.showOutput', () => output.show()),
+    vscode.workspace.onDidOpenTextDocument(startIfNeeded),
     vscode.workspace.onDidChangeConfiguration(async (change) => {
       const affects = ['path', 'arguments', 'timeout', 'checkCPrograms'].some((name) =>
         change.affectsConfiguration(`tenon.${name}`),
@@ -118,7 +127,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
       }
     }),
   );
-  await start();
+  await startIfNeeded();
 }
 
 export async function deactivate(): Promise<void> {
