@@ -6,6 +6,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/View/ModelPage.h"
@@ -360,9 +361,27 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
 }
 
-/// Repairs the first of the violated default checks that has a repair. If a system is named, only its checks count.
+/// The default checks of a system that do not hold. repairTasks() gives none once an included file has a goal.
+static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
+  std::vector<RepairTask> tasks;
+  for (const Answer &answer : workspace.ask(workspace.question(system))) {
+    if (answer.verdict == Verdict::Holds)
+      continue;
+    RepairQuestion question{answer.system, "", answer.kind == CheckKind::Safety ? "" : answer.property};
+    if (answer.kind == CheckKind::Deadlock)
+      question.kind = Goal::Kind::DeadlockFree;
+    if (answer.kind == CheckKind::Progress && answer.property.empty())
+      question.property = DefaultProgress.str();
+    tasks.push_back({std::move(question), std::nullopt, /*isDefault=*/true});
+  }
+  return tasks;
+}
+
+/// Repairs the first violated check that has a repair, in a text without goals of its own. If a system is named, only
+/// its default checks count.
 static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
-  Expected<std::vector<RepairTask>> tasks = repairTasks(workspace, {});
+  Expected<std::vector<RepairTask>> tasks =
+      system.empty() || workspace.model().goals.empty() ? repairTasks(workspace, {}) : openDefaults(workspace, system);
   if (!tasks)
     return failed(toString(tasks.takeError()));
   std::optional<json::Object> first;
@@ -389,7 +408,7 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
     return failed("save " + path + " first, because a repair reads it from disk");
   ArrayRef<Goal> goals = workspace->model().goals;
-  if (goals.empty())
+  if (none_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>))
     return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
   const Goal *goal =
       find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });

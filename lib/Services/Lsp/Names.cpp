@@ -231,7 +231,8 @@ std::vector<Question> questionsOf(const ParsedText &parsed) {
   for (GoalNumber i = 0; i < definitions.size(); ++i)
     if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definitions[i]);
         composite && !parts.contains(composite->name.name))
-      questions.push_back({i, composite->range, true, "default checks of " + composite->name.name.str()});
+      questions.push_back(
+          {i, composite->range, composite->control.name.empty(), "default checks of " + composite->name.name.str()});
   auto behaves = [](const ast::Definition *definition) {
     return isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::ImportDefinition>(definition);
   };
