@@ -33,7 +33,7 @@ public:
 
   /// What the command line names is checked whatever its name and kind are.
   void addNamed(const std::string &path) {
-    if (isExcluded(path))
+    if (isExcluded(path) || isInExcludedFolder(path))
       return;
     size_t before = candidates;
     if (sys::fs::is_directory(path))
@@ -49,6 +49,14 @@ private:
   bool isExcluded(StringRef path) const {
     for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second)
       if (any_of(excluded, [&](const GlobPattern &pattern) { return pattern.match(path); }))
+        return true;
+    return false;
+  }
+
+  /// The working folder and those above it do not count, so that it does not matter where a project is kept.
+  bool isInExcludedFolder(StringRef path) const {
+    for (path = sys::path::parent_path(path); !path.empty(); path = sys::path::parent_path(path))
+      if (isExcluded(path) && !(realPathOf(".") + "/").starts_with(realPathOf(path) + "/"))
         return true;
     return false;
   }
