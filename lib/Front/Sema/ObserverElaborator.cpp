@@ -159,7 +159,7 @@ DataExprRef SystemNames::sharedValue(const ast::Identifier &name, ArrayRef<ast::
   if (declared.variables.empty())
     return nullptr;
   DataTarget place = wholeOf(0, *declared.variables.front().declared, range);
-  if (!typer->follow(place, steps, name.name, declared.indices))
+  if (!steps.empty() && !typer->follow(place, steps, name.name, declared.indices))
     return nullptr;
   for (auto [number, leaf] : enumerate(system.leaves))
     for (uint32_t v = 0; leaf.component && leaf.component->isShared && v < leaf.component->variables.size(); ++v)

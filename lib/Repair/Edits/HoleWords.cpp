@@ -191,7 +191,7 @@ private:
           for (const char *operation : {".lock", ".unlock"})
             addStep({Form::Call, mutex.name.name.str() + operation});
     // An array of mutexes gets the indices that the model writes.
-    for (const ast::LabelElement *callee : usage.callees)
+    for (const ast::LabelElement *callee : usage.builtInCallees)
       if (std::string text = borrowed(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
         for (const char *operation : {".lock", ".unlock"})
           addStep({Form::Call, text.substr(0, text.rfind('.')) + operation});

@@ -10,7 +10,8 @@ namespace tenon {
 /// What the definitions of a model have written, and a filling may borrow.
 struct HoleUsage {
   std::vector<const ast::LabelElement *> actions, channels, callees;
-  std::vector<const ast::Expr *> readings; ///< These are elements, fields and calls.
+  std::vector<const ast::LabelElement *> builtInCallees; ///< No function has their names, as with those of a mutex.
+  std::vector<const ast::Expr *> readings;               ///< These are elements, fields and calls.
 };
 
 /// Completes the terms and steps of a hole. It comes with the names in its scope as its terms, the innermost last.

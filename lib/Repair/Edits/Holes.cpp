@@ -149,8 +149,8 @@ private:
 
   void visitCall(const ast::LabelElement *callee, ArrayRef<const ast::Expr *> arguments) {
     const ast::FunctionStatement *function = types.calledBy(callee, own);
-    if (function)
-      usage.callees.push_back(callee);
+    if (callee)
+      (function ? usage.callees : usage.builtInCallees).push_back(callee);
     for (auto [i, argument] : enumerate(arguments)) {
       bool isDeclared = function && i < function->formals.size();
       visit(argument, isDeclared ? value(types.of(function->formals[i].type, {}, {})) : value());

@@ -16,7 +16,7 @@ static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews 
   return options;
 }
 
-static RepairQuestion questionOf(const Answer &result) {
+RepairQuestion questionOf(const Answer &result) {
   bool isDefault = result.kind == CheckKind::Progress && result.property.empty();
   return {result.system, "",
           isDefault                          ? DefaultProgress.str()

@@ -364,16 +364,9 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
 /// The default checks of a system that do not hold. repairTasks() gives none once an included file has a goal.
 static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef system) {
   std::vector<RepairTask> tasks;
-  for (const Answer &answer : workspace.ask(workspace.question(system))) {
-    if (answer.verdict == Verdict::Holds)
-      continue;
-    RepairQuestion question{answer.system, "", answer.kind == CheckKind::Safety ? "" : answer.property};
-    if (answer.kind == CheckKind::Deadlock)
-      question.kind = Goal::Kind::DeadlockFree;
-    if (answer.kind == CheckKind::Progress && answer.property.empty())
-      question.property = DefaultProgress.str();
-    tasks.push_back({std::move(question), std::nullopt, /*isDefault=*/true});
-  }
+  for (const Answer &answer : workspace.ask(workspace.question(system)))
+    if (answer.verdict != Verdict::Holds)
+      tasks.push_back({questionOf(answer), std::nullopt, /*isDefault=*/true});
   return tasks;
 }
 

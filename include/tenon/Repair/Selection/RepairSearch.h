@@ -43,6 +43,9 @@ llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, l
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
 
+/// Returns the question that the result of a default check answers.
+RepairQuestion questionOf(const Answer &result);
+
 /// Returns the questions that a model's goals ask, in order, or its default checks if it has no goals. Those are
 /// about `system`, if one is named.
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings,
