@@ -82,6 +82,8 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   for (const DefinitionRef &definition : model.definitions)
     if (definition.kind == DefinitionKind::Composite && !used.contains(model.definitionName(definition)))
       chosen.emplace_back(definition);
+  if (chosen.empty() && model.specs.empty()) // Processes run all the composites in sequence.
+    return {std::nullopt};
   return chosen;
 }
 
