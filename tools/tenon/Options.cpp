@@ -166,16 +166,14 @@ cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; teno
                      cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
                      cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands),
                      cl::cat(category));
-cl::opt<bool>
-    certify("certify",
-            cl::desc("Check verdicts again with an independent checker; the repair of a model does so anyway"),
-            cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
-            cl::sub(followCommand), cl::cat(category));
-cl::opt<bool> coverage(
-    "coverage",
-    cl::desc(
-        "List the statements, alternatives and actions that no run reaches, or no log or test in follow and drive"),
-    cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
+cl::opt<bool> certify("certify",
+                      cl::desc("Check verdicts again with an independent checker, where they have a certificate"),
+                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
+                      cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
+cl::opt<bool> coverage("coverage",
+                       cl::desc("List a model's statements, alternatives and actions that no run reaches, or no log or "
+                                "test in follow and drive"),
+                       cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
 cl::SubCommandGroup askingCommands{&checkCommand,   &testCommand, &verifyCommand, &repairCommand,
@@ -269,7 +267,9 @@ cl::list<std::string>
                    cl::desc("Repair by mutation: never edit these functions, operations or component bodies"),
                    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> explainRefutations(
-    "explain", cl::desc("Repair by mutation: also show the lines at which an edit could avoid a counterexample"),
+    "explain",
+    cl::desc("Repair by mutation, without --tests: also show the lines at which an edit could avoid a counterexample; "
+             "for a model, only after a complete search"),
     cl::sub(repairCommand), cl::cat(category));
 
 cl::opt<std::string> componentName("component", cl::desc("The component to find an interface for, or to repair"),
@@ -373,7 +373,8 @@ cl::opt<std::string> assumptionFile(
 cl::opt<std::string> emitSource("emit-source",
                                 cl::desc("Also write the repaired source to this file, which may be the input itself"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
-cl::opt<std::string> emitContracts("emit-contracts", cl::desc("Write contracts that prove the property to this file"),
+cl::opt<std::string> emitContracts("emit-contracts",
+                                   cl::desc("Write contracts that prove a safety property to this file"),
                                    cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions of the proof to this file"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
@@ -450,10 +451,9 @@ ChoiceOption<Equivalence> minimize("minimize",
                                               clEnumValN(Equivalence::Trace, "trace", "equality of traces"),
                                               clEnumValN(Equivalence::Simulation, "simulation", "mutual simulation")),
                                    cl::sub(ltsCommand), cl::cat(category));
-cl::opt<bool>
-    stats("stats",
-          cl::desc("Print only the numbers of states and transitions, of every definition or of the named one"),
-          cl::sub(ltsCommand), cl::cat(category));
+cl::opt<bool> stats("stats",
+                    cl::desc("Print only sizes, such as the number of states, of every system or of the named one"),
+                    cl::sub(ltsCommand), cl::cat(category));
 
 enum class Relation { Trace, Failures, Strong, Weak, Branching, Simulation, WeakSimulation };
 ChoiceOption<Relation>
