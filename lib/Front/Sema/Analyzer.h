@@ -162,6 +162,7 @@ private:
   void elaborateObserver(const ast::ProcessDefinition &definition);
   void flattenSystems(bool hasGoals);
   void flattenComposites();
+  void addConstraintsToDefault();
   void warnUnusedChannels();
   bool hasComponents(llvm::StringRef composite);
   bool hasComponents(const CompositeBodyModel &body);

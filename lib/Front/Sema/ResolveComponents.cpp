@@ -662,6 +662,18 @@ void Analyzer::flattenSystems(bool hasGoals) {
     checkChannels(system, *model, diagnostics);
 }
 
+/// Formulas are defined after the systems, so DEFAULT is taken apart again if some of them are processes.
+void Analyzer::addConstraintsToDefault() {
+  if (diagnostics.hasErrors() || model->findDefinition("DEFAULT") ||
+      none_of(model->assertions, std::mem_fn(&AssertionModel::constraint)))
+    return;
+  for (SystemModel &system : model->systems)
+    if (system.name == "DEFAULT") {
+      system = {};
+      SystemFlattener(*this, system).runDefault();
+    }
+}
+
 void Analyzer::warnUnusedChannels() {
   std::vector<bool> used(model->channels.size());
   for (const ComponentModel &component : model->components)

@@ -88,6 +88,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
       defineGoal(*goal);
   }
   model->indexNames();
+  addConstraintsToDefault();
   for (const ast::Definition *definition : definitions)
     if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
       defineSpec(*spec);
