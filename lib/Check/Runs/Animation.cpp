@@ -250,6 +250,7 @@ std::optional<Rational> parseNumber(StringRef text) {
   auto [whole, fraction] = text.split('/');
   std::optional<DynamicAPInt> denominator = DynamicAPInt(1);
   if (!fraction.empty()) {
+    whole.consume_back(".0"); // A third is printed as `1.0/3`, which is a real in the source, too.
     denominator = parseInteger(fraction);
   } else if (text.contains('.')) {
     StringRef digits;

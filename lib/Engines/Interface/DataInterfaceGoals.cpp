@@ -340,7 +340,9 @@ std::string DataInterfaceTask::writeComponent(const LetterAutomaton &automaton, 
   std::string text;
   for (auto [choice, channel] : environment.choices()) {
     auto use = find_if(uses, [channel = channel](const LabelUse &u) { return u.label == channel; });
-    text += "channel " + system->labels->text(choice).str() + " : " + printType(*use->value) + ";\n";
+    const Sort &sort = use->value->sort;
+    text += "channel " + system->labels->text(choice).str() + " : " + printType(*use->value) +
+            (sort.kind == SortKind::Array ? "[" + std::to_string(sort.length) + "]" : "") + ";\n";
   }
   if (!text.empty())
     text += "\n";

@@ -442,6 +442,9 @@ private:
     result.membershipQueries = result.membershipQueries.value_or(0);
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
     result.notes = why;
+    if (const auto *sets = std::get_if<TerminalSets>(&asWritten.evidence);
+        sets && !sets->listed.empty() && attempt.outcome == Outcome::Verified)
+      result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
     if (holds(attempt))
       result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"
                       : attempt.outcome != Outcome::Repaired              ? "a guess that holds only trivially"
