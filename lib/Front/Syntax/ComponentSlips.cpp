@@ -61,10 +61,10 @@ bool SyntaxErrorReporter::habitOfC() {
     return true;
   }
   size_t i = type(at - 1) == type(at) ? at - 1 : at;
-  if (is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i) && type(i + 2) == T::Lower &&
-      is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else})) {
+  if (is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i) && type(i + 2) == T::Lower) {
     std::string sign = (text(i) + text(i)).str();
-    error(i, "`" + sign + "` stands behind its variable, as in `x" + sign + "`");
+    error(i, "`" + sign + "` stands behind its variable, as in `x" + sign + "`")
+        .note("it is a statement, and cannot stand within an expression");
     return true;
   }
   return false;

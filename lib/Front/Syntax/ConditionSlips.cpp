@@ -167,7 +167,7 @@ void SyntaxErrorReporter::reportGoalWord(size_t i) {
                     : "expected `satisfies`, `reaches`, `refines` or `simulates`, found ") +
                quoted(i) + meant)
       .note("a check is written `check S satisfies P;`, `check S reaches a;`, `check P refines Q;`, `check Q simulates "
-            "P;` or `check deadlockfree S;`");
+            "P;`, `check errorfree S;` or `check deadlockfree S;`");
 }
 
 bool SyntaxErrorReporter::goalWords() {
