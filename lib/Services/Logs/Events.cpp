@@ -140,6 +140,11 @@ void EventParser::complete(EventKind &kind) const {
       if (!is_contained(kind.leaders, rules.all[rule].leader()))
         kind.leaders.push_back(rules.all[rule].leader());
   }
+  auto named = find_if(rules.system.components, [&](const Program &one) { return isNameInTraces(kind.who, one); });
+  if (named != rules.system.components.end() && !kind.who.empty() && partsOf(kind.who) != partsOf(kind.prefix))
+    kind.owner = named->name;
+  else
+    kind.owner = kind.leaders.size() == 1 ? rules.system.components[kind.leaders.front()].name : kind.who;
   if (kind.leaders.size() != 1)
     return;
   kind.sources.resize(rules.components[kind.leaders.front()].at.size());
@@ -223,9 +228,7 @@ Error EventParser::parse(const json::Value &line, Event &event) {
   if (Error error = findWays(values, member(line, Result), event))
     return error;
   if (const json::Value *state = member(line, State))
-    if (Error error = states.read(
-            *state, kind.leaders.size() == 1 ? rules.system.components[kind.leaders.front()].name : kind.who,
-            kind.prefix, event.state))
+    if (Error error = states.read(*state, kind.owner, kind.prefix, event.state))
       return error;
   const json::Value *clock = member(line, Clock);
   return clock ? readClock(*clock, event.clock.emplace()) : Error::success();
