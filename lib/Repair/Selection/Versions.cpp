@@ -209,13 +209,16 @@ static StringSet<> clausesOfContracts(const Model &model) {
 
 /// A function that a condition calls says what the goal is, even if components call it too.
 static StringSet<> givenOrInConditions(const LoadedModel &loaded) {
-  StringSet<> names = loaded.theModel().given;
+  StringSet<> names = loaded.theModel().given, functions;
+  for (const ast::Definition *definition : loaded.definitions())
+    if (isa<ast::FunctionDefinition>(definition))
+      functions.insert(definition->name.name);
   for (const ast::Definition *definition : loaded.definitions()) {
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       continue;
     StringRef before;
     for (const TextToken &token : tokenize(spellingOf(definition->range))) {
-      if (token.text == "(" && isa_and_present<ast::FunctionDefinition>(loaded.definitionOf(before)))
+      if (token.text == "(" && functions.contains(before))
         names.insert(before);
       if (token.kind != TextToken::Kind::Comment)
         before = token.text;
