@@ -51,6 +51,8 @@ std::string Session::problemWith(OpenDocument &open, StringRef command, const js
       return "the file is no model: 'tenon check' reads it, an editor only shows whether it can";
     if (snapshot.parsed.isC() || (command != "tenon.check" && !isRepair) || (!goal && !isRepair))
       return "";
+    if (!goal && hasHoles(snapshot))
+      return "";
     bool hasGoals = any_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>);
     if (!hasGoals && goal.value_or(0) < snapshot.parsed.definitions().size())
       return ""; // Any definition can get the default checks.

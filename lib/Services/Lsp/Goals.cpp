@@ -6,6 +6,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
@@ -188,11 +189,19 @@ static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayR
   return data;
 }
 
+bool hasHoles(const Snapshot &snapshot) {
+  return snapshot.parsed.model && tenon::hasHoles(*snapshot.parsed.model);
+}
+
 static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumber> wanted, bool withPage,
                                const Budget &budget, json::Array &hints) {
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
-  if (!workspace)
-    return json::Object{{"results", json::Array()}};
+  if (!workspace) {
+    json::Object none{{"results", json::Array()}};
+    if (hasHoles(snapshot))
+      none["holes"] = true;
+    return none;
+  }
   json::Array results;
   auto hear = [&](const tenon::Question &question, ArrayRef<Answer> answers) {
     for (const Answer &answer : answers) {
@@ -344,6 +353,14 @@ static std::string titleOfFix(const RepairReport::Alternative &repair, const std
   return "Repair " + changes + (repair.kind.empty() ? "" : " (" + repair.kind + ")");
 }
 
+static json::Object repairAnswer(const Snapshot &snapshot, const Answer &result) {
+  json::Array fixes;
+  const RepairReport &repair = *result.repair();
+  for (const RepairReport::Alternative &one : repair.alternatives)
+    fixes.push_back(fix(snapshot, titleOfFix(one, repair.component), one));
+  return repairAnswer(result.verdict, reportOf(snapshot, result), std::move(fixes));
+}
+
 static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, const RepairTask &task) {
   RepairSettings settings;
   if (task.method == RepairMethod::Mutation) {
@@ -354,11 +371,23 @@ static json::Object repairModel(const Snapshot &snapshot, Workspace &workspace, 
   Expected<Answer> result = workspace.repair(task, settings);
   if (!result)
     return failed(toString(result.takeError()));
-  json::Array fixes;
-  const RepairReport &repair = *result->repair();
-  for (const RepairReport::Alternative &one : repair.alternatives)
-    fixes.push_back(fix(snapshot, titleOfFix(one, repair.component), one));
-  return repairAnswer(result->verdict, reportOf(snapshot, *result), std::move(fixes));
+  return repairAnswer(snapshot, *result);
+}
+
+/// All holes are filled for all goals, whichever goal the request is about.
+static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) {
+  Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
+  RepairSettings settings = workspace.repairSettings();
+  settings.alternatives = ShownAlternatives;
+  if (std::optional<Answer> result = fillHoles(workspace.frontend(), settings, budget))
+    return repairAnswer(snapshot, *result);
+  // The editor does not show these errors, because a text with holes is not analyzed while it is typed.
+  std::string errors;
+  for (const Diagnostic &error : workspace.diagnostics().all())
+    if (error.severity == Severity::Error)
+      errors +=
+          "\n" + (error.range.isValid() ? snapshot.parsed.describe(error.range.Start) + ": " : "") + error.message;
+  return failed("the holes cannot be filled:" + errors);
 }
 
 /// The default checks of a system that do not hold. repairTasks() gives none once an included file has a goal.
@@ -396,10 +425,12 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   if (snapshot.parsed.isC())
     return repairProgram(snapshot, budget);
   std::unique_ptr<Workspace> workspace = snapshot.open(budget);
-  if (!workspace)
+  if (!workspace && !hasHoles(snapshot))
     return failed("the model has errors");
   if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
     return failed("save " + path + " first, because a repair reads it from disk");
+  if (!workspace)
+    return repairHoles(snapshot, budget);
   ArrayRef<Goal> goals = workspace->model().goals;
   if (none_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>))
     return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");

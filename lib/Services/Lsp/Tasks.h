@@ -29,6 +29,9 @@ struct Snapshot {
   const Model *model(NamedValues *values = nullptr) const;
 };
 
+/// Whether the text is a model with a `??`, which can be repaired but not checked.
+bool hasHoles(const Snapshot &snapshot);
+
 /// The diagnostics so far, in the order of their places. Those of included files stand at the `include`.
 llvm::json::Array diagnosticsOf(const Snapshot &snapshot);
 

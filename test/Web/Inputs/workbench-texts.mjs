@@ -118,6 +118,13 @@ async function failures() {
   await user.choose("Stop");
   console.log(`stopped: ${await user.see("#status", /stopped/)} ${await user.texts(".beside .badge")}; same text: ${(await user.text()) === endless}`);
 
+  await user.paste("component A { 0..2 x = 0; x = ??; assert(x == 2); }\ncheck errorfree A;");
+  await user.see("#status", /holes/);
+  await user.choose("Fill the holes");
+  console.log(`hole: ${await user.see("#repairs .added")}`);
+  await user.choose("Apply");
+  console.log(`filled: ${await user.verdicts()}`);
+
   await user.paste(`const N = ${"(".repeat(20000)}1${")".repeat(20000)}\n`);
   console.log(`nesting: ${await user.see("#status, #problems", /broken down|nested/)}`);
   await user.paste("P = (a -> P).\ncheck deadlockfree P;");

@@ -59,12 +59,13 @@ export class Checker implements VerdictActions {
   }
 
   offers(result: Result): HTMLElement[] {
-    const repair = () => {
-      this.repairSearch?.abort();
-      const search = (this.repairSearch = new AbortController());
-      this.results.showRepairs(repairSheet(this.session, result, search, (fix) => this.apply(fix)), () => search.abort());
-    };
-    return canRepair(result) ? [button('Repair', repair, { class: 'offer', title: 'Look for small edits that make this goal hold' })] : [];
+    return canRepair(result) ? [button('Repair', () => this.repair(result), { class: 'offer', title: 'Look for small edits that make this goal hold' })] : [];
+  }
+
+  private repair(result: Result | null): void {
+    this.repairSearch?.abort();
+    const search = (this.repairSearch = new AbortController());
+    this.results.showRepairs(repairSheet(this.session, result, search, (fix) => this.apply(fix)), () => search.abort());
   }
 
   /** An edit closes the repairs, so a fix is always for the present text. */
@@ -93,7 +94,7 @@ export class Checker implements VerdictActions {
     }
   }
 
-  private finish({ results, diagnostics, page }: View, isTimeOver: boolean): void {
+  private finish({ results, diagnostics, page, holes }: View, isTimeOver: boolean): void {
     this.stopWaiting();
     this.checkedVersion = this.session.version;
     const isEmpty = !this.view.state.doc.toString().trim();
@@ -106,6 +107,7 @@ export class Checker implements VerdictActions {
       this.results.clear();
       return this.results.setStatus('The workbench does not check C programs. The installed program tenon can answer.');
     }
+    if (holes) return this.results.setStatus('The text has holes.', { text: 'Fill the holes', act: () => this.repair(null) });
     if (page === null) return this.results.setStatus('The text has an error, which is named below the editor.');
     this.known = results;
     this.view.dispatch({ effects: setVerdicts.of({ results, isComplete: true }) });

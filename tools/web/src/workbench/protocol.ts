@@ -20,7 +20,7 @@ export interface Result {
   text: string;
 }
 
-export interface View { results: Result[]; diagnostics: Problem[]; page: string | null }
+export interface View { results: Result[]; diagnostics: Problem[]; page: string | null; holes?: boolean }
 export interface Fix { title: string; edits: TextEdit[]; diff: string; changes?: string[]; costs?: string[]; difference?: string; kind?: string; grounds?: string[] }
 export interface Repairs { title: string; text: string; fixes: Fix[] }
 

@@ -19,15 +19,16 @@ function choice({ title, text, fixes }: Repairs, apply: (fix: Fix) => void): HTM
     make('div', { class: 'alternatives' }, fixes.map((fix, i) => alternativeBlock(fix, heading(fix, i))))];
 }
 
-/** Returns an element that shows the search, and then what it has found. `search` stops it. */
-export function repairSheet(session: Session, result: Result, search: AbortController, apply: (fix: Fix) => void): HTMLElement {
+/** Returns an element that shows the search, and then what it has found. `search` stops it. Without a result, it fills the holes. */
+export function repairSheet(session: Session, result: Result | null, search: AbortController, apply: (fix: Fix) => void): HTMLElement {
   const body = make('div', {}, make('p', { role: 'status' }, 'Looking for repairs … ', button('Stop', () => search.abort())));
   const show = (content: HTMLElement[]) => {
     const hadFocus = body.contains(document.activeElement);
     body.replaceChildren(...content);
     if (hadFocus) body.closest<HTMLElement>('.sheet')?.focus();
   };
-  session.command<Repairs>('tenon.repair', [result.goal], search.signal).then((repairs) => show(choice(repairs, apply)),
+  session.command<Repairs>('tenon.repair', [result?.goal ?? null], search.signal).then((repairs) => show(choice(repairs, apply)),
     (error) => show([make('p', { role: 'status' }, search.signal.aborted ? 'The search was stopped.' : sentence(`no repair was found: ${reasonOf(error)}`))]));
-  return make('section', {}, make('h2', {}, 'Repairs for the goal ', make('q', {}, questionOf(result))), body);
+  const heading = result ? ['Repairs for the goal ', make('q', {}, questionOf(result))] : 'Repairs that fill the holes';
+  return make('section', {}, make('h2', {}, heading), body);
 }
