@@ -87,7 +87,8 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
   }
   if (result->assumptions.size() == 1)
     result->assumptions.front().automaton.source = (*given)->getBuffer().str();
-  workspace.review(Goal::Kind::Satisfies, *result, /*isAsWritten=*/true);
+  workspace.review({.system = result->system, .component = "", .property = result->property}, *result,
+                   /*isAsWritten=*/true);
   session.printDiagnostics(workspace);
   return conclude(session, {options.arguments[0], {std::move(*result)}});
 }

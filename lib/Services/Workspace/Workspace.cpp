@@ -201,7 +201,7 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   }
   if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == "guess")
     remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
-  review(task.question.kind, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
+  review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
   return result;
 }
 
@@ -218,7 +218,7 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   bool needsNone = report->verdict == Verdict::Holds && report->repairs.empty();
   if (needsNone && isExpectedToFail(model(), task.question))
     report->summary += AgainstExpectation;
-  review(task.question.kind, asWritten, needsNone && !task.isDefault);
+  review(task.question, asWritten, needsNone && !task.isDefault);
   if (asWritten.asWanted())
     return report;
   report->isVacuous = asWritten.vacuous;
@@ -228,20 +228,21 @@ Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairS
   return report;
 }
 
-void Workspace::review(Goal::Kind aim, Answer &result, bool isAsWritten) {
+void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWritten) {
+  Goal::Kind aim = about.kind;
   if (aim == Goal::Kind::Contract) // Its definition is no closed system.
     return;
-  StringRef property = result.property;
-  property.consume_front("refines "); // A repair names its aim.
+  StringRef property = about.property;
   bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
   if (!isAsWritten || (aim != Goal::Kind::Satisfies && !wantsVacuous))
     return checker->reviewer().warnAbout(result.system);
   Question asked = question(result.system, aim, property);
+  for (const Goal *goal : model().goalsAbout(result.system, property))
+    if (goal->fairness == about.fairness)
+      asked.meaning = question(*goal).meaning;
   // Only the checker knows what a formula or a progress test watches.
   if (!wantsVacuous && result.verdict == Verdict::Holds &&
       (model().findAssertion(property) || !model().findProgressTests(property).empty())) {
-    if (ArrayRef<const Goal *> goals = model().goalsAbout(result.system, property); goals.size() == 1)
-      asked.meaning = question(*goals.front()).meaning;
     for (const Answer &answer : ask(asked))
       if (answer.vacuous) {
         result.vacuous = true;

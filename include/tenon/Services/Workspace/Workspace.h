@@ -92,7 +92,7 @@ public:
                                         const MutationSearchOptions &search);
   /// Reviews a result that ask() has not given (Review/Review.h). Unless it is about the model as written, there are
   /// only warnings.
-  void review(Goal::Kind aim, Answer &result, bool isAsWritten);
+  void review(const RepairQuestion &about, Answer &result, bool isAsWritten);
 
 private:
   llvm::StringRef path() const;
