@@ -21,7 +21,7 @@ namespace {
 
 class TestFinder {
 public:
-  std::vector<GlobPattern> excluded;
+  std::vector<std::pair<StringRef, GlobPattern>> excluded; ///< Each pattern comes with its text.
   std::vector<TestCase> found;
 
   /// They come last, because a later argument may name one of them.
@@ -45,11 +45,19 @@ public:
   }
 
 private:
-  /// A pattern may match the whole path, or what follows any of its slashes.
+  static bool beginsHidden(StringRef path) {
+    StringRef name = path.split('/').first;
+    return name.starts_with(".") && name != "." && name != "..";
+  }
+
+  /// A pattern may match the whole path, or what follows any of its slashes. The folders `.` and `..` are not hidden,
+  /// so a pattern for hidden names, such as `.*`, does not match them.
   bool isExcluded(StringRef path) const {
-    for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second)
-      if (any_of(excluded, [&](const GlobPattern &pattern) { return pattern.match(path); }))
-        return true;
+    for (path = path.rtrim('/'); !path.empty(); path = path.split('/').second) {
+      for (const auto &[text, pattern] : excluded)
+        if (pattern.match(path) && (!beginsHidden(text) || beginsHidden(path)))
+          return true;
+    }
     return false;
   }
 
@@ -121,10 +129,11 @@ private:
 Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<std::string> excluded) {
   TestFinder finder;
   for (StringRef text : excluded) {
-    Expected<GlobPattern> pattern = GlobPattern::create(sys::path::remove_leading_dotslash(text).rtrim('/'));
+    StringRef written = sys::path::remove_leading_dotslash(text).rtrim('/');
+    Expected<GlobPattern> pattern = GlobPattern::create(written);
     if (!pattern)
       return problem("--exclude '" + text + "': " + toString(pattern.takeError()));
-    finder.excluded.push_back(std::move(*pattern));
+    finder.excluded.emplace_back(written, std::move(*pattern));
   }
   for (const std::string &path : paths)
     finder.addNamed(path);
