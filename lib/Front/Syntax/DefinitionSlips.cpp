@@ -112,6 +112,15 @@ bool SyntaxErrorReporter::strayToken() {
   }
 }
 
+/// Words such as `component` are no keywords where they touch a dot, because `a.component` is a label.
+bool SyntaxErrorReporter::wordAtFullStop() {
+  if (at != first || at == 0 || type(at) != T::Lower || type(at - 1) != T::Dot ||
+      tokens.at(at - 1).end != tokens.at(at).begin || !(isUpper(at + 1) || is(at + 1, {T::Lower, T::Integer})))
+    return false;
+  error(at, quoted(at) + " touches the `.` that ends a definition").note("write a space or a line break between them");
+  return true;
+}
+
 /// No definition begins at the first token.
 bool SyntaxErrorReporter::definitionStart() {
   // `assert A = a U b`: U has been taken for the name of a process.

@@ -162,7 +162,8 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   mended = false;
 
   // The order matters: what is certain comes first.
-  bool known = contractSlips() || specSlips() || conditionSlips() || misspeltComparison() || component();
+  bool known =
+      wordAtFullStop() || contractSlips() || specSlips() || conditionSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||

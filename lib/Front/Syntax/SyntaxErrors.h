@@ -72,6 +72,7 @@ private:
   bool definitionStart();
   bool topLevelOperator();
   bool strayToken();
+  bool wordAtFullStop();
   void endsByItself(size_t i, llvm::StringRef kind);
   bool modifiers();
   bool definitionEnd();
