@@ -96,19 +96,28 @@ Program withoutAssertions(Program program) {
   return program;
 }
 
+std::vector<InputValues> BehaviorSample::smallInputs() const {
+  constexpr unsigned Count = 100, Small = 12;
+  std::mt19937_64 random(7);
+  std::vector<InputValues> all;
+  for (unsigned i = 0; i < Count; ++i)
+    for (std::vector<Number> &values : all.emplace_back(draw(random, {0, 1, 2, 3})))
+      for (Number &value : values)
+        value %= Small;
+  return all;
+}
+
 Outcome BehaviorSample::failureBeyondBound() {
-  constexpr unsigned Tries = 100, Small = 12;
   RunOptions unbounded = options;
   unbounded.bound = NoBound;
   // All runs share these steps. Mathematical integers can grow with each, so they get no more than a run of the sample.
   if (!program.isMath)
     unbounded.maxSteps = RunOptions().maxSteps;
-  std::mt19937_64 random(7);
-  for (unsigned i = 0; i < Tries; ++i) {
-    InputValues inputs = draw(random, {0, 1, 2, 3});
+  for (InputValues &inputs : smallInputs()) {
+    // A negative number is a huge one to an unsigned variable, and its run would use up the steps.
     for (std::vector<Number> &values : inputs)
       for (Number &value : values)
-        value = mod(value, Number(Small));
+        value = abs(value);
     Outcome outcome = interpreter.run(inputs, unbounded);
     if (outcome.isError() || outcome.steps >= unbounded.maxSteps)
       return outcome;
@@ -118,21 +127,15 @@ Outcome BehaviorSample::failureBeyondBound() {
 }
 
 bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Number> constants) {
-  constexpr unsigned Tries = 100, Small = 12, Patience = 50;
+  constexpr unsigned Patience = 50;
   constexpr uint64_t Steps = 10'000;
   if (!ending) {
     ending.emplace();
     Program lenient = withoutAssertions(program);
     Interpreter original(lenient);
-    std::mt19937_64 random(7);
-    for (unsigned i = 0; i < Tries; ++i) {
-      InputValues inputs = draw(random, {0, 1, 2, 3});
-      for (std::vector<Number> &values : inputs)
-        for (Number &value : values)
-          value %= Small;
+    for (InputValues &inputs : smallInputs())
       if (original.run(inputs, {NoBound, false, Steps}).kind == Outcome::Kind::Finished)
         ending->push_back(std::move(inputs));
-    }
   }
   RunOptions unbounded{NoBound, options.checkBounds, Steps * Patience};
   return llvm::none_of(*ending, [&](const InputValues &inputs) {

@@ -34,6 +34,8 @@ private:
     uint64_t trace;
   };
   InputValues draw(std::mt19937_64 &random, llvm::ArrayRef<int64_t> constants) const;
+  /// Inputs on which loops end soon without a bound. They are the same each time.
+  std::vector<InputValues> smallInputs() const;
 
   const Program &program;
   RunOptions options;
