@@ -137,6 +137,9 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
     DataTarget target = addVariable(&item, item.name, type, !isAtTop);
     if (!item.initial)
       uninitialized.push_back(item.name.range.Start);
+    // A loop within the step comes here again, and the variable must not keep its value from the round before.
+    if (!item.initial && type && isAtomic)
+      result->children.push_back(makeAssign(target, leastOf(*type), item.name.range));
     // Its own initializer must not mention it: take it out of scope meanwhile.
     Symbol own = symbols.back();
     symbols.pop_back();

@@ -24,10 +24,10 @@ namespace {
 
 class UnsetLocals {
 public:
-  UnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics)
-      : component(component), diagnostics(diagnostics) {}
+  UnsetLocals(const ComponentModel &component, ArrayRef<SMLoc> declarations, DiagnosticEngine &diagnostics)
+      : component(component), declarations(declarations), diagnostics(diagnostics) {}
 
-  void run(ArrayRef<SMLoc> declarations) {
+  void run() {
     Variables locals;
     for (const auto *variables : {&component.variables, &component.temporaries})
       for (auto [number, variable] : enumerate(*variables))
@@ -86,7 +86,14 @@ private:
       unset.erase(target.variable);
   }
 
+  /// Whether the action only gives a variable without an initializer its fixed value at the declaration.
+  bool isDefault(const DataAction &action) const {
+    return action.kind == DataAction::Kind::Assign && is_contained(declarations, action.range.Start);
+  }
+
   void follow(const DataAction &action) {
+    if (isDefault(action))
+      return;
     read(action.value);
     if (action.body)
       follow(*action.body);
@@ -175,6 +182,7 @@ private:
   }
 
   const ComponentModel &component;
+  ArrayRef<SMLoc> declarations;
   DiagnosticEngine &diagnostics;
   Variables unset; ///< It is empty where control cannot be.
   Variables atBreak, atContinue, atReturn;
@@ -184,7 +192,7 @@ private:
 } // namespace
 
 void warnOfUnsetLocals(const ComponentModel &component, ArrayRef<SMLoc> declarations, DiagnosticEngine &diagnostics) {
-  UnsetLocals(component, diagnostics).run(declarations);
+  UnsetLocals(component, declarations, diagnostics).run();
 }
 
 } // namespace tenon
