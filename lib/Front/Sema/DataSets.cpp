@@ -131,11 +131,17 @@ DataExprRef DataTyper::sizeOfSet(const ast::UnaryExpr &e) {
 
 /// `x in {a, b}` needs no type of sets.
 DataExprRef DataTyper::isListed(const ast::BinaryExpr &e) {
-  DataExprRef value = type(*e.lhs);
+  const auto &items = cast<ast::ListExpr>(e.rhs)->items;
+  // In `ack in {a, b}`, an item says which enumeration is meant.
+  DataExprRef example;
+  const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
+  if (lacksType(*e.lhs) && typed != items.end())
+    example = names.withoutSteps([&] { return type(**typed); });
+  DataExprRef value = type(*e.lhs, example ? &example->type : nullptr);
   if (!value)
     return nullptr;
   std::vector<DataExprRef> tests{dependingOn(value, truthValue(false))};
-  for (const ast::Expr *item : cast<ast::ListExpr>(e.rhs)->items) {
+  for (const ast::Expr *item : items) {
     DataExprRef other = type(*item, &value->type);
     if (!other || !tests.emplace_back(comparison(DataOp::Equal, item->range, value, other)))
       return nullptr;
