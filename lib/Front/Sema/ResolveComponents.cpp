@@ -595,7 +595,8 @@ bool Analyzer::hasComponents(StringRef name) {
   if (!isNew)
     return entry->second;
   const CompositeModel *composite = model->findComposite(name);
-  bool result = composite && hasComponents(*composite->body);
+  // A composite with errors cannot be taken apart. Lowering it as a whole reports them.
+  bool result = composite && composite->deferredErrors.empty() && hasComponents(*composite->body);
   compositeHasComponents[name] = result;
   return result;
 }

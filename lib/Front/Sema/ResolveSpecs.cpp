@@ -75,8 +75,14 @@ void Analyzer::checkSpecCondition(const Name &name) {
 
 void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
   StringMap<ast::SpecDefinition::Member> members;
-  for (const ast::SpecDefinition::Member &member : definition.members)
+  for (const ast::SpecDefinition::Member &member : definition.members) {
+    if (auto earlier = members.find(member.word.name); earlier != members.end())
+      diagnostics
+          .remark(Warning::IgnoredConstruct, earlier->second.word.range,
+                  "this `" + member.word.name + "` is ignored, because a later one replaces it")
+          .note(member.word.range, "write all that is meant here");
     members[member.word.name] = member;
+  }
   size_t mark = diagnostics.all().size();
   auto conditions = [&](StringRef word) {
     std::vector<Name> names;
