@@ -4,8 +4,6 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 
-#include "llvm/ADT/SetVector.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -35,24 +33,6 @@ std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
     if (plain.contains(change.plain))
       all.push_back(change.label);
   return all;
-}
-
-std::vector<LabelId> withValues(ArrayRef<LabelId> labels, const ChannelValues &values) {
-  SetVector<LabelId, std::vector<LabelId>> all(labels.begin(), labels.end());
-  for (LabelId label : labels)
-    for (LabelId value : values.lookup(label))
-      all.insert(value);
-  return all.takeVector();
-}
-
-TemporalFormulaRef withLabels(const TemporalFormula *formula, function_ref<void(std::vector<LabelId> &)> change) {
-  if (!formula)
-    return nullptr;
-  auto copy = std::make_shared<TemporalFormula>(*formula);
-  change(copy->labels);
-  copy->lhs = withLabels(formula->lhs.get(), change);
-  copy->rhs = withLabels(formula->rhs.get(), change);
-  return copy;
 }
 
 } // namespace tenon

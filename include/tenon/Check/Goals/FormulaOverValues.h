@@ -3,6 +3,7 @@
 #ifndef TENON_CHECK_GOALS_FORMULAOVERVALUES_H
 #define TENON_CHECK_GOALS_FORMULAOVERVALUES_H
 
+#include "tenon/Lower/FormulaLabels.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/SystemGraph.h"
 
@@ -29,12 +30,6 @@ private:
   llvm::ArrayRef<SystemGraph::Change> changes;
   ChannelValues moreValues;
 };
-
-/// The labels, followed by those of their `values` that are not among them.
-std::vector<LabelId> withValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values);
-
-/// A copy of a formula, which may be null, with each set of labels changed.
-TemporalFormulaRef withLabels(const TemporalFormula *formula, llvm::function_ref<void(std::vector<LabelId> &)> change);
 
 } // namespace tenon
 

@@ -1,0 +1,19 @@
+//===- tenon/Lower/FormulaLabels.h - Other labels for a formula -----------===//
+
+#ifndef TENON_LOWER_FORMULALABELS_H
+#define TENON_LOWER_FORMULALABELS_H
+
+#include "tenon/Front/Sema/Model.h"
+#include "tenon/Lower/FiniteProgram.h"
+
+namespace tenon {
+
+/// The labels, followed by those of their `values` that are not among them.
+std::vector<LabelId> withValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values);
+
+/// A copy of a formula, which may be null, with each set of labels changed.
+TemporalFormulaRef withLabels(const TemporalFormula *formula, llvm::function_ref<void(std::vector<LabelId> &)> change);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_FORMULALABELS_H
