@@ -246,7 +246,7 @@ ExitCode runCompare(Session &session) {
   if (Error error = compare(systems[0], systems[1]).moveInto(result))
     return session.fail(std::move(error), ExitCode::Undecided);
   compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
-                     {right.file->workspace->lowering(), right.name}, compare);
+                     {right.file->workspace->lowering(), right.name}, compare, /*isSymmetric=*/true);
   // Systems with the same traces may still differ in their deadlocks.
   if (result.verdict == Verdict::Violated || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());

@@ -113,7 +113,8 @@ static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, 
   return uses;
 }
 
-static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, const SimulationSide &right) {
+static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, const SimulationSide &right,
+                                                 bool isSymmetric = false) {
   const SimulationSide *sides[] = {&left, &right};
   std::vector<const SystemLeaf *> threads[2];
   SharedUses own[2], beside[2];
@@ -143,8 +144,10 @@ static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, con
       }
     bool isCommon = own[0].contains(name) && own[1].contains(name);
     // Like an action, a variable is left out if one side has nothing to do with it.
-    bool concernsBoth = (own[0].contains(name) || beside[0].contains(name) || !threads[0].empty()) &&
-                        (own[1].contains(name) || beside[1].contains(name));
+    bool concernsLeft = own[0].contains(name) || beside[0].contains(name);
+    bool concernsRight = own[1].contains(name) || beside[1].contains(name);
+    bool concernsBoth =
+        (concernsLeft || !threads[0].empty()) && (concernsRight || (isSymmetric && !threads[1].empty()));
     if (hasOthers && (concernsBoth || areSingle || isChanged))
       open.push_back({use.variable, concernsBoth || areSingle, isChanged});
     else if (!hasOthers && areSingle && isCommon)
@@ -334,9 +337,9 @@ bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right)
 }
 
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
-                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
+                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, bool isSymmetric) {
   std::vector<OpenVariable> open =
-      result.verdict == Verdict::Holds ? openVariablesOf(left, right) : std::vector<OpenVariable>();
+      result.verdict == Verdict::Holds ? openVariablesOf(left, right, isSymmetric) : std::vector<OpenVariable>();
   if (open.empty())
     return;
   std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");

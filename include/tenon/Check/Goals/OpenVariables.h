@@ -19,9 +19,11 @@ bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right)
 
 /// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
 /// (docs/semantics.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
-/// variables have too many values for that, or if the budget ends. Both sides are composed.
+/// variables have too many values for that, or if the budget ends. Both sides are composed. The right one is the
+/// specification, which says what variables count, unless the relation `isSymmetric`.
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
-                        llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare);
+                        llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
+                        bool isSymmetric = false);
 
 } // namespace tenon
 
