@@ -4,6 +4,7 @@
 
 #include "CLibrary.h"
 
+#include "tenon/C/Read/ClaimNames.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "tenon/Support/Portable.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -185,12 +186,6 @@ void CElaborator::checkGlobalSizes() {
 // Functions
 //===----------------------------------------------------------------------===//
 
-/// The tasks of SV-COMP define these functions to say what has to hold, so a repair leaves them and their arguments
-/// alone.
-static bool isClaimHelper(llvm::StringRef name) {
-  return llvm::is_contained({"__VERIFIER_assert", "assume_abort_if_not", "reach_error"}, name);
-}
-
 static bool isSameType(const ast::CType &a, const ast::CType &b) {
   bool isVoid = a.kind == ast::CType::Kind::Void;
   return a.kind == b.kind &&
@@ -333,7 +328,7 @@ void CElaborator::defineFunction(uint32_t number) {
   function = callable.id;
   instance = callable.instance;
   llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
-  llvm::SaveAndRestore isFixed(inClaim, isClaimHelper(declared.name.name));
+  llvm::SaveAndRestore isFixed(inClaim, isClaimName(declared.name.name));
   undeclared.clear();
   scopes.assign(1, Scope());
   std::vector<StmtId> prologue = defineParameters(declared);
@@ -1334,7 +1329,7 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     return None;
   }
   if (!isProvided(expr->name)) {
-    llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimHelper(expr->name));
+    llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimName(expr->name));
     return functionCall(expr, symbol->id);
   }
   if (std::optional<ExprId> made = libraryCall(expr))

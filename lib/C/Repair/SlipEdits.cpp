@@ -2,6 +2,8 @@
 
 #include "SlipEdits.h"
 
+#include "tenon/C/Read/ClaimNames.h"
+
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -61,7 +63,8 @@ private:
     return node && node->kind == Kind::Call && is_contained({"printf", "puts", "putchar"}, node->name);
   }
   static bool isClaim(const Node *node) {
-    return node && node->kind == Kind::Call && (node->name.ends_with("assert") || node->name.ends_with("assume"));
+    return node && node->kind == Kind::Call &&
+           (isClaimName(node->name) || node->name.ends_with("assert") || node->name.ends_with("assume"));
   }
   static bool hasClaim(const Node *node) {
     return node && (isClaim(node) || any_of(node->operands, [](const Node *operand) { return hasClaim(operand); }));
@@ -467,12 +470,14 @@ void SlipEditor::change(const Statement *statement) {
     add(Common, word, word == "if" ? "while" : "if");
   if (word == "while")
     add(Occasional, place, "do " + first + " while (" + text(statement->expr) + ");");
-  if (word == "if")
+  if (word == "if" && !hasClaim(statement->second))
     add(Occasional, place, first);
   if (statement->second && first.end() < text(body->range).begin()) {
     add(Common, text(SMRange(statement->first->range.End, body->range.Start)), lineBreak(place));
-    add(Occasional, text(SMRange(statement->first->range.End, body->range.End)), "");
-    add(Occasional, place, text(body->range));
+    if (!hasClaim(body))
+      add(Occasional, text(SMRange(statement->first->range.End, body->range.End)), "");
+    if (!hasClaim(statement->first))
+      add(Occasional, place, text(body->range));
     exchange(Occasional, first, text(body->range));
   } else if (word == "if") {
     for (StringRef name : names(false))
