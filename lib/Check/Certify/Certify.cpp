@@ -300,8 +300,11 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
   std::set<Configuration> ends = loopingConfigurations(network, run);
   if (question.choice == Choice::Arbitrary)
     return !ends.empty();
-  if (question.choice == Choice::Weak)
-    return llvm::any_of(ends, [&](const Configuration &c) { return isFair(run.cycle, c); });
+  if (question.choice == Choice::Weak) {
+    bool hasFairCycle = llvm::any_of(ends, [&](const Configuration &c) { return isFair(run.cycle, c); });
+    // Beyond its limit the graph has no steps, so no thread would seem to wait.
+    return graph.isCutOff() ? std::nullopt : std::optional(hasFairCycle);
+  }
   for (const Configuration &c : ends)
     if (std::optional<bool> fails = failsAlmostSurely(prefix, c); !fails || *fails)
       return fails;
