@@ -124,8 +124,8 @@ cl::opt<double> maxMemory("max-memory",
                           cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<uint64_t> maxStates(
     "max-states",
-    cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for one component with "
-             "data). In view, it limits the graphs instead (default: 100000)"),
+    cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for the transition system "
+             "of one component with data). In view, it limits the graphs instead (default: 100000)"),
     cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<unsigned> jobs(
     "jobs",

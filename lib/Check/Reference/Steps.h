@@ -27,7 +27,7 @@ struct Meetings {
   bool isPartial = false;      ///< The environment has more values than were tried.
 };
 
-/// Puts the offers of the leaves together (docs/semantics.md, Steps). With `isAlone`, the system is one component,
+/// Puts the offers of the leaves together (docs/semantics.md). With `isAlone`, the system is one component,
 /// whose operations the environment calls and answers. With `inputs`, the environment sends only these single values.
 Meetings meet(llvm::ArrayRef<Prospect> prospects, const Composition &composition, Definitions &file, bool isAlone,
               std::optional<llvm::ArrayRef<Rational>> inputs);
