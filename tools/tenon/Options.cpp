@@ -213,7 +213,8 @@ cl::opt<uint64_t>
 
 cl::opt<unsigned>
     unwind("unwind",
-           cl::desc("C: follow a loop or a recursion that depends on input for at most N rounds (default: 5)"),
+           cl::desc("C: in a program with input, follow a recursion, or a loop without a constant start, step and "
+                    "limit, for at most N rounds (default: 5)"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
 enum class Integers { Words, Math };
@@ -260,11 +261,12 @@ cl::opt<bool> allRepairs("all", cl::desc("Repair by mutation: lift the limit of 
                          cl::cat(category));
 cl::opt<unsigned>
     maxSize("max-size",
-            cl::desc("Repair by mutation: change at most N places in one repair (default: 2, or 1 in view)"),
+            cl::desc("Repair by mutation: make at most N edits in one repair (default: 2, or 1 in view)"),
             cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::list<std::string>
     fixedFunctions("no-mutate",
-                   cl::desc("Repair by mutation: never edit these functions, operations or component bodies"),
+                   cl::desc("Repair by mutation: never edit these functions, operations or components; name a "
+                            "component's functions and operations separately"),
                    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> explainRefutations(
     "explain",
@@ -339,12 +341,14 @@ ChoiceOption<ConstraintReading> constraints("constraints",
                                             cl::desc("When a property tests a condition on data that it has reached"),
                                             cl::init(ConstraintReading::Urgent),
                                             cl::values(clEnumValN(ConstraintReading::Urgent, "urgent",
-                                                                  "at once, before any component moves (default)"),
+                                                                  "at once, except in its initial state (default)"),
                                                        clEnumValN(ConstraintReading::Interleaved, "interleaved",
                                                                   "at any later time; components may move first")),
                                             cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<Choice> fair(
-    "fair", cl::desc("Which runs count for temporal formulas"), cl::init(Choice::Fair),
+    "fair",
+    cl::desc("Which runs count for temporal formulas whose goals do not say 'fair'; weak also affects progress tests"),
+    cl::init(Choice::Fair),
     cl::values(clEnumValN(Choice::Fair, "on",
                           "runs in which a choice that comes up for ever is made in every possible way (default)"),
                clEnumValN(Choice::Weak, "weak", "runs in which a thread that stays able to move does move in the end"),
@@ -418,7 +422,8 @@ cl::opt<bool>
 cl::opt<unsigned> alternatives(
     "alternatives",
     cl::desc(
-        "Show up to N repairs, best first (default: 1; 3 in view, no limit for repair by mutation, 5 with --tests)"),
+        "Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 in view, no limit for "
+        "repair by mutation, 5 with --tests)"),
     cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
@@ -489,7 +494,7 @@ cl::opt<std::string> page("page", cl::desc("Also write a web page that draws the
                           cl::value_desc("file"), cl::sub(logCommands), cl::cat(category));
 cl::opt<uint64_t> calls("calls", cl::desc("Send about N inputs in all (default: 100000)"), cl::value_desc("N"),
                         cl::init(logs::DriveOptions().calls), cl::sub(driveCommand), cl::cat(category));
-cl::opt<double> replyTimeout("reply-timeout", cl::desc("The program hangs if a reply takes longer (default: 5)"),
+cl::opt<double> replyTimeout("reply-timeout", cl::desc("Report a hang if a reply takes longer (default: 5)"),
                              cl::value_desc("seconds"), cl::init(5), cl::sub(driveCommand), cl::cat(category));
 cl::opt<std::string> save("save", cl::desc("Write a failing test to this file, as a log"), cl::value_desc("file"),
                           cl::sub(driveCommand), cl::cat(category));
