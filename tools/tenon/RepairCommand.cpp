@@ -14,6 +14,7 @@
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -60,17 +61,29 @@ static Error writeAssumptions(const Session &session, ArrayRef<Answer> results) 
                              "--emit-assumption: no assumption was learned, as " + session.budget().describe(limit));
   if (isEmpty)
     return problem("--emit-assumption: nothing was proved with an assumption");
+  struct Kept {
+    StringRef source;
+    std::string comments;
+  };
+  MapVector<StringRef, Kept> byName;
+  for (const Answer &result : results)
+    for (const AssumptionReport &assumption : result.assumptions) {
+      Kept &kept = byName[assumption.automaton.name];
+      if (!kept.source.empty() && kept.source != assumption.automaton.source)
+        return problem("--emit-assumption: the goals have different assumptions about " + assumption.about +
+                       "; --system and --property choose one");
+      kept.source = assumption.automaton.source;
+      raw_string_ostream(kept.comments) << "// What " << result.system << " needs of " << assumption.about
+                                        << " to satisfy " << result.property
+                                        << ".\n// Another version is checked by: tenon verify " << model << " --system "
+                                        << shellQuoted(result.system) << " --property " << shellQuoted(result.property)
+                                        << " --assume " << shellQuoted(assumption.about) << " --assumption "
+                                        << (file == "-" ? "FILE" : shellQuoted(file)) << "\n";
+    }
   return writeOutput(file, [&](raw_ostream &os) {
-    StringRef separator = "";
-    for (const Answer &result : results)
-      for (const AssumptionReport &assumption : result.assumptions) {
-        os << separator << "// What " << result.system << " needs of " << assumption.about << " to satisfy "
-           << result.property << ".\n// Another version is checked by: tenon verify " << model << " --system "
-           << shellQuoted(result.system) << " --property " << shellQuoted(result.property) << " --assume "
-           << shellQuoted(assumption.about) << " --assumption " << (file == "-" ? "FILE" : shellQuoted(file)) << "\n"
-           << assumption.automaton.source;
-        separator = "\n";
-      }
+    ListSeparator separator("\n");
+    for (const Kept &kept : make_second_range(byName))
+      os << separator << kept.comments << kept.source;
     return Error::success();
   });
 }

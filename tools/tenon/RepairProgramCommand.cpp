@@ -9,10 +9,35 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::driver {
+
+/// The numbers of the old lines that have one of these signs in the diff of one file. A new line counts for the next.
+static std::vector<unsigned> linesWithSign(StringRef diff, StringRef signs) {
+  std::vector<unsigned> numbers;
+  unsigned number = 0;
+  char previous = ' ';
+  for (StringRef line : split(diff.substr(diff.find("\n@@ -")), '\n')) {
+    if (line.empty() || (line.consume_front("@@ -") && !line.consumeInteger(10, number)))
+      continue;
+    char sign = line.front();
+    if (signs.contains(sign) && (sign != '+' || previous == ' '))
+      numbers.push_back(number);
+    number += sign == ' ' || sign == '-';
+    previous = sign;
+  }
+  return numbers;
+}
+
+/// Whether a diff changes a line that a later one has to find.
+static bool spoilsDiff(StringRef earlier, StringRef later) {
+  std::vector<unsigned> needed = linesWithSign(later, " -");
+  return any_of(linesWithSign(earlier, "+-"), [&](unsigned line) { return is_contained(needed, line); });
+}
 
 /// As of other repairs: what there is to say, then the diff, which alone is the output that a file gets.
 static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> reports) {
@@ -20,16 +45,20 @@ static Error writeFirstAsDiff(const Session &session, ArrayRef<MutationReport> r
   for (const MutationReport &report : reports)
     writeTextOfFirst(report, session.outcome().style(), outs());
   outs().flush();
+  SetVector<StringRef> diffs;
+  for (const MutationReport &report : reports)
+    if (!report.repairs.empty())
+      diffs.insert(report.repairs.front().diff);
+  for (auto [i, earlier] : enumerate(diffs))
+    for (StringRef later : drop_begin(diffs, i + 1))
+      if (spoilsDiff(earlier, later))
+        return problem("--diff: the goals have different repairs whose patches overlap; --component, --system and "
+                       "--property choose one");
   // A file that was asked for is there, also where there is nothing to repair.
   bool isFine = all_of(reports, [](const MutationReport &r) { return r.verdict == Verdict::Holds; });
-  bool isRepaired = any_of(reports, [](const MutationReport &r) { return !r.repairs.empty(); });
-  if (!isRepaired && !(isFine && options.output != "-"))
+  if (diffs.empty() && !(isFine && options.output != "-"))
     return Error::success();
-  return session.outcome().print([&](raw_ostream &os) {
-    for (const MutationReport &report : reports)
-      if (!report.repairs.empty())
-        os << report.repairs.front().diff;
-  });
+  return session.outcome().print([&](raw_ostream &os) { os << join(diffs, ""); });
 }
 
 static Error writeAll(const Session &session, ArrayRef<MutationReport> reports) {

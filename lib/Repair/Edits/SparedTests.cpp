@@ -58,6 +58,7 @@ public:
         if (condition && forbidsPlace)
           addCallees(Contents(condition));
       }
+    addPredicates();
   }
 
   /// A forbidden step without a condition is a fault of the model, and may go.
@@ -112,8 +113,76 @@ public:
 private:
   struct Test {
     StringRef text;
-    bool mayBeEnclosed = false; ///< It still works inside of `atomic`, which a mark need not.
+    bool mayBeEnclosed = false;     ///< It still works inside of `atomic`, which a mark need not.
+    bool mayBeLockedWithin = false; ///< A lock or `atomic` may be put around a part of it.
   };
+
+  /// A predicate about the state is a part of the assertions if nothing else calls it.
+  void addPredicates() {
+    std::vector<std::pair<const ast::FunctionStatement *, const Outline *>> predicates;
+    for (const Outline *outline : editable)
+      for (const ast::FunctionStatement *function : outline->functions)
+        if (isStatePredicate(*function, *outline))
+          predicates.emplace_back(function, outline);
+    if (predicates.empty())
+      return;
+    Contents asserted;
+    for (const Outline &outline : system.outlines)
+      for (Contents all(&outline.definition); const ast::Statement *statement : all.statements)
+        if (isAssertion(statement))
+          asserted.add(statement);
+    while (true) {
+      auto next =
+          find_if(predicates, [&](const auto &one) { return isOnlyAsserted(*one.first, *one.second, asserted); });
+      if (next == predicates.end())
+        return;
+      tests.push_back({.text = spellingOf(next->first->body->range), .mayBeLockedWithin = true});
+      asserted.add(next->first->body);
+      predicates.erase(next);
+    }
+  }
+
+  /// Whether a function does nothing but compute a truth value from variables outside of it.
+  bool isStatePredicate(const ast::FunctionStatement &function, const Outline &owner) const {
+    if (function.isOperation || !function.body || !ResolvedType::of(function.result, system.words.system).isTruth())
+      return false;
+    StringSet<> members;
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(&owner.definition))
+      for (const ast::Statement *item : component->items)
+        if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
+          for (const ast::Declarator &variable : declare->declaration.items)
+            members.insert(variable.name.name);
+    auto isState = [&](StringRef name) { return members.contains(name) || system.effects.findShared(name); };
+    Effects effects = system.effects.of(*function.body, owner.definition);
+    for (const ast::Formal &formal : function.formals)
+      effects.reads.erase(formal.name.name);
+    return any_of(effects.reads, isState) && none_of(effects.writes, isState) && effects.calls.empty() &&
+           !effects.isVisible() && !effects.waits;
+  }
+
+  /// Whether all calls of a function are `asserted`, and none tests the function itself, as `assert(has(3))` does.
+  bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner, const Contents &asserted) const {
+    // The text also has the components of other systems.
+    bool isGlobal = isa<ast::FunctionDefinition>(owner.definition);
+    std::vector<StringRef> scopes{isGlobal ? system.words.text : spellingOf(owner.definition.range)};
+    for (const Outline &outline : system.outlines)
+      if (isGlobal && !system.isUsers(outline))
+        scopes.push_back(spellingOf(outline.definition.range));
+    std::vector<StringRef> uses;
+    for (StringRef scope : scopes) {
+      auto tokens = codeTokensOf(scope);
+      for (auto [word, next] : zip(tokens, drop_begin(tokens)))
+        if (word.text == function.name.name && next.text == "(" && !isPartOf(word.text, spellingOf(function.range)))
+          uses.push_back(word.text);
+    }
+    auto isVariable = [](const ast::Expr *argument) { return !Contents(argument).freeNames().empty(); };
+    return !uses.empty() && all_of(uses, [&](StringRef use) {
+      return any_of(asserted.calls, [&](const Contents::Call &call) {
+        return isPartOf(use, spellingOf(lastWordIn(*call.callee).range)) &&
+               (call.arguments.empty() || any_of(call.arguments, isVariable));
+      });
+    });
+  }
 
   bool callsOnlyAssertions(const ast::Statement &statement, const Outline &caller) const {
     const auto *call = dyn_cast<ast::StepStatement>(&statement);
@@ -154,12 +223,12 @@ private:
       return holdsBack;
     if (old.end() <= test.text.begin() || old.begin() >= test.text.end())
       return false;
+    bool isLock = is_contained({EditKind::Bracket, EditKind::Enclose, EditKind::NewLock}, edit.kind);
     if (!isPartOf(test.text, old))
-      return true;
+      return !isLock || !test.mayBeLockedWithin;
     // A test may change places with its neighbor, or go with the block that it is in.
     if (edit.kind == EditKind::Exchange || (edit.kind == EditKind::Move && !system.keys.areSame(old, test.text)))
       return false;
-    bool isLock = is_contained({EditKind::Bracket, EditKind::Enclose, EditKind::NewLock}, edit.kind);
     bool isKept = (test.mayBeEnclosed || isLock) && system.keys.of(change.text).contains(system.keys.of(test.text));
     bool isAvoidable = !edit.condition.empty() || edit.kind == EditKind::Offer;
     return !isKept || isAvoidable;

@@ -39,11 +39,18 @@ FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, c
   }
 }
 
-Verdict FillingJudge::wantedFor(const RepairQuestion &question) const {
-  bool isToFail = any_of(model.goals, [&](const Goal &goal) {
+bool FillingJudge::expectsViolation(const RepairQuestion &question) const {
+  return any_of(model.goals, [&](const Goal &goal) {
     return goal.expectation == Goal::Expectation::Violated && question.asksTheSame(RepairQuestion::of(goal));
   });
-  return isToFail ? Verdict::Violated : Verdict::Holds;
+}
+
+Verdict FillingJudge::wantedFor(const RepairQuestion &question) const {
+  bool isToHold = any_of(model.goals, [&](const Goal &goal) {
+    return is_contained({Goal::Expectation::None, Goal::Expectation::Holds}, goal.expectation) &&
+           question.asksTheSame(RepairQuestion::of(goal));
+  });
+  return !isToHold && expectsViolation(question) ? Verdict::Violated : Verdict::Holds;
 }
 
 bool FillingJudge::hasBadRun(Aim &aim, Lowering &version) {
@@ -94,12 +101,12 @@ bool FillingJudge::missesOtherGoal(Lowering &version) {
   return false;
 }
 
-std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version) const {
+std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version, bool showsStores) const {
   std::vector<std::unique_ptr<StateSpace>> spaces(systems.size());
   for (auto [system, space] : zip(systems, spaces))
-    space = spaceOf(system, version,
-                    {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr,
-                     /*showsStores=*/true});
+    space = spaceOf(
+        system, version,
+        {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr, showsStores});
   return spaces;
 }
 

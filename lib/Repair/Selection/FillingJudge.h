@@ -30,7 +30,7 @@ public:
   /// Whether the checker refutes one of the other goals within the limits of the version.
   bool missesOtherGoal(Lowering &version);
   /// Returns a space for each of the `systems`, which is null at a limit.
-  std::vector<std::unique_ptr<StateSpace>> spacesOf(Lowering &version) const;
+  std::vector<std::unique_ptr<StateSpace>> spacesOf(Lowering &version, bool showsStores = true) const;
   void addFlaws(StateSpace &space, FillingFlaws &flaws);
   /// Reads a whole text, and decides with limited work whether it meets all goals.
   Verdict prove(llvm::StringRef text, llvm::StringRef file);
@@ -38,6 +38,10 @@ public:
   Answer askAll(LoadedModel &filled, bool certifies);
   /// The statement of the goal that has ruled out the most fillings. It is empty if none has ruled out any.
   std::string hardestGoal() const;
+  /// Whether some goal that asks this question says `expect violated`.
+  bool expectsViolation(const RepairQuestion &question) const;
+  /// If goals contradict each other, as a `repair` goal does the check that records the fault, the question has to
+  /// hold.
   Verdict wantedFor(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;

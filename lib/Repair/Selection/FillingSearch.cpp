@@ -3,6 +3,7 @@
 #include "FillingSearch.h"
 
 #include "RepairLog.h"
+#include "ReportedRuns.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -21,7 +22,8 @@ public:
     for (; size <= sketch.holes.size() * Fillings::MaxSize && !isOver(); ++size)
       extend(size);
     for (const Candidate &candidate : kept) {
-      std::optional<RunDifference> run = result.fillings.empty() ? std::nullopt : differenceOf(kept.front(), candidate);
+      std::optional<RunDifference> run =
+          result.fillings.empty() ? std::nullopt : differenceToReport(kept.front(), candidate);
       std::string difference;
       if (run)
         difference = (run->isOfFirst ? "cannot begin with " : "can begin with ") +
@@ -129,14 +131,31 @@ private:
   }
 
   /// `onlyAdds` is told whether the second has more runs than the first, and lacks none of about that length.
-  std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool *onlyAdds = nullptr) {
+  std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool &onlyAdds) {
     for (auto [one, other] : zip(first.spaces, second.spaces)) {
       if (!one || !other)
         continue;
       std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingLookWork);
       judge.work += std::min(other->work, 4 * FillingLookWork);
-      if (run && onlyAdds)
-        *onlyAdds = !run->isOfFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
+      if (run) {
+        onlyAdds = !run->isOfFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
+        return run;
+      }
+    }
+    return std::nullopt;
+  }
+
+  /// Unlike differenceOf(), it does not count a store that both candidates do, but that only one space shows.
+  std::optional<RunDifference> differenceToReport(const Candidate &first, const Candidate &second) const {
+    Lowering *left = first.version->lowering(), *right = second.version->lowering();
+    auto between = [](const std::unique_ptr<StateSpace> &one, const std::unique_ptr<StateSpace> &other) {
+      return one && other ? shortestDifference(*one, *other, 4 * FillingLookWork) : std::nullopt;
+    };
+    for (auto [i, system, one, other] : enumerate(judge.systems, first.spaces, second.spaces)) {
+      std::optional<RunDifference> run = between(one, other);
+      if (run && left && right && (overlooksStores(system, *left, *other) || overlooksStores(system, *right, *one)))
+        run =
+            between(judge.spacesOf(*left, /*showsStores=*/false)[i], judge.spacesOf(*right, /*showsStores=*/false)[i]);
       if (run)
         return run;
     }
@@ -151,7 +170,7 @@ private:
     std::optional<size_t> twin;
     for (size_t i = 0; i < kept.size() && !twin; ++i) {
       bool onlyAdds = false;
-      if (!differenceOf(kept[i], candidate, &onlyAdds))
+      if (!differenceOf(kept[i], candidate, onlyAdds))
         twin = i;
       if (candidate.rank() < kept[i].rank() || (candidate.rank() == kept[i].rank() && onlyAdds))
         position = std::min(position, i);

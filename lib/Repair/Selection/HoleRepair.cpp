@@ -4,6 +4,7 @@
 
 #include "FillingSearch.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -49,6 +50,26 @@ public:
   }
 
 private:
+  /// Whether one of these definitions is the property of a question, or a function or fluent of its target.
+  bool isSpecifiedBy(const RepairQuestion &question, const StringSet<> &names) const {
+    if (question.kind != Goal::Kind::Reaches)
+      return names.contains(question.property);
+    StringSet<> named, called;
+    StringRef before;
+    for (const TextToken &token : tokenize(question.property)) {
+      named.insert(token.text);
+      if (token.text == "(")
+        called.insert(before);
+      if (token.kind != TextToken::Kind::Comment)
+        before = token.text;
+    }
+    return any_of(sketch.draft->definitions(), [&](const ast::Definition *definition) {
+      StringRef name = definition->name.name;
+      return names.contains(name) && (isa<ast::FluentDefinition>(definition) ? named : called).contains(name) &&
+             isa<ast::FluentDefinition, ast::FunctionDefinition, ast::MacroDefinition>(definition);
+    });
+  }
+
   /// Each hole has to be judged by a goal, and may not be a part of what judges.
   bool checkGoals() {
     Mentions mentions(*sketch.draft);
@@ -57,7 +78,7 @@ private:
       const Hole &hole = fillings.hole;
       StringRef name = hole.definition->name.name;
       const StringSet<> &users = mentions.usersOf(name);
-      if (any_of(judge.questions, [&](const RepairQuestion &question) { return users.contains(question.property); }))
+      if (any_of(judge.questions, [&](const RepairQuestion &question) { return isSpecifiedBy(question, users); }))
         diagnostics.error(hole.range, "a hole cannot stand in '" + name + "', which a goal uses as its specification")
             .note("the goals decide how holes are filled, so write out what is meant");
       else if (none_of(judge.systems, [&](StringRef system) { return users.contains(system); }))
@@ -110,12 +131,18 @@ private:
     alternative.source = sketch.textWith(filling.texts);
     alternative.diff = diffOfFiles(FileChange{sketch.file, sketch.text, alternative.source});
     alternative.costs = filling.flaws;
+    std::string met = "all goals are met";
     for (const RepairQuestion &question : judge.questions)
-      if (judge.wantedFor(question) == Verdict::Violated)
+      if (judge.wantedFor(question) == Verdict::Violated) {
         alternative.costs.push_back("it does not hold that " + question.statement() +
                                     ", since that goal says `expect violated`");
+      } else if (judge.expectsViolation(question)) {
+        alternative.costs.push_back("it holds that " + question.statement() +
+                                    ", as one goal asks, although another says `expect violated`");
+        met = "all other goals are met";
+      }
     alternative.kind = "hole";
-    alternative.grounds = {"all goals are met, and nothing but the holes has changed"};
+    alternative.grounds = {met + ", and nothing but the holes has changed"};
     if (!filling.difference.empty())
       alternative.difference = "unlike the first repair, it " + filling.difference;
     for (auto [fillings, text] : zip(sketch.holes, filling.texts)) {

@@ -2,6 +2,8 @@
 
 #include "tenon/Repair/Selection/MutationReport.h"
 
+#include "ReportedRuns.h"
+
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/ComponentMutation.h"
 #include "tenon/Support/Plural.h"
@@ -48,6 +50,7 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
   Expected<RepairSearchResult> found = searchMutations(text, file, question, settings, options, budget);
   if (!found)
     return found.takeError();
+  countPassingRuns(found->repairs, text, file, question, settings, budget);
   MutationReport report;
   report.files = {{file.str(), text}};
   report.system = question.system;

@@ -7,6 +7,7 @@
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
+#include "ReportedRuns.h"
 #include "SmallInstance.h"
 
 #include "tenon/Check/Certify/Lasso.h"
@@ -557,6 +558,12 @@ private:
     std::unique_ptr<StateSpace> one = spaceIn(first), two = spaceIn(second);
     std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
     work += ShortWork + (two ? two->work : 0);
+    if (found && (overlooksStores(question.system, first.lowering(), *two) ||
+                  overlooksStores(question.system, second.lowering(), *one))) {
+      one = regret.spaceFor(question.system, "", first.lowering());
+      two = regret.spaceFor(question.system, "", second.lowering());
+      found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+    }
     if (!found)
       return std::nullopt;
     return (found->isOfFirst ? "unlike the first repair, it cannot begin with "

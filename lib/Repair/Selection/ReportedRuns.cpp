@@ -1,0 +1,85 @@
+//===- ReportedRuns.cpp - What reports say about runs ---------------------===//
+
+#include "ReportedRuns.h"
+
+#include "Regret.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool overlooksStores(StringRef system, Lowering &version, const StateSpace &other) {
+  const SystemModel *data = version.theModel().findSystem(system);
+  std::optional<ProgramSystem> programs =
+      data && other.sharedProviders != 0 ? lowerSystem(*data, version) : std::nullopt;
+  if (!programs)
+    return false;
+  std::vector<std::string> changed = other.varying();
+  for (auto [id, variable] : enumerate(programs->variables)) {
+    const Program &owner = programs->components[variable.component];
+    if (owner.isShared && is_contained(changed, variable.name) &&
+        !liveVariables(owner, programs->variables.size())[owner.initial].test(id))
+      return true;
+  }
+  return false;
+}
+
+namespace {
+
+/// A watched space without its violations. The space itself goes on after a state that breaks an invariant.
+class PassingSpace final : public StateSpace {
+public:
+  explicit PassingSpace(StateSpace &watched) : watched(watched) { labels = watched.labels; }
+
+private:
+  Extent expand(StateId state, std::vector<Edge> &found) override {
+    for (const Edge &edge : watched.edges(state))
+      if (edge.target != ErrorState && !watched.breaksInvariant(edge.target))
+        found.push_back(edge);
+    work += found.size() + 1;
+    return watched.extent(state);
+  }
+
+  bool isAtRest(StateId state) override { return watched.mayRest(state); }
+
+  StateSpace &watched;
+};
+
+} // namespace
+
+void countPassingRuns(MutableArrayRef<FoundRepair> repairs, StringRef text, StringRef file,
+                      const RepairQuestion &question, RepairSettings settings, const Budget &budget) {
+  if (repairs.empty() || question.kind != Goal::Kind::Satisfies)
+    return;
+  // A search that has run out of time still lists its repairs.
+  Budget limits;
+  limits.inherit(budget);
+  if (budget.exceeded() == Budget::Limit::Time)
+    limits.setTimeout(1);
+  LoadedModel faulty(text, file, settings.sema, limits);
+  if (!faulty.isGood())
+    return;
+  const Model &model = faulty.theModel();
+  settings.sema.labels = model.labels;
+  StringRef property = question.property;
+  bool isWatcher = model.findDefinition(property) || model.findObserver(property);
+  std::vector<Rational> numbers = numbersOf(question.system, faulty.lowering(), isWatcher ? property : "");
+  Regret regret{faulty, settings, numbers, limits};
+  auto spaceIn = [&](LoadedModel &loaded) {
+    return loaded.isGood() ? regret.spaceFor(question.system, property, loaded.lowering()) : nullptr;
+  };
+  std::unique_ptr<StateSpace> before = isWatcher || regret.processOf(property) ? spaceIn(faulty) : nullptr;
+  if (!before)
+    return;
+  PassingSpace passing(*before);
+  for (FoundRepair &repair : repairs) {
+    LoadedModel repaired(repair.text, file, settings.sema, limits);
+    if (std::unique_ptr<StateSpace> after = spaceIn(repaired))
+      repair.runs = compareRuns(passing, *after);
+  }
+}
+
+} // namespace tenon
