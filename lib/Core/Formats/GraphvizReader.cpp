@@ -7,6 +7,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
+#include "llvm/ADT/SmallVectorExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
 
@@ -66,8 +67,8 @@ private:
 
   bool readGraph();
   bool readStatement();
-  bool readAttributes(DotAttributes &attributes);
-  bool readAttribute(DotAttributes &attributes);
+  bool readAttributes(llvm::ArrayRef<DotAttributes *> targets);
+  bool readAttribute(llvm::ArrayRef<DotAttributes *> targets);
   bool readValue(std::string &value);
   bool readNodeOrEdge();
   bool readGraphAttribute(llvm::StringRef name);
@@ -142,7 +143,7 @@ bool DotReader::readValue(std::string &value) {
   return true;
 }
 
-bool DotReader::readAttribute(DotAttributes &attributes) {
+bool DotReader::readAttribute(llvm::ArrayRef<DotAttributes *> targets) {
   if (tokens.current().kind != DotToken::Id)
     return tokens.failHere("expected the name of an attribute, found " + tokens.describe());
   std::string name = tokens.current().value;
@@ -157,18 +158,21 @@ bool DotReader::readAttribute(DotAttributes &attributes) {
     if (!readValue(value))
       return false;
   }
-  if (name == "label") {
-    attributes.label = value;
-    attributes.labelText = where;
-  } else if (name == IdleStateMark) {
-    attributes.isIdle = value == "true";
-  } else if (name == "shape") {
-    attributes.shape = value;
-  } else if (name == "style") {
-    attributes.style = value;
-  } else if (name == "peripheries") {
-    attributes.peripheries = value;
-  } else if (name == DotIdleLabels) {
+  for (DotAttributes *attributes : targets) {
+    if (name == "label") {
+      attributes->label = value;
+      attributes->labelText = where;
+    } else if (name == IdleStateMark) {
+      attributes->isIdle = value == "true";
+    } else if (name == "shape") {
+      attributes->shape = value;
+    } else if (name == "style") {
+      attributes->style = value;
+    } else if (name == "peripheries") {
+      attributes->peripheries = value;
+    }
+  }
+  if (name == DotIdleLabels) {
     idleLabels = value;
     idleText = where;
   }
@@ -176,12 +180,12 @@ bool DotReader::readAttribute(DotAttributes &attributes) {
 }
 
 /// Any number of lists in brackets.
-bool DotReader::readAttributes(DotAttributes &attributes) {
+bool DotReader::readAttributes(llvm::ArrayRef<DotAttributes *> targets) {
   while (tokens.current().is('[')) {
     if (!tokens.advance())
       return false;
     while (!tokens.current().is(']')) {
-      if (!readAttribute(attributes))
+      if (!readAttribute(targets))
         return false;
       if ((tokens.current().is(',') || tokens.current().is(';')) && !tokens.advance())
         return false;
@@ -260,29 +264,42 @@ bool DotReader::addEdges(llvm::ArrayRef<uint32_t> path, const DotAttributes &own
   return true;
 }
 
-/// A node, an edge or an attribute of the graph.
+static bool isNodeName(const DotToken &token) {
+  return token.kind == DotToken::Id && !token.isKeyword("node") && !token.isKeyword("edge") &&
+         !token.isKeyword("graph") && !token.isKeyword("subgraph");
+}
+
+/// A list of nodes, a path of edges or an attribute of the graph.
 bool DotReader::readNodeOrEdge() {
   const DotToken &token = tokens.current();
   llvm::SmallVector<uint32_t, 4> path;
   llvm::StringRef where = token.text;
+  bool isList = false, isEdge = false;
   for (;;) {
     std::string name;
     if (!readName(name))
       return false;
-    if (path.empty() && token.is('='))
+    if (!isEdge && token.is('='))
       return readGraphAttribute(name);
     path.push_back(nodeNamed(canonicalName(name), where));
     if (token.kind == DotToken::Line)
       return tokens.failHere("an edge without direction is no transition; write '->'");
-    if (token.kind != DotToken::Arrow)
+    bool isComma = token.is(',');
+    if (!isComma && token.kind != DotToken::Arrow)
       break;
+    llvm::StringRef joint = token.text;
     if (!tokens.advance())
       return false;
+    if (isComma && !isNodeName(token))
+      break;
+    (isComma ? isList : isEdge) = true;
+    if (isList && isEdge)
+      return tokens.fail(joint, "an edge joins two nodes here, not groups of them");
   }
-  if (path.size() == 1)
-    return readAttributes(nodes[path[0]].attributes);
+  if (!isEdge)
+    return readAttributes(llvm::map_to_vector(path, [&](uint32_t node) { return &nodes[node].attributes; }));
   DotAttributes attributes;
-  return readAttributes(attributes) && addEdges(path, attributes, where);
+  return readAttributes(&attributes) && addEdges(path, attributes, where);
 }
 
 bool DotReader::readGraphAttribute(llvm::StringRef name) {
@@ -322,12 +339,12 @@ bool DotReader::readStatement() {
     return tokens.advance();
   }
   if (token.isKeyword("edge"))
-    return tokens.advance() && readAttributes(defaults.back().edge);
+    return tokens.advance() && readAttributes(&defaults.back().edge);
   if (token.isKeyword("node"))
-    return tokens.advance() && readAttributes(defaults.back().node);
+    return tokens.advance() && readAttributes(&defaults.back().node);
   if (token.isKeyword("graph")) {
     DotAttributes ignored;
-    return tokens.advance() && readAttributes(ignored);
+    return tokens.advance() && readAttributes(&ignored);
   }
   return readNodeOrEdge();
 }
