@@ -89,6 +89,8 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
     result->assumptions.front().automaton.source = (*given)->getBuffer().str();
   workspace.review({.system = result->system, .component = "", .property = result->property}, *result,
                    /*isAsWritten=*/true);
+  if (isInvariant(question.property, workspace.model()))
+    result->kind = CheckKind::Invariant;
   session.printDiagnostics(workspace);
   return conclude(session, {options.arguments[0], {std::move(*result)}});
 }
