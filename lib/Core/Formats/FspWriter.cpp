@@ -284,6 +284,7 @@ void FspWriter::chooseReadableNames() {
   auto sink = llvm::find_if(reached, [&](StateId s) { return s != Lts::initial() && canDoAnything(s); });
   if (sink != reached.end() && readableName[*sink].empty())
     take(*sink, "Anything");
+  taken.insert("Anything"); // A state that is named after an action must not seem to be the sink.
   for (StateId s : reached)
     if (readableName[s].empty())
       take(s, stateNameFor(spelling[reachedBy[s]]));

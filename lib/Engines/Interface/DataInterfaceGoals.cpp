@@ -69,6 +69,7 @@ private:
   std::optional<ProgramSystem> system;
   std::vector<VisibleLabel> visible;
   std::vector<LabelUse> uses; ///< By label of the view.
+  bool mayForbidHarmlessValues = false;
 };
 
 } // namespace
@@ -465,7 +466,7 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
   bool isFree = *found.environments == Environments::All;
   report.verdict = isFree ? "true" : "assumption";
   report.safe = true;
-  report.permissive = "proved";
+  report.permissive = mayForbidHarmlessValues ? "not refuted" : "proved";
   result.verdict = Verdict::Holds;
   size_t states = found.interface->stateCount();
   result.reason = isFree ? "in every environment"
@@ -483,7 +484,8 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
   MayMustCertifier certifier{*system, program, uses, budget};
   std::vector<Communication> harmless;
   std::optional<bool> isHarmful = certifier.forbidsHarmOnly(*found.interface, harmless);
-  if (!isHarmful)
+  mayForbidHarmlessValues = !isHarmful.has_value();
+  if (mayForbidHarmlessValues)
     result.notes.push_back(
         "what it forbids comes to ERROR with some values of each letter; whether with all of them is "
         "not known");

@@ -74,9 +74,9 @@ void EnvironmentProgram::nameStates() {
   constexpr uint32_t Forbidden = LetterAutomaton::Forbidden;
   stateNames.assign(automaton.stateCount(), "");
   StringSet<> used;
-  auto name = [&](uint32_t state, std::string base) {
+  auto name = [&](uint32_t state, const std::string &base, bool isSink = false) {
     std::string text = base;
-    for (unsigned i = 2; !used.insert(text).second; ++i)
+    for (unsigned i = 2; (text == "Anything" && !isSink) || !used.insert(text).second; ++i)
       text = base + std::to_string(i);
     stateNames[state] = text;
   };
@@ -93,7 +93,7 @@ void EnvironmentProgram::nameStates() {
       for (char c : labels.text(uses[automaton.letters[letter].label].label))
         if (isAlnum(c))
           base += base.empty() ? toUpper(c) : c;
-      name(target, isSink ? "Anything" : base.empty() || !isAlpha(base[0]) ? "S" + base : base);
+      name(target, isSink ? "Anything" : base.empty() || !isAlpha(base[0]) ? "S" + base : base, isSink);
     }
 }
 

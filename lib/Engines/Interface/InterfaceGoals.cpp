@@ -5,6 +5,7 @@
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
 #include "MessageSource.h"
+#include "SharedActions.h"
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
@@ -395,13 +396,37 @@ static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &questio
   return false;
 }
 
+/// An environment can only watch and block what the parts of a system say to each other. If the model has one that
+/// joins in, a run to ERROR still stands, but no claim of safety does.
+static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
+                                                           const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  const SystemModel *data = model.findSystem(question.componentName(model));
+  if (!data || !found || !found->report || (!found->report->safe && !found->report->bestSafe))
+    return found;
+  Lowered<std::vector<LabelId>> channels = innerChannelsUsedOutside(lowering, *data);
+  if (!channels && !channels.failure().isLimit())
+    return std::nullopt;
+  if (channels && channels->empty())
+    return found;
+  InterfaceEvidence unknown;
+  unknown.technique = found->technique;
+  unknown.verdict = Verdict::Unknown;
+  unknown.reason = !channels
+                       ? channels.failure().reason
+                       : "'" + model.labels->text(channels->front()).str() + "' is used both within " + data->name +
+                             " and by a component outside, which an interface cannot tell apart; ask about a "
+                             "composition that has all its users";
+  return unknown;
+}
+
 std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options) {
   if (sharesVariables(lowering, question))
     return std::nullopt;
   if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
-    return findDataInterface(lowering, question, options);
-  return InterfaceTask(lowering, question, options).find();
+    return unlessOthersJoinIn(findDataInterface(lowering, question, options), lowering, question);
+  return unlessOthersJoinIn(InterfaceTask(lowering, question, options).find(), lowering, question);
 }
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
@@ -413,7 +438,7 @@ std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const Interf
         SMRange(), "--given cannot be used for a composite that shares operations with its environment");
     return std::nullopt;
   }
-  return InterfaceTask(lowering, question, options).check(given);
+  return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);
 }
 
 namespace {

@@ -6,6 +6,7 @@
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
 
@@ -259,17 +260,74 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
       if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
         return added.failure();
     }
-  bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
-  if (!isPart || seesParts) {
-    sharedByVariants.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
-    Occurrence copy = seesParts ? Occurrence() : occurrenceInFile(known, name);
-    if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
+  if (!isPart)
+    if (LoweredInPlace added = known.file->addShared(occurrenceInFile(known, name), labels, lowering, shared); !added)
       return added.failure();
-  }
-  // A component that shares nothing shows all its actions. Its other copies must not narrow that.
-  if (!shared.empty())
-    shared.insert(sharedByVariants.begin(), sharedByVariants.end());
+  // A component that shares nothing shows all its actions. Its parts and its other copies must not narrow that.
+  if (shared.empty())
+    return shared;
+  bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
+  if (seesParts)
+    if (LoweredInPlace added = known.file->addShared(Occurrence(), labels, lowering, shared); !added)
+      return added.failure();
+  if (!isPart || seesParts)
+    shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
+  shared.insert(sharedByVariants.begin(), sharedByVariants.end());
   return shared;
+}
+
+/// The names in the system of the channels and operations of which a leaf has an end.
+static SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
+  SetVector<LabelId> names;
+  if (leaf.component)
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
+        names.insert(name);
+  return names;
+}
+
+static bool isBufferLeaf(const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->isBuffer;
+}
+
+/// The visible channels and operations that several components of the system have, and the ends of the buffers that
+/// it both fills and empties.
+static SetVector<LabelId> innerChannels(const SystemModel &system, const Model &model) {
+  DenseSet<LabelId> used;
+  SetVector<LabelId> inner;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (!isBufferLeaf(leaf))
+      for (LabelId name : channelsOfLeaf(leaf, model))
+        if (!used.insert(name).second)
+          inner.insert(name);
+  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
+    if (auto ends = channelsOfLeaf(buffer, model); count_if(ends, [&](LabelId end) { return used.contains(end); }) > 1)
+      inner.insert(ends.begin(), ends.end());
+  inner.remove_if([&](LabelId name) { return model.labels->text(name).contains('#'); });
+  return inner;
+}
+
+Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system) {
+  const Model &model = lowering.theModel();
+  SetVector<LabelId> inner = innerChannels(system, model), found;
+  if (inner.empty())
+    return std::vector<LabelId>();
+  auto &known = lowering.memo<ModelUsers>();
+  if (LoweredInPlace listed = listSystems(known, lowering); !listed)
+    return listed.failure();
+  for (const ActionUsers *whole : known.containing.lookup(system.name)) {
+    DenseMap<LabelId, std::vector<const SystemLeaf *>> ends;
+    for (const SystemLeaf &leaf : whole->system.leaves)
+      if (!isBufferLeaf(leaf))
+        for (LabelId name : channelsOfLeaf(leaf, model))
+          ends[name].push_back(&leaf);
+    for (const Occurrence &copy : occurrencesIn(whole->system, system.name))
+      for (LabelId label : inner)
+        for (LabelId name : labelsInSystem(label, copy.outside, *model.labels))
+          if (any_of(ends[name], [&](const SystemLeaf *leaf) { return !copy.leaves.contains(leaf); }))
+            found.insert(label);
+  }
+  return std::vector<LabelId>(found.begin(), found.end());
 }
 
 } // namespace tenon

@@ -16,6 +16,10 @@ namespace tenon {
 Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component,
                                                llvm::ArrayRef<LabelId> labels, bool isMayMust);
 
+/// Returns the channels and operations on which the parts of `system` communicate with each other, and which some
+/// composition also gives to a component outside of it. The system by itself lacks the steps with that component.
+Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system);
+
 } // namespace tenon
 
 #endif // TENON_LIB_ENGINES_INTERFACE_SHAREDACTIONS_H
