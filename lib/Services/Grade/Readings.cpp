@@ -2,6 +2,8 @@
 
 #include "Readings.h"
 
+#include "BrokenText.h"
+
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/StateNames.h"
 
@@ -17,54 +19,34 @@ void blankOut(std::string &text, size_t offset, size_t size) {
     c = c == '\n' ? c : ' ';
 }
 
-/// The definition around a place, or else the text between two definitions, and the name that it defines.
-static std::pair<StringRef, StringRef> pieceAround(const char *place, const ast::SourceFile &file, StringRef text) {
-  const char *begin = text.begin(), *end = text.end();
-  for (const ast::Definition *definition : file.definitions) {
-    StringRef own = spellingOf(definition->range);
-    if (own.begin() <= place && place <= own.end())
-      return {own, definition->name.name};
-    begin = own.end() < place ? std::max(begin, own.end()) : begin;
-    end = own.begin() > place ? std::min(end, own.begin()) : end;
-  }
-  StringRef gap(begin, end - begin);
-  std::vector<TextToken> tokens = tokenize(gap);
-  for (auto [name, next] : zip(tokens, drop_begin(tokens, !tokens.empty())))
-    if (name.kind == TextToken::Kind::UpperName && (next.text == "=" || next.text == "("))
-      return {gap, name.text};
-  return {gap, ""};
-}
-
-/// The piece that an error belongs to. Text that is unfinished must not take the next definition with it.
-static std::pair<StringRef, StringRef> pieceAtFault(StringRef message, const char *place, const ast::SourceFile &file,
-                                                    StringRef text) {
-  auto [piece, name] = pieceAround(place, file, text);
-  // The parser may have taken the name of that definition for the missing value.
-  if (message.contains("found the definition of"))
-    return {piece.take_front(place - piece.begin()), name};
-  if (place == piece.begin() && message.contains(" after ") && message.ends_with(("found `" + name + "`").str()))
-    return pieceAround(text.take_front(place - text.begin()).rtrim().end(), file, text);
-  return {piece, name};
+/// The definitions of the file itself in which errors were reported, once for each error.
+static std::vector<BrokenPiece> definitionsWithErrors(LoadedModel &loaded) {
+  auto offsetOf = [&](const char *place) { return size_t(place - loaded.text().begin()); };
+  std::vector<BrokenPiece> pieces;
+  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all())
+    for (const ast::Definition *definition : loaded.frontend().files().back().definitions) {
+      StringRef own = spellingOf(definition->range);
+      const char *place = error.range.Start.getPointer();
+      if (error.severity == Severity::Error && own.begin() <= place && place < own.end())
+        pieces.push_back(
+            {offsetOf(own.begin()), offsetOf(own.end()), offsetOf(place), error.message, definition->name.name.str()});
+    }
+  return pieces;
 }
 
 /// Blanks what has errors in the file itself, and adds its names to `broken`.
 static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
-  StringRef text = loaded.text();
-  for (const Diagnostic &error : loaded.frontend().diagnosticEngine().all()) {
-    // What is expected may be missed only in the next definition. A note then shows where it belongs.
-    bool isMissed =
-        StringRef(error.message).starts_with("expected") && !error.notes.empty() && error.notes.front().range.isValid();
-    const char *place = (isMissed ? error.notes.front().range : error.range).Start.getPointer();
-    if (error.severity != Severity::Error || place < text.begin() || place > text.end())
+  std::vector<BrokenPiece> pieces = findBrokenPieces(reading.text);
+  if (pieces.empty())
+    pieces = definitionsWithErrors(loaded);
+  for (const BrokenPiece &piece : pieces) {
+    StringRef text = reading.text;
+    if (text.slice(piece.begin, piece.end).trim().empty())
       continue;
-    auto [piece, name] = pieceAtFault(error.message, place, loaded.frontend().files().back(), text);
-    size_t offset = piece.begin() - text.begin();
-    if (StringRef(reading.text).substr(offset, piece.size()).trim().empty())
-      continue;
-    blankOut(reading.text, offset, piece.size());
-    broken.insert(name);
     reading.assumed.push_back(formatv("line {0} does not matter, although it has an error: {1}",
-                                      std::count(text.begin(), place, '\n') + 1, error.message));
+                                      text.take_front(piece.place).count('\n') + 1, piece.message));
+    blankOut(reading.text, piece.begin, piece.end - piece.begin);
+    broken.insert(piece.name);
   }
 }
 
@@ -175,7 +157,8 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
   auto isBroken = [&](StringRef name) { return broken.contains(name); };
   std::vector<std::vector<NamedRenaming>> meanings;
   for (const GradedSystem &system : exercise.systems) {
-    if (any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
+    if (!loaded->theModel().findDefinition(system.name) &&
+        any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
       return {};
     std::vector<StringRef> names = candidatesFor(system, exercise, *loaded);
     // Of two definitions with one name, it is not known which the system means.

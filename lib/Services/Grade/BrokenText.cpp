@@ -1,0 +1,156 @@
+//===- BrokenText.cpp - The pieces of a text that cannot be parsed --------===//
+
+#include "BrokenText.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Front/Syntax/Tokens.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MemoryBuffer.h"
+
+#include <algorithm>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A part of a text, parsed as if it were a file. All places point into that text.
+struct ParsedPart {
+  explicit ParsedPart(StringRef text) : copy(text), origin(text.begin()) {
+    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(copy), SMLoc());
+    for (const ast::Definition *definition : parseSource(sources, id, context, diagnostics).definitions)
+      definitions.push_back({placeOf(definition->range.Start), placeOf(definition->range.End), definition->name.name});
+    for (const Diagnostic &one : diagnostics.all())
+      if (one.severity == Severity::Error && (!error || placeOf(one.range.Start) < placeOf(error->range.Start)))
+        error = &one;
+  }
+
+  const char *placeOf(SMLoc place) const {
+    return place.isValid() ? origin + (place.getPointer() - copy.data()) : origin;
+  }
+
+  struct Definition {
+    const char *begin, *end;
+    StringRef name;
+  };
+  std::vector<Definition> definitions; ///< They include those that the parser has mended.
+  const Diagnostic *error = nullptr;   ///< The first one in the text.
+
+private:
+  std::string copy;
+  const char *origin;
+  SourceMgr sources;
+  DiagnosticEngine diagnostics{sources};
+  ast::AstContext context;
+};
+
+} // namespace
+
+static bool parsesAlone(const char *begin, const char *end) {
+  return ParsedPart(StringRef(begin, end - begin)).error == nullptr;
+}
+
+static size_t tokensBefore(const char *place, ArrayRef<TextToken> tokens) {
+  return partition_point(tokens, [&](const TextToken &token) { return token.text.begin() < place; }) - tokens.begin();
+}
+
+/// The number of tokens in the brackets with which these begin. It is 0 if there are none, or they are never closed.
+static size_t sizeOfBrackets(ArrayRef<TextToken> tokens, StringRef open, StringRef close) {
+  int depth = 0;
+  for (auto [i, token] : enumerate(tokens)) {
+    depth += int(token.text == open) - int(token.text == close);
+    if (depth <= 0)
+      return i == 0 ? 0 : i + 1;
+  }
+  return 0;
+}
+
+/// The name in the head with which the tokens begin, such as `const N =` or `||P(N=1) =`. It is empty without a head.
+static StringRef nameInHead(ArrayRef<TextToken> tokens) {
+  ArrayRef<TextToken> rest = tokens.drop_while([](const TextToken &token) {
+    return token.kind == TextToken::Kind::Keyword || token.text == "||" || token.text == "component";
+  });
+  if (rest.empty() || rest.front().kind != TextToken::Kind::UpperName)
+    return {};
+  size_t next = 1 + sizeOfBrackets(rest.drop_front(), "(", ")");
+  bool isHead = next < rest.size() && rest[next].text == (tokens.front().text == "component" ? "{" : "=");
+  return isHead ? rest.front().text : StringRef();
+}
+
+/// Whether a head with this name is that of a local process, in the unfinished definition before it.
+static bool continuesProcess(StringRef name, ArrayRef<TextToken> before) {
+  auto uses = [&](StringRef word) { return std::ranges::count(before, word, &TextToken::text); };
+  if (nameInHead(before).empty() || is_contained({"||", "fluent"}, before.front().text) || before.back().text == ".")
+    return false;
+  return uses(name) > 0 || (before.back().text == "," && uses("{") == uses("}"));
+}
+
+/// Whether a definition begins at token `i` of a broken text. The parser misses those that it reads as a part of that
+/// text, so a head at the start of a line counts too, as does one behind a caption such as `Answer:`.
+static bool beginsDefinition(ArrayRef<TextToken> tokens, size_t i, const ParsedPart &parsed) {
+  auto beginsLine = [&](size_t at) {
+    return at == 0 || at == tokens.size() ||
+           is_contained(make_range(tokens[at - 1].text.end(), tokens[at].text.begin()), '\n');
+  };
+  bool isFound = std::ranges::count(parsed.definitions, tokens[i].text.begin(), &ParsedPart::Definition::begin) > 0;
+  // The last word of a heading such as `Safety property` belongs to that heading.
+  if (!beginsLine(i) && tokens[i - 1].text != ":")
+    return isFound && !beginsLine(i + 1);
+  StringRef name = nameInHead(tokens.drop_front(i));
+  return isFound || (!name.empty() && !continuesProcess(name, tokens.take_front(i)));
+}
+
+/// The text from behind the intact definitions with which it begins, up to the next definition after an error.
+static StringRef firstBrokenPart(StringRef text, ArrayRef<TextToken> tokens, const ParsedPart &parsed) {
+  const char *begin = text.begin();
+  for (const ParsedPart::Definition &definition : parsed.definitions) {
+    size_t size = tokensBefore(definition.end, tokens);
+    if (size == 0 || !parsesAlone(begin, definition.end))
+      break;
+    // After `const N =`, the first word of the next definition is taken for the missing value.
+    if (tokens[size - 1].kind != TextToken::Kind::Keyword && !nameInHead(tokens.drop_front(size - 1)).empty())
+      break;
+    begin = definition.end;
+    tokens = tokens.drop_front(size);
+  }
+  for (size_t i = 0; i < tokens.size(); i += std::max<size_t>(1, sizeOfBrackets(tokens.drop_front(i), "{", "}")))
+    if (const char *end = tokens[i].text.begin(); beginsDefinition(tokens, i, parsed) && !parsesAlone(begin, end))
+      return {begin, size_t(end - begin)};
+  return {begin, size_t(text.end() - begin)};
+}
+
+static StringRef nameDefinedBy(StringRef part, ArrayRef<TextToken> tokens, const ParsedPart &parsed) {
+  for (const ParsedPart::Definition &definition : parsed.definitions)
+    if (part.begin() <= definition.begin && definition.end <= part.end())
+      return definition.name;
+  for (; !tokens.empty(); tokens = tokens.drop_front())
+    if (StringRef name = nameInHead(tokens); !name.empty())
+      return name;
+  return {};
+}
+
+std::vector<BrokenPiece> findBrokenPieces(StringRef text) {
+  auto offsetOf = [&](const char *place) { return size_t(place - text.begin()); };
+  std::vector<BrokenPiece> pieces;
+  for (StringRef rest = text; pieces.size() < MaxSyntaxErrors; rest = text.drop_front(pieces.back().end)) {
+    ParsedPart parsed(rest);
+    if (!parsed.error)
+      break;
+    std::vector<TextToken> tokens = tokenize(rest);
+    erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+    StringRef part = firstBrokenPart(rest, tokens, parsed);
+    ArrayRef<TextToken> own =
+        ArrayRef(tokens).take_front(tokensBefore(part.end(), tokens)).drop_front(tokensBefore(part.begin(), tokens));
+    // The parser may notice only in the next definition that something is missing.
+    const char *place = parsed.placeOf(parsed.error->range.Start);
+    if (!own.empty())
+      place = std::min(place, own.back().text.end());
+    pieces.push_back({offsetOf(part.begin()), offsetOf(part.end()), offsetOf(place), parsed.error->message,
+                      nameDefinedBy(part, own, parsed).str()});
+  }
+  return pieces;
+}
+
+} // namespace tenon

@@ -1,0 +1,28 @@
+//===- BrokenText.h - The pieces of a text that cannot be parsed ----------===//
+
+#ifndef TENON_LIB_SERVICES_GRADE_BROKENTEXT_H
+#define TENON_LIB_SERVICES_GRADE_BROKENTEXT_H
+
+#include "llvm/ADT/StringRef.h"
+
+#include <string>
+#include <vector>
+
+namespace tenon {
+
+/// A definition with an error, or text between definitions. Its positions are offsets in the whole text.
+struct BrokenPiece {
+  size_t begin = 0, end = 0;
+  size_t place = 0; ///< Where its first error is.
+  std::string message;
+  std::string name; ///< What it was meant to define, if anything.
+};
+
+/// Returns the pieces without which a text has no syntax errors, in order, and at most MaxSyntaxErrors of them. A
+/// definition is kept if it can be parsed by itself, so unfinished text does not take the next definition with it.
+/// The rest of the text is parsed again after each piece.
+std::vector<BrokenPiece> findBrokenPieces(llvm::StringRef text);
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_GRADE_BROKENTEXT_H
