@@ -120,6 +120,20 @@ static bool isOnlyExport(const Division &inner) {
          none_of(inner.strays, std::mem_fn(&FolderEntry::mayBeSubmission));
 }
 
+/// Whether a file defines the system, or gets it from the others by a chain of includes.
+static bool leadsToSystem(const SavedFile &file, ArrayRef<SavedFile> others) {
+  std::set<const SavedFile *> seen;
+  for (SmallVector<const SavedFile *> pending{&file}; !pending.empty();) {
+    const SavedFile *next = pending.pop_back_val();
+    if (next->definesSystem)
+      return true;
+    for (const SavedFile &other : others)
+      if (next->includes(sys::path::filename(other.path)) && seen.insert(&other).second)
+        pending.push_back(&other);
+  }
+  return false;
+}
+
 /// If nothing in a folder defines the system, that may have another name. Then each model counts that no other
 /// includes.
 static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &inner) {
@@ -128,13 +142,14 @@ static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &
     return file.isModel && none_of(folder.files, [&](const SavedFile &other) { return other.includes(name); });
   };
   auto isSolution = [&](const SavedFile &file) { return folder.definesSystem ? file.definesSystem : isWhole(file); };
+  auto isOtherModel = [&](const SavedFile &file) { return isWhole(file) && !leadsToSystem(file, folder.files); };
   FolderOfSolutions found{folder.name};
   std::set<StringRef> seen;
   for (const StudentShare &share : inner.shares)
     if (any_of(share.files, isSolution) && seen.insert(share.owner.key).second)
       found.solutions.push_back(share.owner.name + " " + share.owner.id);
   for (const StudentShare &share : inner.shares)
-    if (!seen.contains(share.owner.key) && any_of(share.files, isWhole))
+    if (!seen.contains(share.owner.key) && any_of(share.files, isOtherModel))
       found.otherModels.push_back(share.owner.name);
   return found;
 }

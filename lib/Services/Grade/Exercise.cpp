@@ -8,6 +8,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/Participants.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 
@@ -149,7 +150,8 @@ Error Exercise::loadJudge(const Budget &budget) {
       return refuse(systemPlace,
                     "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
     StringRef old = spellingOf(definition->range);
-    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(), system.name + " = STOP. "});
+    blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(),
+                      (system.isProperty ? "property " : "") + system.name + " = STOP. "});
   }
   for (const ast::Definition *definition : written->frontend().files().back().definitions) {
     StringRef old = spellingOf(definition->range);
@@ -245,6 +247,18 @@ static void takeReference(GradedSystem &system, const SystemVersion &version, co
   system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
 }
 
+static std::vector<LabelId> visibleChannelsOf(const GradedSystem &system, Lowering &lowering) {
+  if (!lowering.theModel().hasData(system.name))
+    return {};
+  std::set<LabelId> channels;
+  for (const Participant &who : participantsOf(system.name, lowering))
+    for (const Participant::Part &part : who.parts)
+      if (part.isChannel && part.role == Participant::Part::Role::Plain &&
+          !system.labels->text(part.label).contains('#'))
+        channels.insert(part.label);
+  return {channels.begin(), channels.end()};
+}
+
 /// A minimized system is exact only up to ERROR, which is enough where the reference has none.
 static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
   if (version.network.components.size() == 1)
@@ -261,6 +275,7 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
     takeReference(system, *version, named);
+    system.channels = visibleChannelsOf(system, lowering);
     findVisible(system, system.reference, seesChoices(), lowering);
   }
   for (LabelId name : named)
@@ -656,23 +671,40 @@ bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, 
                 [](const Answer &answer) { return answer.verdict == Verdict::Holds && answer.vacuous; });
 }
 
+/// Without an action in its alphabet, a system would let the processes of the exercise do it alone. Beside components,
+/// the name of a channel does the same for all of its values.
+static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
+  std::vector<LabelId> blocked = system.reference.shown.labels();
+  if (meetsComponents)
+    append_range(blocked, system.channels);
+  return blocked;
+}
+
 std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                        StringRef text) {
   DiagnosticEngine unheard(judge->frontend().sourceManager());
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
-  for (bool restMatters : {false, true}) {
+  // Goals share a lowering if they need the systems in the same form.
+  auto hasDriver = [&](StringRef side) { return users.contains(side) && judge->theModel().hasData(side); };
+  std::map<std::pair<bool, bool>, std::vector<size_t>> byForm;
+  for (auto [number, goal] : enumerate(goals))
+    byForm[{goal.kind != Goal::Kind::Satisfies, hasDriver(goal.subject.text) || hasDriver(goal.property.text)}]
+        .push_back(number);
+  for (const auto &[form, positions] : byForm) {
+    auto [restMatters, meetsComponents] = form;
     Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
     lowering.reuse(judge->lowering(), users);
-    // Without an action in its alphabet, a system would let the processes of the exercise do it alone.
     for (auto [system, version] : zip(systems, versions))
       if (version)
-        lowering.substitute(system.name, version->network, system.reference.shown.labels(), origin, restMatters);
-    for (auto [goal, mark] : zip(goals, marks))
-      if (restMatters == (goal.kind != Goal::Kind::Satisfies))
-        mark = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
-                                                      : checkGoal(goal, goal, versions, lowering, budget);
+        lowering.substitute(system.name, version->network, labelsBlockedBy(system, meetsComponents), origin,
+                            restMatters);
+    for (size_t position : positions) {
+      const Goal &goal = goals[position];
+      marks[position] = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
+                                                               : checkGoal(goal, goal, versions, lowering, budget);
+    }
   }
   for (auto [goal, mark] : zip(goals, marks))
     if (mark.holds() && mayBeVacuous(goal, versions) && isVacuous(goal, loaded, text, budget))

@@ -25,6 +25,7 @@ struct GradedSystem {
   SystemVersion reference;
   llvm::DenseSet<LabelId> watched; ///< What counts, and what goals look at.
   llvm::StringSet<> users;         ///< The system, and all that is made of it.
+  std::vector<LabelId> channels;   ///< The visible channels of the reference.
   LabelMatcher listed;
   llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
 };

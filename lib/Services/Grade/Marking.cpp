@@ -22,6 +22,19 @@ using namespace llvm;
 
 namespace tenon {
 
+/// The files that have goals, by their paths, with blanks in place of these goals.
+static StringMap<std::string> textsWithoutGoals(const Frontend &frontend) {
+  StringMap<std::string> texts;
+  for (const ast::SourceFile &source : frontend.files())
+    for (const ast::Definition *definition : make_filter_range(source.definitions, IsaPred<ast::GoalDefinition>)) {
+      const MemoryBuffer &buffer = *frontend.sourceManager().getMemoryBuffer(source.bufferId);
+      std::string &text = texts.try_emplace(buffer.getBufferIdentifier(), buffer.getBuffer()).first->second;
+      StringRef goal = spellingOf(definition->range);
+      blankOut(text, goal.begin() - buffer.getBufferStart(), goal.size());
+    }
+  return texts;
+}
+
 namespace {
 
 /// Marks one reading of a file.
@@ -35,17 +48,20 @@ public:
 
   LoadedModel &compile(const Reading &chosen) {
     reading = chosen;
-    auto overlay = [this](StringRef path) { return readIncluded(path); };
+    withoutGoals.clear();
+    auto overlay = [this](StringRef path) -> std::optional<std::string> {
+      if (auto found = withoutGoals.find(path); found != withoutGoals.end())
+        return found->second + "\n//"; // An empty file would be an error.
+      return readIncluded(path);
+    };
     std::string text = reading.text + reading.renamings;
     loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
-    if (!loaded->isGood()) {
-      // The student's own goals do not count, so neither do mistakes in them.
-      for (const ast::Definition *definition : loaded->frontend().files().back().definitions)
-        if (StringRef goal = spellingOf(definition->range); isa<ast::GoalDefinition>(definition))
-          blankOut(text, goal.begin() - loaded->text().begin(), goal.size());
-      if (text != loaded->text())
-        loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
-    }
+    // The student's own goals do not count, so neither do mistakes in them.
+    if (!loaded->isGood())
+      withoutGoals = textsWithoutGoals(loaded->frontend());
+    if (!withoutGoals.empty())
+      loaded = std::make_unique<LoadedModel>(withoutGoals.contains(file.path) ? withoutGoals[file.path] : text,
+                                             file.path, exercise.settings.sema, limits, overlay);
     return *loaded;
   }
 
@@ -334,6 +350,7 @@ private:
   Budget limits;
   Reading reading;
   std::unique_ptr<LoadedModel> loaded;
+  StringMap<std::string> withoutGoals; ///< These texts are read in place of their files.
   std::vector<std::string> refused;
   std::set<std::string> leftOut;
   StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.

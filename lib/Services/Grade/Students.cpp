@@ -94,10 +94,14 @@ static const SavedFile *chooseModel(HandedFile &work) {
   });
   const SavedFile *chosen = nullptr;
   std::optional<std::tuple<bool, bool, bool>> best;
-  StringSet<> names;
+  // Without a `part.lts`, the numbers of `part-1.lts` and `part-2.lts` may be the student's own.
+  StringSet<> names, unnumbered;
+  for (const SavedFile &file : work.own)
+    if (file.upload && file.path.ends_with(file.name))
+      unnumbered.insert(file.name);
   size_t models = 0;
   for (const SavedFile &file : work.own) {
-    bool isReplaced = !names.insert(file.name).second && file.upload && file.path.ends_with(file.name);
+    bool isReplaced = !names.insert(file.name).second && file.upload && unnumbered.contains(file.name);
     if (!file.problem.empty())
       work.remarks.push_back(file.name + " was not read: " + file.problem);
     if (!file.isModel || isReplaced)
