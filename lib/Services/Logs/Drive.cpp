@@ -216,8 +216,10 @@ Expected<DriveResult> Campaign::run() {
   }
   if (!failure && result.calls == 0)
     return problem("there was no input to send, so nothing was tested");
-  if (!failure)
+  if (!failure) {
+    append_range(result.notes, subject.strayInvariants);
     return result;
+  }
   result.answer = failure->answer;
   result.reason = failure->reason;
   if (result.answer != DriveResult::Answer::Unknown)

@@ -106,6 +106,7 @@ static void noteUnchecked(const Subject &subject, const EventOrder &order, LogRe
     result.notes.emplace_back("the log has no events, so nothing was checked");
   for (const std::string &path : subject.parser.missedPaths())
     result.notes.push_back("no line has the member '" + path + "', which --field names");
+  append_range(result.notes, subject.strayInvariants);
   auto watched = map_range(subject.watchers, std::mem_fn(&Watcher::name));
   for (const Goal *goal : subject.lowering.theModel().goalsAbout(subject.options.system))
     if (goal->kind == Goal::Kind::Satisfies && !is_contained(watched, goal->property.text))

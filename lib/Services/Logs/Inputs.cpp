@@ -87,48 +87,72 @@ json::Object Inputs::lineOf(Input input) const {
   return line;
 }
 
-/// Whether nothing but an input or a crash can happen. A crash that no reply shows may always have happened, so the
-/// states behind it do not count: they would forbid every input.
-bool Inputs::onlyWaits(const Row &row) {
-  if (any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; }))
-    return false;
-  bool moves = false;
-  for (const StepRule *rule : rulesAt(subject.rules, row))
-    if (!moves && (rule->isUnseen || !rule->isInput) && !crashes.contains(rule->transition->action.label))
-      stepper.take(*rule, row, {}, [&](const Move &) { moves = true; });
-  return !moves;
+void Inputs::Abilities::add(const Abilities &other) {
+  append_range(inputs, other.inputs);
+  speaks |= other.speaks;
+  acts |= other.acts;
+  movesSilently |= other.movesSilently;
+  hasCrashed |= other.hasCrashed;
 }
 
-/// If silent steps never come to rest, whatever some state takes may be sent.
+Inputs::Abilities Inputs::abilitiesIn(const Row &row, std::string &output) {
+  Abilities own;
+  own.hasCrashed = any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; });
+  for (const StepRule *rule : rulesAt(subject.rules, row))
+    if ((rule->isUnseen || !rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
+      stepper.take(*rule, row, {}, [&](const Move &move) {
+        if (rule->isUnseen) {
+          (rule->action || move.step.fails ? own.acts : own.movesSilently) = true;
+        } else if (!rule->isInput) {
+          own.acts = true;
+          if (!move.step.fails && !std::exchange(own.speaks, true))
+            output = describeCall(*rule->action, move.message);
+        } else if (!move.step.fails) {
+          own.inputs.push_back(numberOf(*rule->action, move.message));
+        }
+      });
+  return own;
+}
+
+/// An input has to be taken wherever silent steps end, which is in a stable state or on a final cycle. If no such place
+/// waits for inputs, whatever some state takes may be sent. A crash that no reply shows may always have happened, so it
+/// must not forbid every input.
 Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
   constexpr size_t MaxStates = 4096;
   std::optional<std::vector<Input>> common;
+  auto restrictTo = [&](std::vector<Input> taken) {
+    llvm::sort(taken);
+    taken.erase(llvm::unique(taken), taken.end());
+    if (common)
+      llvm::erase_if(*common, [&](Input input) { return !binary_search(taken, input); });
+    else
+      common = std::move(taken);
+  };
   std::set<Input> any;
   std::string due;
   bool mayBeSilent = false;
-  bool isComplete = visitSurroundings(subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool isStable) {
-    std::vector<Input> own;
-    bool speaks = false;
-    for (const StepRule *rule : rulesAt(subject.rules, row))
-      if (!rule->isUnseen && (!rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
-        stepper.take(*rule, row, {}, [&](const Move &move) {
-          if (!move.step.fails && rule->isInput)
-            own.push_back(numberOf(*rule->action, move.message));
-          else if (!move.step.fails && !std::exchange(speaks, true))
-            due = describeCall(*rule->action, move.message);
-        });
-    llvm::sort(own);
-    own.erase(llvm::unique(own), own.end());
-    mayBeSilent |= !own.empty() || (isStable && !speaks);
-    if (own.empty() && onlyWaits(row))
-      common.emplace();
-    else if (!isStable)
-      any.insert(own.begin(), own.end());
-    else if (!own.empty() && common)
-      llvm::erase_if(*common, [&](Input input) { return !binary_search(own, input); });
-    else if (!own.empty())
-      common = std::move(own);
-  });
+  std::vector<Abilities> abilities;
+  auto visit = [&](const NodeRef &, const Row &row, bool isStable) {
+    const Abilities &own = abilities.emplace_back(abilitiesIn(row, due));
+    mayBeSilent |= !own.inputs.empty() || (isStable && !own.speaks);
+    bool onlyWaits = !own.acts && !own.movesSilently && !own.hasCrashed;
+    if (own.inputs.empty() ? onlyWaits : isStable)
+      restrictTo(own.inputs);
+    else
+      any.insert(own.inputs.begin(), own.inputs.end());
+  };
+  SilentSteps silent;
+  bool isComplete = visitSurroundings(subject, states, MaxStates, visit, &silent);
+  for (const std::vector<uint32_t> &cycle : finalCycles(silent)) {
+    Abilities own;
+    for (uint32_t state : cycle)
+      own.add(abilities[state]);
+    if (own.hasCrashed)
+      continue;
+    mayBeSilent |= !own.speaks;
+    if (!own.inputs.empty() || !own.acts)
+      restrictTo(std::move(own.inputs));
+  }
   return {common.value_or(std::vector<Input>(any.begin(), any.end())), mayBeSilent || !isComplete ? "" : due};
 }
 

@@ -33,8 +33,19 @@ public:
   Stepper stepper; ///< It tries a sample where there are many values.
 
 private:
+  /// What can happen in a state, or somewhere on a cycle of silent steps. Crashes and restarts do not count.
+  struct Abilities {
+    std::vector<Input> inputs;
+    bool speaks = false;
+    bool acts = false; ///< It has an output or an unlogged action, or a step other than an input fails.
+    bool movesSilently = false, hasCrashed = false;
+
+    void add(const Abilities &other);
+  };
+
   Offers findOffers(llvm::ArrayRef<NodeRef> states);
-  bool onlyWaits(const Row &row);
+  /// If the state has outputs, `output` is set to one.
+  Abilities abilitiesIn(const Row &row, std::string &output);
 
   Subject &subject;
   llvm::DenseSet<LabelId> crashes;         ///< The labels of crashes and restarts, which are never due.

@@ -2,6 +2,7 @@
 
 #include "Subject.h"
 
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Problem.h"
@@ -86,6 +87,22 @@ static std::string useOfReals(const ProgramSystem &system) {
   return "";
 }
 
+/// An invariant that fits another composition, or the system of a goal, is taken to be meant for that one.
+static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<StringRef> systems{system};
+  for (const SystemModel &other : model.systems)
+    if (model.composites.empty() || model.findComposite(other.name) || !model.goalsAbout(other.name).empty())
+      systems.emplace_back(other.name);
+  std::vector<std::string> notes;
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  for (const ObserverModel &observer : model.observers)
+    if (observer.isInvariant && !checkFitsAny(observer, systems, model, unheard))
+      notes.push_back(
+          (Twine(observer.name) + " was not watched, because it does not fit the variables of " + system).str());
+  return notes;
+}
+
 Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpen) {
   Translation result;
   const SystemModel *data = lowering.theModel().findSystem(system);
@@ -99,6 +116,7 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
     result.programs = std::move(*programs);
   }
   result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent);
+  result.strayInvariants = noteStrayInvariants(system, lowering);
   if (Error error = data ? Error::success() : translateProcesses(system, lowering, result))
     return error;
   if (std::string use = useOfReals(result.programs); !use.empty())

@@ -16,7 +16,8 @@ struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers; ///< Those that it computes with.
+  std::vector<Rational> numbers;            ///< Those that it computes with.
+  std::vector<std::string> strayInvariants; ///< A note on each invariant that fits no system.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 

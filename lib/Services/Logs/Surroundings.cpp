@@ -2,7 +2,9 @@
 
 #include "Surroundings.h"
 
-#include "llvm/ADT/StringSet.h"
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/StringMap.h"
 
 using namespace llvm;
 
@@ -17,12 +19,12 @@ std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
 }
 
 bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
-                       function_ref<void(const NodeRef &, const Row &, bool)> visit) {
+                       function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent) {
   std::vector<NodeRef> nodes = starts.take_front(most);
   bool isComplete = starts.size() <= most;
-  StringSet<> seen;
-  for (const NodeRef &node : nodes)
-    seen.insert(node->key.bytes);
+  StringMap<uint32_t> numbers;
+  for (auto [number, node] : enumerate(nodes))
+    numbers.try_emplace(node->key.bytes, number);
   Row row;
   StateKey key;
   for (size_t next = 0; next < nodes.size(); ++next) {
@@ -34,7 +36,7 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
     };
     auto add = [&](const Row &state) {
       subject.keys.make(state, key);
-      if (!seen.insert(key.bytes).second)
+      if (!numbers.try_emplace(key.bytes, nodes.size()).second)
         return false;
       isComplete &= nodes.size() < most;
       if (isComplete)
@@ -55,19 +57,43 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
         row[*slot] = values.front();
         node = child(row);
       }
-    bool isStable = true;
+    SilentSteps::value_type targets;
     for (const StepRule *rule : rules)
       if (rule->isUnseen)
         subject.stepper.take(*rule, row, {}, [&](const Move &move) {
-          isStable &= move.step.fails || rule->action;
-          if (!move.step.fails && add(move.next)) {
+          if (move.step.fails)
+            return;
+          if (add(move.next)) {
             nodes.back()->step = &move.step;
             nodes.back()->message = move.message;
           }
+          if (!rule->action)
+            targets.push_back(numbers.lookup(key.bytes));
         });
-    visit(node, row, isStable);
+    visit(node, row, targets.empty());
+    if (silent)
+      silent->push_back(std::move(targets));
   }
   return isComplete;
+}
+
+std::vector<std::vector<uint32_t>> finalCycles(const SilentSteps &silent) {
+  auto unvisited = static_cast<uint32_t>(silent.size());
+  Components components = findComponents(unvisited + 1, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
+    if (state == unvisited || i >= silent[state].size())
+      return std::nullopt;
+    return std::min(silent[state][i], unvisited);
+  });
+  std::vector<std::vector<uint32_t>> cycles(components.count());
+  for (uint32_t state = 0; state < unvisited; ++state)
+    if (!components.trivial[components.of[state]])
+      cycles[components.of[state]].push_back(state);
+  for (uint32_t state = 0; state < unvisited; ++state)
+    for (uint32_t target : silent[state])
+      if (components.of[std::min(target, unvisited)] != components.of[state])
+        cycles[components.of[state]].clear();
+  llvm::erase_if(cycles, [](const std::vector<uint32_t> &cycle) { return cycle.empty(); });
+  return cycles;
 }
 
 } // namespace tenon::logs

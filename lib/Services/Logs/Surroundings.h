@@ -7,10 +7,18 @@
 
 namespace tenon::logs {
 
+/// For each state, in the order of the visits, the numbers of those that its silent steps lead to. A number beyond the
+/// last stands for a state that was not visited.
+using SilentSteps = std::vector<llvm::SmallVector<uint32_t, 2>>;
+
 /// Visits the states that unseen steps lead to, breadth first and without a reduction. Each has a value for all that
 /// its steps read. `isStable` says that it has no silent step. Returns false if more than `most` were found.
 bool visitSurroundings(Subject &subject, llvm::ArrayRef<NodeRef> starts, size_t most,
-                       llvm::function_ref<void(const NodeRef &, const Row &, bool isStable)> visit);
+                       llvm::function_ref<void(const NodeRef &, const Row &, bool isStable)> visit,
+                       SilentSteps *silent = nullptr);
+
+/// The strongly connected sets of states that silent steps go round in for ever, and cannot leave.
+std::vector<std::vector<uint32_t>> finalCycles(const SilentSteps &silent);
 
 /// The rules whose leaders are where they begin.
 std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row);
