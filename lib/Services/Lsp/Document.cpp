@@ -23,7 +23,7 @@ ForeignText::ForeignText(StringRef text, const std::string &path, InputFormat in
   sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(withLineFeeds(text), path), SMLoc());
 }
 
-ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overlay overlay) {
+ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const GivenMacros &macros, Overlay overlay) {
   auto note = [this, overlay = std::move(overlay)](StringRef file) {
     std::optional<std::string> edited = overlay ? overlay(file) : std::nullopt;
     dependencies.add(file, edited.has_value());
@@ -34,7 +34,7 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, Overla
     return edited ? edited : savedText(file);
   };
   if (isC) {
-    program = std::make_unique<CFrontend>();
+    program = std::make_unique<CFrontend>(macros);
     program->onHeaderLookup = [this, read](StringRef header) {
       if (std::optional<std::string> content = read(header); content && !StringRef(*content).contains('\0'))
         program->provideHeader(*content, header);
@@ -92,6 +92,12 @@ const ast::IncludeDefinition *ParsedText::includeOf(SMLoc place) const {
   return found;
 }
 
+bool ParsedText::includesGoals() const {
+  return model && any_of(drop_end(model->files()), [](const ast::SourceFile &file) {
+           return any_of(file.definitions, IsaPred<ast::GoalDefinition>);
+         });
+}
+
 bool ParsedText::isInLibrary(SMLoc place) const {
   unsigned buffer = sources().FindBufferContainingLoc(place);
   return model &&
@@ -104,9 +110,10 @@ std::string ParsedText::describe(SMLoc place) const {
   return (sources().getMemoryBuffer(buffer)->getBufferIdentifier() + ":" + Twine(line) + ":" + Twine(column)).str();
 }
 
-Document::Document(std::string documentUri, std::string text, bool isProgram, int64_t number, PositionEncoding unit)
+Document::Document(std::string documentUri, std::string text, bool isProgram, GivenMacros given, int64_t number,
+                   PositionEncoding unit)
     : uri(std::move(documentUri)), path(pathOfUri(uri)), identity(identityOfFile(path)), isC(isProgram),
-      version(number), encoding(unit) {
+      macros(std::move(given)), version(number), encoding(unit) {
   setText(std::move(text));
 }
 
@@ -140,7 +147,7 @@ bool Document::change(const json::Object &change) {
 
 ParsedText &Document::parsed(const Overlay &overlay) {
   if (!parse)
-    parse = std::make_unique<ParsedText>(content, path, isC, overlay);
+    parse = std::make_unique<ParsedText>(content, path, isC, macros, overlay);
   return *parse;
 }
 

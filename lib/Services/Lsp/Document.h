@@ -13,6 +13,7 @@
 #include "tenon/Services/Report/Report.h"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,6 +23,9 @@ namespace tenon::lsp {
 
 /// The text of a file if it is open in the editor, or is to be looked at as if it were different.
 using Overlay = std::function<std::optional<std::string>(llvm::StringRef path)>;
+
+/// The macros that `-D` gives to C programs.
+using GivenMacros = std::map<std::string, std::string>;
 
 /// A text in the format of another tool. Only what its importer says of it is known.
 struct ForeignText {
@@ -35,7 +39,7 @@ struct ForeignText {
 /// A text, parsed, with its names resolved: a model with what it includes, or a C program; or a text that is neither.
 class ParsedText {
 public:
-  ParsedText(llvm::StringRef text, const std::string &path, bool isC, Overlay overlay);
+  ParsedText(llvm::StringRef text, const std::string &path, bool isC, const GivenMacros &macros, Overlay overlay);
   ParsedText(const ParsedText &) = delete;
   ParsedText &operator=(const ParsedText &) = delete;
 
@@ -56,6 +60,7 @@ public:
   llvm::ArrayRef<const ast::Definition *> definitions() const;
   /// The definition of the text that includes a file which `place` is in, directly or not; null if there is none.
   const ast::IncludeDefinition *includeOf(llvm::SMLoc place) const;
+  bool includesGoals() const;
   /// The library is part of the program, so an editor can neither open nor change it.
   bool isInLibrary(llvm::SMLoc place) const;
   /// Returns `file:line:column`, for messages about other files.
@@ -71,11 +76,13 @@ public:
 
 class Document {
 public:
-  Document(std::string uri, std::string content, bool isC, int64_t version, PositionEncoding encoding);
+  Document(std::string uri, std::string content, bool isC, GivenMacros given, int64_t version,
+           PositionEncoding encoding);
 
   const std::string uri; ///< As the editor has spelled it.
   const std::string path, identity;
   const bool isC;
+  const GivenMacros macros;
   int64_t version;
 
   const std::string &text() const { return content; }

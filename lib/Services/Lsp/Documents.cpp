@@ -92,8 +92,8 @@ void Session::didOpen(const Params &params) {
     return log("didOpen without a text");
   std::string path = pathOfUri(*uri);
   bool isC = item->getString("languageId") == StringRef("c") || isCFile(path) || path.ends_with(".h");
-  auto document =
-      std::make_unique<Document>(uri->str(), text->str(), isC, item->getInteger("version").value_or(0), encoding);
+  auto document = std::make_unique<Document>(uri->str(), text->str(), isC, options.workspace.sema.overrides,
+                                             item->getInteger("version").value_or(0), encoding);
   documents.erase(uri->str());
   OpenDocument &open = documents.try_emplace(uri->str(), std::move(document)).first->second;
   open.lastChange = ++lastRevision;

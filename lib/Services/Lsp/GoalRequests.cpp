@@ -51,7 +51,7 @@ std::string Session::problemWith(OpenDocument &open, StringRef command, const js
       return "the file is no model: 'tenon check' reads it, an editor only shows whether it can";
     if (snapshot.parsed.isC() || (command != "tenon.check" && !isRepair) || (!goal && !isRepair))
       return "";
-    if (!goal && hasHoles(snapshot))
+    if (!goal && (hasHoles(snapshot) || snapshot.parsed.includesGoals()))
       return "";
     bool hasGoals = any_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>);
     if (!hasGoals && goal.value_or(0) < snapshot.parsed.definitions().size())

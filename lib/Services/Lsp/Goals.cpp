@@ -399,6 +399,20 @@ static std::vector<RepairTask> openDefaults(Workspace &workspace, StringRef syst
   return tasks;
 }
 
+/// Answers for the first task that has a repair, or else for the first of all.
+static json::Object repairFirst(const Snapshot &snapshot, Workspace &workspace, ArrayRef<RepairTask> tasks,
+                                StringRef withoutTasks) {
+  std::optional<json::Object> first;
+  for (const RepairTask &task : tasks) {
+    json::Object answer = repairModel(snapshot, workspace, task);
+    if (!answer.getArray("fixes")->empty())
+      return answer;
+    if (!first)
+      first = std::move(answer);
+  }
+  return first.value_or(repairAnswer(Verdict::Holds, withoutTasks, {}));
+}
+
 /// Repairs the first violated check that has a repair, in a text without goals of its own. If a system is named, only
 /// its default checks count.
 static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspace, StringRef system) {
@@ -406,17 +420,20 @@ static json::Object repairDefaults(const Snapshot &snapshot, Workspace &workspac
       system.empty() || workspace.model().goals.empty() ? repairTasks(workspace, {}) : openDefaults(workspace, system);
   if (!tasks)
     return failed(toString(tasks.takeError()));
-  std::optional<json::Object> first;
-  for (const RepairTask &task : *tasks) {
-    if (!system.empty() && task.question.system != system)
-      continue;
-    json::Object answer = repairModel(snapshot, workspace, task);
-    if (!answer.getArray("fixes")->empty())
-      return answer;
-    if (!first)
-      first = std::move(answer);
-  }
-  return first.value_or(repairAnswer(Verdict::Holds, "no default check of the file fails there", {}));
+  llvm::erase_if(*tasks, [&](const RepairTask &task) { return !system.empty() && task.question.system != system; });
+  return repairFirst(snapshot, workspace, *tasks, "no default check of the file fails there");
+}
+
+/// The goals of included files have no numbers, so a request cannot tell them apart.
+static json::Object repairIncludedGoals(const Snapshot &snapshot, Workspace &workspace) {
+  std::vector<RepairTask> tasks;
+  for (const Goal &goal : workspace.model().goals)
+    if (!snapshot.parsed.isMain(goal.range.Start) && goal.kind != Goal::Kind::Interface &&
+        any_of(workspace.ask(workspace.question(goal)), [&](const Answer &answer) {
+          return goal.kind == Goal::Kind::Repair ? answer.verdict != Verdict::Holds : !answer.asWanted();
+        }))
+      tasks.push_back(RepairTask::of(goal));
+  return repairFirst(snapshot, workspace, tasks, "no included goal that can be repaired fails");
 }
 
 json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> number) {
@@ -434,8 +451,10 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
   ArrayRef<Goal> goals = workspace->model().goals;
   if (none_of(snapshot.parsed.definitions(), IsaPred<ast::GoalDefinition>))
     return repairDefaults(snapshot, *workspace, number ? snapshot.parsed.definitions()[*number]->name.name : "");
+  if (!number)
+    return repairIncludedGoals(snapshot, *workspace);
   const Goal *goal =
-      find_if(goals, [&](const Goal &one) { return number && definitionAt(snapshot.parsed, one.range) == number; });
+      find_if(goals, [&](const Goal &one) { return definitionAt(snapshot.parsed, one.range) == number; });
   if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
     return failed("there is no goal there that a repair could be for");
   return repairModel(snapshot, *workspace, RepairTask::of(*goal));

@@ -117,7 +117,8 @@ std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<s
     auto other = changed.find(file);
     return other != changed.end() ? other->second : allFiles[file].text;
   };
-  return std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, overlay);
+  return std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, document.macros,
+                                      overlay);
 }
 
 //===----------------------------------------------------------------------===//

@@ -61,12 +61,46 @@ static bool hasWord(StringRef text, StringRef name) {
   return any_of(tokenize(text), [&](const TextToken &token) { return canonicalName(token.text) == name; });
 }
 
+/// Whether a line of C defines a macro that has the name, other than as a parameter, a member or a character.
+static bool definesMacroWith(StringRef line, StringRef name) {
+  line = line.ltrim();
+  if (!line.consume_front("#") || !line.ltrim().starts_with("define"))
+    return false;
+  auto behindWord = [](StringRef text) {
+    return text.ltrim().drop_while([](char c) { return isAlnum(c) || c == '_'; });
+  };
+  StringRef rest = behindWord(behindWord(line));
+  if (rest.starts_with("(") && hasWord(rest.split(')').first, name))
+    return false;
+  return any_of(tokenize(rest), [&](const TextToken &token) {
+    StringRef before = rest.take_front(token.text.data() - rest.data()).rtrim();
+    return token.text == name && !before.ends_with(".") && !before.ends_with("->") && !before.ends_with("'") &&
+           !before.ends_with("\\");
+  });
+}
+
+/// The symbols know only of the macros that are expanded, so this reads the texts.
+static bool standsInMacro(const SourceMgr &sources, StringRef name) {
+  for (unsigned buffer = 1; buffer <= sources.getNumBuffers(); ++buffer) {
+    std::string joined;
+    for (StringRef line : split(sources.getMemoryBuffer(buffer)->getBuffer(), '\n')) {
+      line = line.rtrim();
+      bool goesOn = line.consume_back("\\");
+      joined += line;
+      if (!goesOn && definesMacroWith(std::exchange(joined, {}), name))
+        return true;
+    }
+  }
+  return false;
+}
+
 /// Says why some use in this model is out of reach. It is empty if none is.
 static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
   ParsedText &parsed = *root.parsed;
   StringRef name = search.symbol()->name;
   for (SymbolId symbol : root.symbols) {
-    if (parsed.symbols[symbol].isInMacro)
+    bool isGlobalOfC = parsed.isC() && !parsed.symbols[symbol].parent;
+    if (parsed.symbols[symbol].isInMacro || (isGlobalOfC && standsInMacro(parsed.sources(), name)))
       return ("'" + name + "' is used by a macro in " + root.path).str();
     for (const Occurrence &use : parsed.symbols.occurrencesOf(symbol)) {
       if (parsed.isInLibrary(use.range.Start))
