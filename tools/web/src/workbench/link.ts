@@ -7,9 +7,11 @@ const prefix = '#model=';
 
 /** A link from a stranger must not flood the list of models. */
 const maxFiles = 100;
+const tooMany = `it has more than ${maxFiles} files`;
 
 /** The first of the files is the model. Fails if the link could not be opened again. */
 export async function linkTo(files: TextFile[]): Promise<string> {
+  if (files.length > maxFiles) throw new Error(tooMany);
   const content = JSON.stringify(files.map(({ name, text }) => ({ name, text })));
   if (new Blob([content]).size > maxBytes) throw new Error(tooLarge);
   const packed = toBase64(await deflate(content)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
@@ -27,6 +29,6 @@ export async function filesOfLink(fragment: string): Promise<TextFile[]> {
   }
   if (!Array.isArray(files) || !files.length || !files.every((file) => isFileName(file?.name) && typeof file.text === 'string'))
     throw new Error('it is damaged, perhaps because it was cut short when it was copied');
-  if (files.length > maxFiles) throw new Error(`it has more than ${maxFiles} files`);
+  if (files.length > maxFiles) throw new Error(tooMany);
   return files;
 }
