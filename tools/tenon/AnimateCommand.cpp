@@ -631,17 +631,19 @@ static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRe
   std::string why;
   for (StringRef target : {StringRef(), system}) {
     std::vector<Answer> results = workspace.check(target);
-    // The run of a contract also has steps of the environment.
-    erase_if(results,
-             [&](const Answer &result) { return result.system != system || result.kind == CheckKind::Contract; });
+    erase_if(results, [&](const Answer &result) { return result.system != system; });
     for (const Answer &result : results)
       if (why.empty() && result.verdict == Verdict::Unknown)
         why = "no violation of " + system.str() + " was found, but a check is undecided: " + result.reason;
       else if (why.empty() && result.verdict == Verdict::Violated && result.kind == CheckKind::Reachability)
         why = "no run of " + system.str() + " reaches " + result.property + ", so there is none to show";
+      else if (why.empty() && result.verdict == Verdict::Violated && result.kind == CheckKind::Contract)
+        why = "the run that violates the contract of " + system.str() +
+              " includes its environment, so it cannot be loaded; tenon check shows it";
       else if (why.empty() && result.verdict == Verdict::Violated)
         why = "the violation of " + system.str() + " is no single run; tenon check shows it";
-    erase_if(results, [&](const Answer &result) { return !result.counterexample; });
+    erase_if(results,
+             [&](const Answer &result) { return !result.counterexample || result.kind == CheckKind::Contract; });
     // The runs that reach targets come last, so that the first one is a violation if there is any.
     std::ranges::stable_sort(results, {}, [](const Answer &result) { return result.kind == CheckKind::Reachability; });
     if (!results.empty())
