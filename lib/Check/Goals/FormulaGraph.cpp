@@ -3,6 +3,7 @@
 #include "FormulaGraph.h"
 
 #include "FormulaJudge.h"
+#include "InitialChoice.h"
 
 #include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/SearchEngines.h"
@@ -28,7 +29,7 @@ private:
   Lowered<LiveSystem> growingGraph();
   bool hasViolation(const LiveSystem &part);
   bool allowsPasses();
-  Lowered<LiveSystem> searchOnTheFly(const FormulaOverSteps &asked, RunSearch &search);
+  Lowered<LiveSystem> searchOnTheFly(const TemporalFormula &asked, RunSearch &search);
   bool mayBeVacuous(const LiveSystem &part);
 
   const Question &question;
@@ -80,20 +81,24 @@ bool FormulaExplorer::hasViolation(const LiveSystem &part) {
 Lowered<LiveSystem> FormulaExplorer::growingGraph() {
   auto isViolated = [this](const LiveSystem &part) { return hasViolation(part); };
   return graphFor(question, view, lowering, options, isViolated, [&](const LiveSystem &reduced) {
-    FormulaOverValues known(formula, reduced.network, reduced.graph.get(), lowering);
+    // With the graph, a formula without conditions may get an `X` for the initial choice, which the passes keep.
+    FormulaOverValues known(formula, reduced.network, view.conditions.empty() ? nullptr : reduced.graph.get(),
+                            lowering);
     return noticesOthers({known.model, *known.formula}, reduced.network, budget) == false;
   });
 }
 
 /// Without a violation, the part has only the zero vector. Its alphabet still tells which actions the system has.
-Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const FormulaOverSteps &asked, RunSearch &search) {
+Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
   GraphView own = view;
   if (allowsPasses())
     own.passes = StepPasses::all(options.engines->allowsPartialOrder);
   own.choosePart = [&](ViewedSteps &steps) {
     bool isWeak = question.meaning.fair == Choice::Weak;
-    FormulaJudge judge(asked, steps, isWeak, budget);
-    search = searchRun(*steps.compiled, judge, {isWeak, view.conditions.empty(), options.jobs}, budget);
+    bool skipsChoice = view.conditions.empty() && steps.compiled->initialCount() > 1 && !allowsPasses();
+    FormulaOverSteps judged(lowering.theModel(), skipsChoice ? afterInitialChoice(asked) : asked);
+    FormulaJudge judge(judged, steps, isWeak, budget);
+    search = searchRun(*steps.compiled, judge, {isWeak, view.conditions.empty() && !skipsChoice, options.jobs}, budget);
     if (search.isFound)
       return std::move(search.part);
     size_t words = steps.compiled->endsOfFields().size();
@@ -112,7 +117,7 @@ bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
   TemporalFormula never;
   never.op = TemporalFormula::Op::False;
   RunSearch anyRun;
-  searchOnTheFly(FormulaOverSteps(lowering.theModel(), never), anyRun);
+  searchOnTheFly(never, anyRun);
   return !anyRun.isFound;
 }
 
@@ -125,7 +130,7 @@ Lowered<LiveSystem> FormulaExplorer::run() {
   if (Lowered<LiveSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())
     return small;
   RunSearch search;
-  Lowered<LiveSystem> part = searchOnTheFly(over, search);
+  Lowered<LiveSystem> part = searchOnTheFly(formula, search);
   if (!part)
     return part;
   if (search.isFound) {

@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Goals/FormulaOverValues.h"
 
+#include "InitialChoice.h"
+
 #include "tenon/Check/Certify/Lasso.h"
 
 using namespace llvm;
@@ -24,6 +26,8 @@ FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Networ
     condition += fluent.condition != nullptr;
   }
   formula = withLabels(&source, [this](std::vector<LabelId> &labels) { labels = expand(labels); });
+  if (graph && condition == 0 && noticesInitialChoice(source, network, lowering))
+    formula = std::make_shared<const TemporalFormula>(afterInitialChoice(*formula));
 }
 
 std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {

@@ -3,6 +3,7 @@
 #include "BoundedActions.h"
 #include "FormulaGraph.h"
 #include "FormulaOverSteps.h"
+#include "InitialChoice.h"
 #include "SourceCertificate.h"
 #include "Starvation.h"
 
@@ -294,12 +295,32 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
   return false;
 }
 
+/// The network of the parts where that can answer the question, and otherwise the graph.
+static Lowered<LiveSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
+                                            const std::vector<DataExprRef> &conditions,
+                                            function_ref<Lowered<Network>()> parts, Lowering &lowering,
+                                            const CheckOptions &options) {
+  bool hasData = lowering.theModel().hasData(asked.system), isWeak = asked.meaning.fair == Choice::Weak;
+  if (hasData && (isWeak || !conditions.empty() || !takesParts(asked, lowering, options)))
+    return graphForFormula(asked, formula, conditions, lowering, options);
+  Lowered<Network> network = parts();
+  if (!network)
+    return network.failure();
+  // Each part chooses its initial values at any time between the steps of the others, where no formula can skip that.
+  if (hasData && noticesInitialChoice(formula, *network, lowering))
+    return graphForFormula(asked, formula, conditions, lowering, options);
+  LiveSystem live = watched(LiveSystem(std::move(*network)), lowering.language());
+  if (isWeak)
+    live.separate(lowering.theModel());
+  return live;
+}
+
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
   StringRef system = asked.system;
   // The default checks ask every assertion of every system, also of those that it was not written for.
-  bool isMeant = asked.aim || isOnlyTarget, isWeak = asked.meaning.fair == Choice::Weak;
+  bool isMeant = asked.aim || isOnlyTarget;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   std::optional<std::vector<DataExprRef>> conditions =
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
@@ -307,16 +328,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
       (asked.meaning.fair == Choice::Fair && model.hasData(system) &&
        !FormulaOverSteps(model, *assertion.formula).isSafety() && refusesUnfair(asked, assertion.name.text, lowering)))
     return;
-  Lowered<LiveSystem> live;
-  if (model.hasData(system) && (isWeak || !conditions->empty() || !takesParts(asked, lowering, options))) {
-    live = graphForFormula(asked, *assertion.formula, *conditions, lowering, options);
-  } else if (Lowered<Network> network = parts()) {
-    live = watched(LiveSystem(std::move(*network)), lowering.language());
-    if (isWeak)
-      live->separate(model);
-  } else {
-    live = network.failure();
-  }
+  Lowered<LiveSystem> live = systemForFormula(asked, *assertion.formula, *conditions, parts, lowering, options);
   if (!live)
     return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.failure());
   const Network &network = live->network;

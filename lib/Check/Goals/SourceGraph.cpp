@@ -1,5 +1,6 @@
 //===- SourceGraph.cpp - Liveness in the states of the source -------------===//
 
+#include "InitialChoice.h"
 #include "SourceCertificate.h"
 
 #include "tenon/Check/Certify/Lasso.h"
@@ -11,12 +12,13 @@ namespace tenon {
 
 /// The states of the interpreter, in the form that lowerToGraph() gives to those of the translation.
 struct SourceCertifier::Graph : SystemGraph {
-  /// The manual does not say at which step an initial value is chosen, nor what a step that fails is called. A formula
-  /// may see both, so it can contradict an answer only if the graph has neither.
+  /// The interpreter may choose an initial value late, and the manual does not say what a step that fails is called. A
+  /// formula may see both, so it can contradict an answer only if the graph has neither.
   bool isExact = true;
   /// The values that the interpreter has seen on each channel. A goal that names the channel sees these steps, even if
   /// the translation has overlooked them.
   ChannelValues values;
+  bool beginsWithChoice = false; ///< Its first step only chooses initial values, and shows no conditions.
 };
 
 namespace {
@@ -170,9 +172,10 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
   ChannelValues values = valuesSeenIn(states, *occurring.table());
+  bool beginsWithChoice = conditionCount == 0 && !states.front().choices.empty();
   return Graph{SourceGraphBuilder(std::move(states), system.leaves.size(), occurring)
                    .build(conditionCount, errorIsHarmless, restsAtCrashes),
-               isExact, std::move(values)};
+               isExact, std::move(values), beginsWithChoice};
 }
 
 static std::optional<bool> agrees(const Answer &answer, std::optional<bool> holds) {
@@ -216,7 +219,8 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
   std::optional<Graph> graph = graphOf(answer, occurring, std::move(conditions));
   if (!graph)
     return std::nullopt;
-  FormulaOverValues over(formula, graph->network, &*graph, lowering, graph->values);
+  FormulaOverValues over(graph->beginsWithChoice ? afterInitialChoice(formula) : formula, graph->network, &*graph,
+                         lowering, graph->values);
   FormulaQuestion asked{over.model, *over.formula, question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
   return isRight == false && !graph->isExact ? std::nullopt : isRight;
