@@ -14,8 +14,9 @@ namespace {
 class WalkEngine : public Engine {
 public:
   explicit WalkEngine(uint64_t seed)
-      : Engine("walk", "take random runs; this finds deep violations, but proves nothing", Input::Network), seed(seed) {
-  }
+      : Engine("walk", "take random runs; this finds deep violations, but never proves that there are none",
+               Input::Network),
+        seed(seed) {}
 
   bool alsoReadsPrograms() const override { return true; }
 
