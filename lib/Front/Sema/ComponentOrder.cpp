@@ -364,6 +364,7 @@ DataExprRef ComponentElaborator::withoutSteps(function_ref<DataExprRef()> expres
   SaveAndRestore together(component.sharedTogether);
   SaveAndRestore callSites(component.calls);
   SaveAndRestore inUse(scratchInUse);
+  SaveAndRestore reported(undeclared); // The caller may take the errors back, and a later reading has to find them.
   std::function<void()> takeBack = checkpoint();
   DataExprRef value = expression();
   takeBack();

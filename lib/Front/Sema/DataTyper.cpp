@@ -592,8 +592,19 @@ DataExprRef DataTyper::choice(const ast::ConditionalExpr &e, const DataType *exp
   DataExprRef chooses = condition(*e.condition, "what stands before '?'");
   if (chooses && !quantified.empty() && chooses->isConstant()) {
     const ast::Expr &chosen = chooses->constant.numerator != 0 ? *e.whenTrue : *e.whenFalse;
-    if (expected || !lacksType(chosen))
-      return type(chosen, expected);
+    if (expected || !lacksType(chosen)) {
+      DataExprRef value = type(chosen, expected);
+      if (!value || value->type.isArray() || value->type.kind != Kind::Int)
+        return value;
+      // The other arm need not make sense for this value of the index. If it does, it can widen an integer.
+      size_t mark = diagnostics.all().size();
+      SaveAndRestore deferred(defersFailures, true);
+      DataExprRef other = names.withoutSteps([&] { return type(&chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue); });
+      diagnostics.takeSince(mark);
+      bool isWider = other && !other->type.isArray() &&
+                     (other->type.kind == Kind::Real || (other->type.kind == Kind::Bits && value->isConstant()));
+      return isWider ? convert(value, other->type, "this side of ':'", /*isNeeded=*/true) : value;
+    }
   }
   auto [whenTrue, whenFalse] = typeBoth(*e.whenTrue, *e.whenFalse, expected, chooses ? &chooses : nullptr);
   return conditional(chooses, whenTrue, whenFalse, e.range);
