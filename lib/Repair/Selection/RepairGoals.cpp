@@ -445,7 +445,9 @@ private:
     if (const auto *sets = std::get_if<TerminalSets>(&asWritten.evidence);
         sets && !sets->listed.empty() && attempt.outcome == Outcome::Verified)
       result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
-    if (attempt.outcome == Outcome::Verified && asWritten.vacuous)
+    result.vacuous = attempt.outcome == Outcome::Verified && asWritten.vacuous &&
+                     !expectsVacuous(original.theModel(), question.system, question.property);
+    if (result.vacuous)
       result.reason = "no repair was found for the vacuous goal";
     else if (holds(attempt))
       result.reason = attempt.outcome == Outcome::Verified                ? "nothing to repair"

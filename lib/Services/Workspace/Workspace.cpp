@@ -193,7 +193,7 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   if (!result)
     return result;
   result->seconds = watch.seconds();
-  if (result->repair()->source.empty() && result->verdict == Verdict::Holds) {
+  if (result->repair()->source.empty() && result->verdict == Verdict::Holds && !result->vacuous) {
     if (!isAsWritten)
       result->reason = "nothing to repair after the other changes";
     else if (isExpectedToFail(model(), task.question))
