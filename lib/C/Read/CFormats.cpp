@@ -185,6 +185,11 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     }
     FormatConversion c(rest, "*");
     llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
+    // Only printf has a precision. The library of GNU stops reading at one.
+    if (c.text.contains('.')) {
+      fromText += "goto done;";
+      arbitrary += "return n;";
+    }
     std::string store, any;
     if (c.isNumber()) {
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits);
