@@ -54,7 +54,7 @@ class Trial:
         self.options, self.text = options, text
         self.right, self.version = folder / "right.fsp", folder / "version.fsp"
         self.right.write_text(text)
-        self.systems = sorted(set(re.findall(r"^check (?:deadlockfree )?(\w+)", text, re.M)))
+        self.systems = sorted(set(re.findall(r"^check (?:(?:deadlock|error|stuck)free )?(\w+)", text, re.M)))
 
     def run(self, text, *arguments):
         """The exit code, which is None after the limit of time, and the output of a command about a text."""
