@@ -259,10 +259,10 @@ cl::opt<bool> firstRepair("first", cl::desc("Repair by mutation: stop at the fir
                           cl::cat(category));
 cl::opt<bool> allRepairs("all", cl::desc("Repair by mutation: lift the limit of --max-size"), cl::sub(repairCommand),
                          cl::cat(category));
-cl::opt<unsigned>
-    maxSize("max-size",
-            cl::desc("Repair by mutation: make at most N edits in one repair (default: 2, or 1 in view)"),
-            cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<unsigned> maxSize("max-size",
+                          cl::desc("Repair by mutation: make at most N edits in one repair (default: 2, or 1 in view)"),
+                          cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand),
+                          cl::cat(category));
 cl::list<std::string>
     fixedFunctions("no-mutate",
                    cl::desc("Repair by mutation: never edit these functions, operations or components; name a "
