@@ -60,13 +60,15 @@ std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
 }
 
 /// What is to be explored. `property` and `deterministic` change a composite's behavior, so that it has to be composed.
-static Lowered<Network> networkOf(const SimulationSide &side) {
+/// So does `minimal` where silent steps count.
+static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOptions &options) {
   Lowering &lowering = side.lowering;
   const Model &model = lowering.theModel();
   std::optional<DefinitionRef> definition = model.findDefinition(side.name);
   const CompositeModel *composite = model.findComposite(side.name);
-  bool isComposed = definition && (definition->kind != DefinitionKind::Composite || !composite ||
-                                   composite->modifiers.property || composite->modifiers.deterministic);
+  bool isComposed =
+      definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
+                     composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
   if (!isComposed)
     return lowering.networkNamed(side.name);
   LoweredLts whole = lowering.lts(*definition);
@@ -106,7 +108,7 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
   result.kind = CheckKind::Simulation;
   result.system = left.title;
   result.property = right.title;
-  Lowered<Network> network = networkOf(left);
+  Lowered<Network> network = networkOf(left, options);
   LoweredLts specification = network ? followerOf(right, *network, options) : network.failure();
   if (!specification) {
     if (!specification.failure().isLimit())

@@ -205,6 +205,9 @@ public:
     if ((!namesProperty && (!isAboutStates || options.rule == Rule::Simulation)) ||
         (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
+    if (const CompositeModel *whole = task.lowering->theModel().findComposite(question->system);
+        whole && whole->modifiers.deterministic && options.rule == Rule::Simulation)
+      return "a `deterministic` composition has other choices than its parts, so it cannot be divided";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
     return data ? whyNotExplicit(*data) : "";
   }
