@@ -497,6 +497,23 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   checkLiveness(question, system, explored, obstacle);
 }
 
+static bool hasVariablesOf(const AssertionModel &assertion, StringRef system, Lowering &lowering) {
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  return conditionsOf(*assertion.formula, system, lowering.theModel(), unheard).has_value();
+}
+
+/// The default checks skip an assertion in a system that lacks its variables. Nobody should take that for a proof.
+static void remarkIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
+                          Lowering &lowering) {
+  for (const std::optional<DefinitionRef> &system : systems)
+    if (hasVariablesOf(assertion, system ? lowering.theModel().definitionName(*system) : "DEFAULT", lowering))
+      return;
+  lowering.theDiagnostics()
+      .remark(Warning::IgnoredConstruct, assertion.name.range,
+              "'" + assertion.name.text + "' is skipped, because no outermost system has its variables")
+      .note("a goal such as `check S satisfies " + assertion.name.text + ";` says what S lacks");
+}
+
 /// The file's progress tests, or the default one, and its assertions.
 void Checker::checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
                             const std::string &obstacle) {
@@ -529,10 +546,15 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
       for (size_t i = 0; i < std::max<size_t>(tests.size(), 1); ++i)
         addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
   }
-  // Beside a spec, an assertion without temporal operators is the name of a condition.
-  for (const AssertionModel &assertion : model.assertions)
-    if (!assertion.constraint && (model.specs.empty() || !isPropositional(*assertion.formula)))
+  for (const AssertionModel &assertion : model.assertions) {
+    // Beside a spec, an assertion without temporal operators is the name of a condition.
+    if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
+      continue;
+    if (isOnlyTarget || hasVariablesOf(assertion, question.system, lowering))
       check(assertion);
+    else if (model.goals.empty())
+      remarkIfUnfit(assertion, targets(), lowering);
+  }
 }
 
 } // namespace tenon
