@@ -20,7 +20,7 @@ namespace tenon {
 static std::string asIdentifier(std::string name) {
   std::ranges::replace_if(
       name, [](char c) { return !isAlnum(c); }, '_');
-  return name;
+  return name.starts_with('_') ? "v" + name : name;
 }
 
 static std::string assumptionNameOf(const SystemLeaf &leaf) {

@@ -265,7 +265,7 @@ Expected<std::string> draftContracts(const Question &question, const Answer &ans
     if (const Copy &copy = argument->copies[one.copy];
         decidePremiseOnce(inductivePremise(copy, one.clauses, argument->whole), task, lowering.theBudget()).violation)
       return problem(copy.name + " breaks its contract, and a draft can only add further contracts; write the "
-                                 "`assumes` that it lacks, or take the contract out to have it drafted");
+                                 "`assumes` that it lacks, or take all contracts out to have them drafted");
   std::string text = Drafter(std::move(*argument), engines, lowering, proves).run(answer);
   if (!text.empty())
     return text;
