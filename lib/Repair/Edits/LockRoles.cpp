@@ -120,6 +120,8 @@ private:
     for (const ast::Statement *item : operation.body->items)
       if (const auto *claim = dyn_cast<ast::ClaimStatement>(item); claim && !claim->isAssert)
         facts.guards.push_back(claim->condition);
+      else if (const auto *guarded = dyn_cast<ast::WhenStatement>(item))
+        facts.guards.push_back(guarded->condition);
     for (const ast::Expr *guard : facts.guards)
       set_union(facts.awaited, ownOf(finder.of(*guard, provider).reads));
     Effects body = finder.of(*operation.body, provider);

@@ -185,9 +185,11 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   std::vector<RepairTask> tasks = goalsFor(model, scope);
   bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
   if (!scope.system.empty() && !scope.property.empty()) {
-    // A formula means what its goal says.
-    for (const Goal *goal : hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(scope.system, scope.property))
-      if (goal->fairness != Goal::Fairness::Default && goal->expectation != Goal::Expectation::Violated)
+    // A formula means what its goal says. A goal that expects a violation gives way to the others.
+    auto goals = hasRepairGoals ? ArrayRef<const Goal *>() : model.goalsAbout(scope.system, scope.property);
+    auto isToFail = [](const Goal *goal) { return goal->expectation == Goal::Expectation::Violated; };
+    for (const Goal *goal : goals)
+      if (goal->fairness != Goal::Fairness::Default && (!isToFail(goal) || all_of(goals, isToFail)))
         tasks.emplace_back(RepairTask::of(*goal)).question.component = scope.component;
     return tasks.empty() ? completed(model, scope) : tasks;
   }
