@@ -125,7 +125,8 @@ cl::opt<double> maxMemory("max-memory",
 cl::opt<uint64_t> maxStates(
     "max-states",
     cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for the transition system "
-             "of one component with data). In view, it limits the graphs instead (default: 100000)"),
+             "of one component with data). The methods walk and symbolic do not stop. "
+             "In view, it limits the graphs instead (default: 100000)"),
     cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<unsigned> jobs(
     "jobs",
@@ -171,8 +172,8 @@ cl::opt<bool> certify("certify",
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                       cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> coverage("coverage",
-                       cl::desc("List a model's statements, alternatives and actions that no run reaches, or no log or "
-                                "test in follow and drive"),
+                       cl::desc("List the statements, alternatives and actions of a model's checked systems that no "
+                                "run reaches, or no log or test in follow and drive"),
                        cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
@@ -213,8 +214,8 @@ cl::opt<uint64_t>
 
 cl::opt<unsigned>
     unwind("unwind",
-           cl::desc("C: in a program with input, follow a recursion, or a loop without a constant start, step and "
-                    "limit, for at most N rounds (default: 5)"),
+           cl::desc("C: follow a recursion, or a loop without a constant start, step and limit, for at most N rounds; "
+                    "check and test run a program without input beyond that (default: 5)"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
 enum class Integers { Words, Math };
@@ -230,7 +231,7 @@ ChoiceOption<UndefinedBehavior> undefinedBehavior(
     "undefined", cl::desc("C: how undefined behavior is treated"), cl::init(UndefinedBehavior::Error),
     cl::values(clEnumValN(UndefinedBehavior::Error, "error", "report it like a failed assertion (default)"),
                clEnumValN(UndefinedBehavior::Ignore, "ignore",
-                          "give it a fixed meaning: numbers wrap around, x / 0 is 0")),
+                          "give most of it a fixed meaning: numbers wrap around, x / 0 is 0")),
     cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for headers in this folder"),
                                     cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand),
