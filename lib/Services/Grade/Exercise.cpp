@@ -36,6 +36,13 @@ StringRef lastWordOf(StringRef label) {
   return words.empty() ? label : words.back();
 }
 
+std::string sourceOf(StringRef label) {
+  std::string text;
+  for (StringRef part : split(label, "."))
+    text += part == "#" ? "[i]" : isIndex(part) ? "[" + part.str() + "]" : (text.empty() ? "" : ".") + part.str();
+  return text;
+}
+
 static std::string familyOf(StringRef label) {
   return join(wordsOfLabel(label), ".") + "/" + std::to_string(label.count('.'));
 }
@@ -604,16 +611,65 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   return mark;
 }
 
+/// Without an action in its alphabet, a system would let the processes of the exercise do it alone. Beside components,
+/// the name of a channel does the same for all of its values.
+static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
+  std::vector<LabelId> blocked = system.reference.shown.labels();
+  if (meetsComponents)
+    append_range(blocked, system.channels);
+  return blocked;
+}
+
+/// Those of them that a version lacks, as a model lists them.
+static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents) {
+  Alphabet own = version.network.visibleAlphabet();
+  LabelMatcher channels(system.labels, system.channels);
+  std::vector<std::string> lacking;
+  for (LabelId label : labelsBlockedBy(system, meetsComponents)) {
+    StringRef text = system.labels->text(label);
+    auto isValue = [&](LabelId other) { return isLabelPrefix(text, system.labels->text(other)); };
+    bool isChannel = is_contained(system.channels, label), goesWithChannel = meetsComponents && channels.matches(label);
+    if (isChannel ? none_of(own.labels(), isValue) : !goesWithChannel && !own.contains(label) && !text.contains('#'))
+      lacking.push_back(sourceOf(text));
+  }
+  return join(lacking, ", ");
+}
+
+/// The declarations of shared variables that no graded system uses, and whose names are free in the submission.
+static std::vector<const ast::Definition *>
+variablesOfDrivers(const LoadedModel &exercise, ArrayRef<GradedSystem> systems, const LoadedModel &submission) {
+  std::set<StringRef> taken;
+  for (const GradedSystem &system : systems)
+    if (const SystemModel *graded = exercise.theModel().findSystem(system.name))
+      taken.merge(sharedNamesOf(graded->leaves));
+  for (const ast::Definition *definition : submission.definitions())
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
+      for (const ast::Declarator &item : shared->declaration.items)
+        taken.insert(item.name.name);
+  auto isTaken = [&](const ast::Declarator &item) { return taken.contains(item.name.name); };
+  std::vector<const ast::Definition *> variables;
+  for (const ast::Definition *definition : exercise.definitions())
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition);
+        shared && none_of(shared->declaration.items, isTaken))
+      variables.push_back(definition);
+  return variables;
+}
+
 /// The last goal of the result is `goal`. It is null if that does not fit the submission.
 std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &loaded, StringRef text,
-                                                const Budget &budget) const {
+                                                const Budget &budget, const StringMap<std::string> &blocked) const {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
   // A variable of the submission does not fit a copy of its type, so a goal that passes it on needs the type itself.
-  for (bool sharesTypes : {false, true}) {
-    auto joined =
-        std::make_unique<LoadedModel>(text.str() + textToAdd(goal, *written, systems, settings.sema, sharesTypes), file,
-                                      settings.sema, budget, loaded.frontend().overlay);
+  std::vector<GoalFit> fits{{false, {}, blocked}, {true, {}, blocked}};
+  // The variables of drivers are added only if need be, because their names may clash with others of the submission.
+  std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
+  if (!variables.empty())
+    for (bool sharesTypes : {false, true})
+      fits.push_back({sharesTypes, variables, blocked});
+  for (const GoalFit &fit : fits) {
+    auto joined = std::make_unique<LoadedModel>(text.str() + textToAdd(goal, *written, systems, settings.sema, fit),
+                                                file, settings.sema, budget, loaded.frontend().overlay);
     if (joined->isGood())
       return joined;
   }
@@ -622,10 +678,18 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
 
 Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
                            Budget &budget) const {
-  for (auto [system, version] : zip(systems, versions))
-    if (!version && isAbout(goal, system.users))
+  StringMap<std::string> blocked;
+  bool meetsComponents = judge->theModel().hasData(goal.subject.text);
+  for (auto [system, version] : zip(systems, versions)) {
+    if (!isAbout(goal, system.users))
+      continue;
+    if (!version)
       return markOfMissing(system);
-  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget);
+    if (system.name != goal.subject.text && !system.isProperty)
+      if (std::string lacking = lackingActionsOf(system, *version, meetsComponents); !lacking.empty())
+        blocked[system.name] = std::move(lacking);
+  }
+  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, blocked);
   if (!joined)
     return {.verdict = "violated",
             .reason = "it lacks a variable that this goal looks at, or a type or member that it names"};
@@ -659,7 +723,7 @@ bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) co
 
 /// This is asked in the text of the submission, because the judge gives a system all graded actions.
 bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
-  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget);
+  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, /*blocked=*/{});
   if (!joined)
     return false;
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
@@ -669,15 +733,6 @@ bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, 
   question.method = {};
   return any_of(Checker(lowering, check).ask(question),
                 [](const Answer &answer) { return answer.verdict == Verdict::Holds && answer.vacuous; });
-}
-
-/// Without an action in its alphabet, a system would let the processes of the exercise do it alone. Beside components,
-/// the name of a channel does the same for all of its values.
-static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
-  std::vector<LabelId> blocked = system.reference.shown.labels();
-  if (meetsComponents)
-    append_range(blocked, system.channels);
-  return blocked;
 }
 
 std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,

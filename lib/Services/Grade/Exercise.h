@@ -83,7 +83,7 @@ private:
   Mark checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                  Budget &budget) const;
   std::unique_ptr<LoadedModel> withGoal(const Goal &goal, LoadedModel &loaded, llvm::StringRef text,
-                                        const Budget &budget) const;
+                                        const Budget &budget, const llvm::StringMap<std::string> &blocked) const;
   Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
                    Budget &budget) const;
   bool mayBeVacuous(const Goal &goal, const SystemVersions &versions) const;
@@ -112,6 +112,8 @@ std::pair<llvm::StringRef, llvm::StringRef> sidesOf(const Goal &goal);
 bool isIndex(llvm::StringRef part);
 /// The last part of a label that is no number: `enter` for `car.enter.3`.
 llvm::StringRef lastWordOf(llvm::StringRef label);
+/// A label or a pattern as a model writes it.
+std::string sourceOf(llvm::StringRef label);
 
 } // namespace tenon
 

@@ -136,7 +136,7 @@ static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
     if (addReading(i, fields.take_front(i - size_t(isLate))) ? isLate : !readings.empty())
       break;
   }
-  if (readings.empty() && Nameless.match(entry))
+  if (Nameless.match(entry))
     addReading(0, {});
   return readings;
 }

@@ -5,6 +5,7 @@
 #include "tenon/Front/Syntax/Tokens.h"
 
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -64,7 +65,7 @@ static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
 }
 
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, bool sharesTypes) {
+                      const SemaOptions &options, const GoalFit &fit) {
   Mentions mentions(exercise);
   StringSet<> parts;
   StringMap<const GradedSystem *> systems;
@@ -75,15 +76,15 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
   }
   StringMap<SmallVector<const ast::Definition *, 1>> lent;
   std::vector<const ast::Definition *> all = exercise.definitions();
-  StringSet<> operations = namesOfOperations(all), types = sharesTypes ? namesOfTypes(all) : StringSet<>();
+  StringSet<> operations = namesOfOperations(all), types = fit.sharesTypes ? namesOfTypes(all) : StringSet<>();
   for (const ast::Definition *definition : all)
     if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
                                                 !types.contains(name) &&
                                                 !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
       lent[name].push_back(definition);
 
-  SetVector<const ast::Definition *> needed;
-  auto renamed = [&](SMRange range) {
+  SetVector<const ast::Definition *> needed(fit.variables.begin(), fit.variables.end());
+  auto renamed = [&](SMRange range, bool isComposition = false) {
     StringRef text = spellingOf(range);
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
@@ -96,8 +97,10 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
         // A variable belongs to the student's component, and not to the composition that renames its actions.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
-        edits.push_back(
-            {size_t(token.text.begin() - text.begin()), token.text.size(), hasVariable ? system->called : system->own});
+        std::string name = hasVariable ? system->called : system->own;
+        if (isComposition && fit.blocked.contains(system->name))
+          name = system->name + "_blocking";
+        edits.push_back({size_t(token.text.begin() - text.begin()), token.text.size(), name});
       }
     return "\n" + applyEdits(text, edits);
   };
@@ -110,8 +113,12 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
     if (auto value = options.overrides.find(name); needed.contains(definition) && value != options.overrides.end())
       text += "\nconst " + name + "_ = " + value->second;
     else if (needed.contains(definition))
-      text += renamed(definition->range);
+      text += renamed(definition->range, isa<ast::CompositeDefinition>(definition));
   }
+  for (const GradedSystem &system : graded)
+    if (fit.blocked.contains(system.name))
+      text += formatv("\n{0}_lacks = END + {{{1}}.\n||{0}_blocking = ({2} || {0}_lacks).", system.name,
+                      fit.blocked.lookup(system.name), system.own);
   return text + last + "\n";
 }
 

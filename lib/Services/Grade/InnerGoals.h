@@ -15,11 +15,20 @@ namespace tenon {
 /// Whether a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
 bool looksInside(const Goal &goal, const Model &model);
 
+/// How a goal is fitted to a submission.
+struct GoalFit {
+  /// Whether the enumerations and records that variables may have are left out.
+  bool sharesTypes = false;
+  /// Declarations of shared variables that are added. These keep their names.
+  llvm::ArrayRef<const ast::Definition *> variables;
+  /// By graded system, a list of further actions that it blocks in the compositions of the exercise.
+  llvm::StringMap<std::string> blocked;
+};
+
 /// The goal and the definitions of `exercise` that it needs, with new names, so that those of a submission do not
-/// count. The `graded` systems and their components are left out, and are called as the submission calls them. With
-/// `sharesTypes`, the enumerations and records that variables may have are left out too.
+/// count. The `graded` systems and their components are left out, and are called as the submission calls them.
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, bool sharesTypes);
+                      const SemaOptions &options, const GoalFit &fit);
 
 } // namespace tenon
 

@@ -110,14 +110,6 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
   return all;
 }
 
-/// A label or a pattern as a model writes it.
-static std::string sourceOf(StringRef label) {
-  std::string text;
-  for (StringRef part : split(label, "."))
-    text += part == "#" ? "[i]" : isIndex(part) ? "[" + part.str() + "]" : (text.empty() ? "" : ".") + part.str();
-  return text;
-}
-
 static void assume(const GradedSystem &system, const NamedRenaming &meaning, const Model &model, Reading &reading) {
   const auto &[name, renaming] = meaning;
   reading.names.emplace_back(name, name);
@@ -213,6 +205,11 @@ std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic
       if (!sign.empty())
         texts.push_back(applyEdits(text, {{begin + size, 0, sign.str() + " "}}));
     }
+  // A wrong arrow, such as `=>` or `- >`, may be two tokens.
+  for (size_t i = at - std::min<size_t>(at, 1); i <= at && i + 1 < tokens.size(); ++i)
+    if (tokens[i].kind == TextToken::Kind::Operator && tokens[i + 1].text == ">")
+      texts.push_back(
+          applyEdits(text, {{offsetOf(tokens[i]), tokens[i].text.size(), ""}, {offsetOf(tokens[i + 1]), 1, "->"}}));
   return texts;
 }
 

@@ -33,17 +33,26 @@ static bool seemsToDefine(StringRef text, StringRef name) {
   std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
   erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
   auto is = [&](size_t i, StringRef word) { return i < tokens.size() && tokens[i].text == word; };
-  for (size_t i = 0; i < tokens.size(); ++i)
-    if (is(i, name) && (is(i + 1, "=") || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
+  auto isWord = [&](size_t i) { return i < tokens.size() && tokens[i].kind == TextToken::Kind::LowerName; };
+  for (size_t i = 0; i < tokens.size(); ++i) {
+    bool isLocal = is(i - 1, ","), isProse = isWord(i + 2) && isWord(i + 3);
+    if (is(i, name) &&
+        ((is(i + 1, "=") && !isLocal && !isProse) || (is(i + 1, "(") && is(i + 3, "=")) || is(i - 1, "component")))
       return true;
+  }
   return false;
+}
+
+static bool looksLikeModel(StringRef text) {
+  return (text.contains('=') && text.contains("->")) ||
+         (text.contains("component ") && text.contains('{') && text.contains(';'));
 }
 
 static void recognizeModel(SavedFile &file, StringRef system) {
   StringRef text = file.text;
   file.definesSystem = seemsToDefine(text, system);
   file.isModel = !file.isFolder && (file.definesSystem || isSourceName(file.path) ||
-                                    (!file.path.ends_with(".aut") && text.contains('=') && text.contains("->")));
+                                    (!file.path.ends_with(".aut") && looksLikeModel(text)));
 }
 
 /// Of litter only its folder stays, which may be all that a student has handed in. macOS keeps the attributes of `x` in
