@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Selection/ComponentMutation.h"
 
+#include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Support/Problem.h"
 
@@ -27,6 +28,46 @@ static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
                                                                                                        : 3;
 }
 
+/// Returns the tokens of the definitions and functions with these names. A component does not include its functions.
+static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::string> names) {
+  SourceMgr sources;
+  DiagnosticEngine unheard(sources);
+  ast::AstContext context;
+  unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text), {});
+  ast::SourceFile file = parseSource(sources, id, context, unheard);
+  std::vector<std::string> tokens;
+  auto add = [&](StringRef name, SMRange range) {
+    if (is_contained(names, name))
+      for (const TextToken &token : tokenize(spellingOf(range)))
+        if (token.kind != TextToken::Kind::Comment)
+          tokens.push_back(token.text.str());
+  };
+  for (const ast::Definition *definition : file.definitions) {
+    SMRange rest = definition->range;
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      for (const ast::Statement *item : component->items)
+        if (const auto *function = dyn_cast<ast::FunctionStatement>(item)) {
+          add(definition->name.name, {rest.Start, function->range.Start});
+          add(function->name.name, function->range);
+          rest.Start = function->range.End;
+        }
+    add(definition->name.name, rest);
+  }
+  return tokens;
+}
+
+/// Removes the repairs that change what `fixed` names, and returns whether there were any. An edit in several places
+/// names only the first of them, so it takes the repaired text to tell.
+static bool dropChangesOf(ArrayRef<std::string> fixed, StringRef text, RepairSearchResult &result) {
+  if (fixed.empty())
+    return false;
+  std::vector<std::string> before = tokensOfNamed(text, fixed);
+  size_t found = result.repairs.size();
+  llvm::erase_if(result.repairs,
+                 [&](const FoundRepair &repair) { return tokensOfNamed(repair.editedText, fixed) != before; });
+  return result.repairs.size() < found;
+}
+
 Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, const RepairQuestion &question,
                                              const RepairSettings &settings, const MutationSearchOptions &options,
                                              const Budget &budget) {
@@ -50,6 +91,17 @@ Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, con
            !is_contained(fixed, edit.function.empty() ? edit.definition : edit.function);
   };
   Expected<RepairSearchResult> result = searchRepairs(text, file, question, settings, search, budget);
+  if (result && dropChangesOf(fixed, text, *result) && options.maxRepairs) {
+    // The dropped repairs may have taken the places of others.
+    search.alternatives = std::numeric_limits<unsigned>::max();
+    Expected<RepairSearchResult> all = searchRepairs(text, file, question, settings, search, budget);
+    if (!all)
+      return all;
+    dropChangesOf(fixed, text, *all);
+    all->repairs.resize(std::min<size_t>(all->repairs.size(), options.maxRepairs));
+    if (all->repairs.size() >= result->repairs.size())
+      *result = std::move(*all);
+  }
   if (result && !settings.allowTrivial)
     erase_if(result->repairs, [](const FoundRepair &repair) { return !repair.counts; });
   return result;

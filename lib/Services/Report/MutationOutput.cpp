@@ -28,7 +28,10 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
     for (const std::string &note : report.notes)
       os << note << '\n';
   for (const MutationReport::Refuted &refuted : report.refuted)
-    os << "refuted: " << refuted.changes << "\n  must change one of " << join(refuted.places, ", ") << '\n';
+    os << "refuted: " << refuted.changes << "\n  "
+       << (refuted.places.empty() ? "no place that may change affects the failure"
+                                  : "must change one of " + join(refuted.places, ", "))
+       << '\n';
 }
 
 /// `repair 1: 2 changes, 68 of 68 passing runs as before`
