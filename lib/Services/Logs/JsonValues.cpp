@@ -218,6 +218,14 @@ std::string describeCall(const NamedAction &action, ArrayRef<int64_t> numbers) {
 // States
 //===----------------------------------------------------------------------===//
 
+/// Traces tell the copies of a component apart by their arguments, so they say `A(2).x` for `A#2.x`.
+static std::string nameInTraces(const ProgramVariable &variable, const ProgramSystem &system) {
+  const Program &component = programAt(system, variable.component);
+  return component.shownName.empty() || !variable.name.starts_with(component.name + ".")
+             ? variable.name
+             : component.shownName + variable.name.substr(component.name.size());
+}
+
 ArrayRef<VariableId> StateReader::find(const std::string &name) {
   auto [known, isNew] = found.try_emplace(owner + " " + prefix + " " + name);
   if (!isNew)
@@ -225,9 +233,9 @@ ArrayRef<VariableId> StateReader::find(const std::string &name) {
   std::vector<VariableId> own, exact, others;
   for (auto [id, variable] : enumerate(rules.system.variables)) {
     NameParts parts = partsOf(variable.name);
-    if (!variable.isScratch)
-      if (parts == partsOf(name) || variable.name.ends_with("." + name))
-        (parts == partsOf(name) ? exact : parts == partsOf(owner + "." + name) ? own : others).push_back(id);
+    bool isExact = parts == partsOf(name) || partsOf(nameInTraces(variable, rules.system)) == partsOf(name);
+    if (!variable.isScratch && (isExact || variable.name.ends_with("." + name)))
+      (isExact ? exact : parts == partsOf(owner + "." + name) ? own : others).push_back(id);
   }
   auto isElsewhere = [&](VariableId id) { return !rules.system.variables[id].name.starts_with(prefix + "."); };
   if (!all_of(others, isElsewhere))
@@ -270,7 +278,8 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
     return problem("the model has no variable '" + name + "'" + suggestion(name, names));
   }
   if (ids.size() > 1)
-    return problem("'" + name + "' could be " + variables[ids[0]].name + " or " + variables[ids[1]].name);
+    return problem("'" + name + "' could be " + nameInTraces(variables[ids[0]], rules.system) + " or " +
+                   nameInTraces(variables[ids[1]], rules.system));
   if (count != length)
     return problem("'" + name + "' has " + countOf(length, "value") + ", and not " + Twine(count));
   Numbers numbers;

@@ -57,7 +57,8 @@ void RefusalFinder::note(Nearness how, uint32_t component, SMRange statement, fu
   nearest = node;
   result.statement = {statement};
   locate(result.statement, subject.lowering);
-  result.refusal = programs.components[component].name;
+  const Program &refuser = programs.components[component];
+  result.refusal = refuser.shownName.empty() ? refuser.name : refuser.shownName;
   if (statement.isValid()) {
     SmallVector<StringRef> words;
     SplitString(StringRef(statement.Start.getPointer(), statement.End.getPointer() - statement.Start.getPointer()),

@@ -220,7 +220,10 @@ class Automaton {
 
   findActions(text, limit, add, found) {
     const fitting = new Set();
-    this.labels.forEach((label, action) => label.toLowerCase().includes(text) && fitting.add(action));
+    // The source writes the label `a.1` as `a[1]`, and the closing bracket tells it from `a.10`.
+    const dotted = text.replace(/\]$/, ".").replaceAll("[", ".").replaceAll("]", "");
+    const fits = (label) => label.includes(text) || (text.includes("[") && `.${label}.`.includes(dotted));
+    this.labels.forEach((label, action) => fits(label.toLowerCase()) && fitting.add(action));
     for (let s = 0; s < this.states && fitting.size && found.length < limit; ++s)
       for (let t = this.starts[s]; t < this.starts[s + 1]; ++t)
         if (fitting.has(this.actions[t])) {
