@@ -271,8 +271,18 @@ char *__any_line(char *to, int most, int end) {
   if (end || c != '\n') to[n] = 0;
   return to;
 }
-char *gets(char *to) { to = __any_line(to, 2147483647, 0); assume(to || __is_used() || __in); return to; }
-char *fgets(char *to, int n) { to = __any_line(to, n - 1, '\n'); assume(to || __is_used() || __in); return to; }
+char *gets(char *to) {
+  int had_ended = __ended;
+  to = __any_line(to, 2147483647, 0);
+  assume(to || __is_used() || __in || had_ended);
+  return to;
+}
+char *fgets(char *to, int n) {
+  int had_ended = __ended;
+  to = __any_line(to, n - 1, '\n');
+  assume(to || __is_used() || __in || had_ended);
+  return to;
+}
 )c";
 
 llvm::StringRef libraryVariables() {
