@@ -5,37 +5,26 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/FormulaExpander.h"
 #include "tenon/Lower/FormulaLabels.h"
+#include "tenon/Lower/MessageLabels.h"
 
 using namespace llvm;
 
 namespace tenon {
-
-/// The names of the channels on which a label is a message. A composition may have given them a prefix.
-static std::vector<LabelId> channelsOfMessage(LabelId label, const Model &model) {
-  std::vector<LabelId> names;
-  StringRef text = model.labels->text(label);
-  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
-    auto fits = [&](const ChannelModel &channel) {
-      StringRef prefix = text.take_front(dot);
-      return prefix.consume_back(model.labels->text(channel.label)) && (prefix.empty() || prefix.ends_with(".")) &&
-             channel.valuesNamed(text.substr(dot + 1));
-    };
-    if (LabelId name = LabelTable::Tau;
-        model.labels->lookup(text.take_front(dot), name) && any_of(model.channels, fits))
-      names.push_back(name);
-  }
-  return names;
-}
 
 /// In a process that has both `c` and `c[1]`, the plain name stands only for the other values. In a formula it is true
 /// of all of them, so the values that are named are written out beside it.
 static std::optional<Lts> processOf(const Model &model, AssertionModel constraint, const Budget &budget) {
   std::vector<LabelId> named = constraint.extension;
   collectLabels(model, *constraint.formula, named);
+  // A composition may have given the channel a prefix.
+  auto isCalled = [&](const ChannelModel &channel, StringRef name) {
+    return name.consume_back(model.labels->text(channel.label)) && (name.empty() || name.ends_with("."));
+  };
   ChannelValues values;
   for (LabelId label : named)
-    for (LabelId channel : channelsOfMessage(label, model))
-      values[channel].push_back(label);
+    for (StringRef name : channelsOfMessage(label, model, isCalled))
+      if (LabelId channel = LabelTable::Tau; model.labels->lookup(name, channel))
+        values[channel].push_back(label);
   if (values.empty())
     return constraintProcess(model, constraint, budget);
   auto addValues = [&](std::vector<LabelId> &labels) { labels = withValues(labels, values); };

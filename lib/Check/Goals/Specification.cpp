@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/Specification.h"
 
+#include "tenon/Lower/MessageLabels.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringSet.h"
@@ -24,18 +25,6 @@ Lts blocking(const Lts &lts, ArrayRef<LabelId> labels) {
   return builder.build(lts.name());
 }
 
-/// Whether a label is the name of one of the channels, followed by a value. An action such as `c.close` is not.
-static bool isMessageOn(const StringSet<> &channels, StringRef label, const Model &model) {
-  for (size_t dot = label.find('.'); dot != StringRef::npos; dot = label.find('.', dot + 1)) {
-    auto takesRest = [&](const ChannelModel &channel) {
-      return channel.valuesNamed(label.substr(dot + 1)).has_value();
-    };
-    if (channels.contains(label.take_front(dot)) && any_of(model.channels, takesRest))
-      return true;
-  }
-  return false;
-}
-
 std::vector<LabelId> watchedMessages(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(specification);
@@ -49,9 +38,10 @@ std::vector<LabelId> watchedMessages(StringRef specification, const Alphabet &oc
     for (LabelId channel : program.channels)
       if (LabelId seen = programs->visible(channel); program.process.empty() && seen != LabelTable::Tau)
         channels.insert(model.labels->text(seen));
+  auto isWatched = [&](const ChannelModel &, StringRef name) { return channels.contains(name); };
   std::vector<LabelId> messages;
   copy_if(occurring.labels(), std::back_inserter(messages),
-          [&](LabelId label) { return isMessageOn(channels, model.labels->text(label), model); });
+          [&](LabelId label) { return !channelsOfMessage(label, model, isWatched).empty(); });
   return messages;
 }
 
