@@ -308,7 +308,7 @@ DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
                analyzer.model->labels->lookup(path.root.name, label) && analyzer.channelNumbers.contains(label)) {
       diagnostics
           .error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
-          .note("a queue that tells its length is a component with operations");
+          .note("a component can look into a `shared channel` that has a buffer");
     } else if (path.root.name == definition.name.name) {
       diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
     } else {
