@@ -107,7 +107,11 @@ bool ParsedText::isInLibrary(SMLoc place) const {
 std::string ParsedText::describe(SMLoc place) const {
   unsigned buffer = sources().FindBufferContainingLoc(place);
   auto [line, column] = sources().getLineAndColumn(place, buffer);
-  return (sources().getMemoryBuffer(buffer)->getBufferIdentifier() + ":" + Twine(line) + ":" + Twine(column)).str();
+  StringRef file = sources().getMemoryBuffer(buffer)->getBufferIdentifier();
+  // The user knows the folder of the open file, and in the workbench that folder is made up.
+  StringRef opened = sources().getMemoryBuffer(sources().getMainFileID())->getBufferIdentifier();
+  file.consume_front(opened.drop_back(sys::path::filename(opened).size()));
+  return (file + ":" + Twine(line) + ":" + Twine(column)).str();
 }
 
 Document::Document(std::string documentUri, std::string text, bool isProgram, GivenMacros given, int64_t number,

@@ -63,7 +63,7 @@ public:
   bool includesGoals() const;
   /// The library is part of the program, so an editor can neither open nor change it.
   bool isInLibrary(llvm::SMLoc place) const;
-  /// Returns `file:line:column`, for messages about other files.
+  /// Returns `file:line:column`, for messages about other files. The folder of this text is left out.
   std::string describe(llvm::SMLoc place) const;
 
   SymbolTable symbols;
