@@ -122,6 +122,7 @@ async function failures() {
   await user.see("#status", /holes/);
   await user.choose("Fill the holes");
   console.log(`hole: ${await user.see("#repairs .added")}`);
+  console.log(`older: [${await user.texts("#status .quiet")}]`);
   await user.choose("Apply");
   console.log(`filled: ${await user.verdicts()}`);
 

@@ -24,7 +24,7 @@ export class Results {
   /** `action` is what the button of the status line does. */
   setStatus(text: string | HTMLElement[], action?: { text: string; act: () => void }): void {
     const isOlder = this.below === 'page' && !this.isPageCurrent, run = byId('run');
-    byId('status').replaceChildren(...(typeof text === 'string' ? [text] : text), isOlder ? make('span', { class: 'quiet' }, ' The results below are for older text.') : '');
+    byId('status').replaceChildren(...(typeof text === 'string' ? [text] : text), isOlder ? make('span', { class: 'quiet about-older' }, ' The results below are for older text.') : '');
     byId('progress').textContent = '';
     if (!action && document.activeElement === run) this.focus();
     run.hidden = !action;
