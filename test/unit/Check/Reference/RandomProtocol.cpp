@@ -24,7 +24,9 @@ const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
     {'b',
      {"@i != x", "g < 2", "$v == $v", "$n < 2", "$n in $S", "$v in ($s)", "$v in {$v, $k}", "$m in net",
       "@m.kind == ack", "$S == $l", "$S <= ($s)", "!($b)", "($b && $b)", "($b || $b)", "forall [^i:$d] ($b)",
-      "exists [^m:net] ($b)", "exists [^i:$d][^i:$d] ($b)", "isKnown($v)"}},
+      "exists [^m:net] ($b)", "exists [^i:$d][^i:$d] ($b)", "isKnown($v)", "exists [^i:$d] ($w)"}},
+    // Conditions whose truth depends on the type that `?:` gives to an integer.
+    {'w', {"(@i == $k ? 3 : word) + 1 == 0", "(@i == $k ? 1 : 0.5) / 2 > 0", "($b ? word : 2) * 2 == 0"}},
     // Messages, variables that are sets, lists, values that are sets, and what an index ranges over.
     {'m', {"@m", "{@i, ask}", "{$v, ack}"}},
     {'S', {"s", "t", "t", "u[1]", "u[($v)%2]"}},
@@ -37,7 +39,12 @@ const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
       "$S = {0, 1, 2} - $l;", "net += $m;", "net -= $m;", "q[$j]!$v;", "q[$j]!$v;", "q[$j]?x;", "q[1]?g;",
       "q[$j].clear;", "r!$m;", "r?last;"}},
     {'j', {"1", "1", "2", "1+($v)%2", "1", "$v"}},
-    {'a', {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);"}},
+    {'a', {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);", "$f"}},
+    // Loops within one step, whose variables without an initializer start anew in each round.
+    {'f',
+     {"for (Id round = 0; round < 2; round++) { Id fresh; x = fresh; fresh = $v; }",
+      "for (Id round = 0; round < 2; round++) { set<Id> fresh; fresh += round; $S = fresh; }",
+      "for (Id round = 0; round < 2; round++) { Note fresh; if ($b) fresh = $m; net += fresh; }"}},
     {'t',
      {"$e",
       "go[@i];",
@@ -92,11 +99,11 @@ bool isKnown(Id n) { return exists [m:net] (m.id == n && m.kind == ack); }
 set<Id> with(set<Id> old, int n) { old += n; return old; }
 void tell(Id n) { choose [k:t] if (k != n) g = k; }
 component A {
-$DId x = 1; $Dset<Id> s = {$k}; Note last = {0, ask};
+$DId x = 1; $Dset<Id> s = {$k}; Note last = {0, ask}; bits[2] word = 3;
 $B
 }$R
 component B {
-Id x = 0; set<Id> s = {0, 2}; Note last = {2, ack};
+Id x = 0; set<Id> s = {0, 2}; Note last = {2, ack}; bits[2] word = 1;
 operation Id swap(set<Id> given) { choose [k:s] { s = given; return k; } }
 $e
 $e
