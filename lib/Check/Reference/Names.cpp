@@ -115,12 +115,17 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
 Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
   Place place = rootOf(root, steps, indices);
   assert(place.variable && "Sema has resolved all names");
+  ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
+  if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
+    declared = channel->second.indices;
   for (const ast::PathStep &step : steps) {
     size_t position = llvm::find(place.type->members, step.name.name) - place.type->members.begin();
     if (step.index) {
       const Datum &index = std::exchange(indices, indices.drop_front()).front();
       const Integer &number = index.number.numerator;
       bool isInside = number >= 0 && number < static_cast<int64_t>(place.type->size);
+      if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number)
+        isInside &= number >= Machine(file().outside).valuesOf(declared[depth]).front().number.numerator;
       if (!isInside)
         fail();
       place.exists &= isInside && index.kind == Datum::Kind::Number;

@@ -300,15 +300,23 @@ DataExprRef DataTyper::index(const ast::Expr &e, const DataType &array, StringRe
   if (!index->type.isArray() && index->type.kind == Kind::Enum)
     index = retyped(index, IntType);
   index = convert(index, IntType, "the index of an array", /*isNeeded=*/true);
-  if (!index || !index->isConstant())
-    return index;
+  if (!index)
+    return nullptr;
+  // The array of a shared channel begins at 0 even if its indices do not, so a lower index is moved out of the array.
+  int64_t lowest = declared ? static_cast<int64_t>(declared->low) : 0;
+  DataExprRef position = index;
+  if (lowest > 0 && !staysWithin(*index, *declared))
+    position =
+        choiceOf(compute(DataOp::Less, index, numberValue(lowest)), constantInt(DynamicAPInt(-1), index->range), index);
+  if (!index->isConstant())
+    return position;
   const DynamicAPInt &value = index->constant.numerator;
-  if (value >= 0 && value < static_cast<int64_t>(array.size))
+  if (value >= lowest && value < static_cast<int64_t>(array.size))
     return index;
   if (defersFailures) // It must not look like a constant, which everybody takes to be inside.
-    return make(DataOp::Add, IntType, index->range, {index, constantInt(DynamicAPInt(0), index->range)});
+    return make(DataOp::Add, IntType, index->range, {position, constantInt(DynamicAPInt(0), index->range)});
   return reject(index->range, "there is no element " + toString(index->constant, IntType) + " in '" + arrayName +
-                                  "', which has the elements 0 to " + Twine(array.size - 1));
+                                  "', which has the elements " + Twine(lowest) + " to " + Twine(array.size - 1));
 }
 
 bool DataTyper::follow(DataTarget &place, ArrayRef<ast::PathStep> steps, StringRef name,
