@@ -30,6 +30,16 @@ std::string sourceName(StringRef label) {
   return text;
 }
 
+/// A label of a system as a message names it, without the number that a hiding has appended.
+static std::string quotedLabel(StringRef label) {
+  return "'" + sourceName(label.split('#').first) + "'" + (label.contains('#') ? " (hidden)" : "");
+}
+
+/// The same for a buffer, one of whose ends has the label `end`.
+static std::string quotedBuffer(const SystemLeaf &buffer, StringRef end) {
+  return quotedLabel(buffer.prefix + end.substr(end.find('#')).str());
+}
+
 bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> arguments) {
   system.name = instanceName(definition.name.text, arguments, *model.labels);
   system.range = definition.name.range;
@@ -522,12 +532,9 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
         continue;
       if (std::pair site(leaf.component, call.range.Start); std::exchange(lastReported, site) == site)
         continue;
-      auto shown = [&](LabelId name) {
-        return "'" + sourceName(labels.text(name).split('#').first) + "'" +
-               (labels.text(name).contains('#') ? " (hidden)" : "");
-      };
       Diagnostic &error = diagnostics.error(call.range, "in '" + system.name + "' nobody offers the operation " +
-                                                            shown(names.front()) + ", which " + leaf.name + " calls");
+                                                            quotedLabel(labels.text(names.front())) + ", which " +
+                                                            leaf.name + " calls");
       auto similar = find_if(offers, [&](const auto &offer) {
         return offer.second.declared->message == model.channels[call.channels.front()].message;
       });
@@ -535,7 +542,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
         error.note("a component cannot call itself; put what both need into a function");
       else if (similar != offers.end())
         error.note(similar->second.readers.front()->range,
-                   "this offers " + shown(similar->first) +
+                   "this offers " + quotedLabel(labels.text(similar->first)) +
                        "; a prefix is part of the name, and `{a, b}::P` offers an operation under several");
       else
         error.note(system.range, "compose it with a component that has this operation");
@@ -630,8 +637,10 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
       if (output->second.declared->buffer == input.declared->buffer && output->second.readers.empty()) {
         diagnostics
             .warning(Warning::OpenChannel, input.declared->range,
-                     "in '" + system.name + "' nobody writes to the buffer '" + input.readers.front()->name +
-                         "', and nobody reads from '" + output->second.writers.front()->name + "'")
+                     "in '" + system.name + "' nobody writes to the buffer " +
+                         quotedBuffer(*input.readers.front(), model.labels->text(unwritten)) +
+                         ", and nobody reads from " +
+                         quotedBuffer(*output->second.writers.front(), model.labels->text(output->first)))
             .note("a prefix is part of the name; the environment takes the other end of each");
         break;
       }
@@ -646,8 +655,8 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     StringRef verb = use.readers.empty() ? "write to" : "read from";
     diagnostics
         .warning(Warning::OneSidedChannel, use.declared->range,
-                 "in '" + system.name + "' channel '" + sourceName(model.labels->text(label)) +
-                     "' can never be used: " + all[0]->name + " and " + all[1]->name + " both " + verb +
+                 "in '" + system.name + "' channel " + quotedLabel(model.labels->text(label)) +
+                     " can never be used: " + all[0]->name + " and " + all[1]->name + " both " + verb +
                      " it, and nobody " + (use.readers.empty() ? "reads from it" : "writes to it"))
         .note(all[0]->range, "'" + all[0]->name + "' is composed here");
   }
