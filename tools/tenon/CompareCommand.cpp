@@ -70,7 +70,7 @@ static bool load(const Session &session, ArrayRef<std::string> paths, std::deque
 }
 
 /// In one of two files: the definition that is wanted, or the only one. That of a transition system is what it is
-/// called by its file.
+/// called by its file. Those of the library count only if there is no other.
 static Error chooseIn(LoadedFile &file, const std::string &wanted, Side &side) {
   const Model &model = file.model();
   side.file = &file;
@@ -81,10 +81,14 @@ static Error chooseIn(LoadedFile &file, const std::string &wanted, Side &side) {
   }
   if (model.definitions.empty())
     return problem("'" + file.path + "' has no process to compare");
-  if (model.definitions.size() > 1)
-    return problem("'" + file.path + "' has " + Twine(model.definitions.size()) +
+  std::vector<DefinitionRef> own = model.definitions;
+  auto isInLibrary = [&](DefinitionRef definition) { return model.library.contains(model.definitionName(definition)); };
+  if (!all_of(own, isInLibrary))
+    llvm::erase_if(own, isInLibrary);
+  if (own.size() > 1)
+    return problem("'" + file.path + "' has " + Twine(own.size()) +
                    " definitions: --system NAME says which one is to be compared");
-  side.name = model.definitionName(model.definitions.front()).str();
+  side.name = model.definitionName(own.front()).str();
   return Error::success();
 }
 

@@ -583,6 +583,18 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
 //===----------------------------------------------------------------------===//
 
 void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
+  const Model &model = lowering.theModel();
+  auto reportEmpty = [&] {
+    SMRange where = definition && definition->kind == DefinitionKind::Composite
+                        ? model.composites[definition->index].name.range
+                        : SMRange();
+    lowering.theDiagnostics().error(where, definition ? "'" + question.system + "' is composed of nothing"
+                                                      : "there is nothing to check: the model has no process");
+  };
+  // DEFAULT leaves out the components of the library that nobody calls, and there may be no others.
+  if (const SystemModel *system = definition ? nullptr : model.findSystem(question.system);
+      system && system->leaves.empty())
+    return reportEmpty();
   if (takesPrograms(question, lowering))
     return checkDataDefaults(question, definition);
   Lowered<Network> network = networkOf(definition);
@@ -593,14 +605,8 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
       addLimit(question, kind, "", network.failure());
     return checkLiveness(question, std::nullopt, {SafetySearch()}, network.failure().reason);
   }
-  if (network->components.empty()) {
-    SMRange where = definition && definition->kind == DefinitionKind::Composite
-                        ? lowering.theModel().composites[definition->index].name.range
-                        : SMRange();
-    lowering.theDiagnostics().error(where, definition ? "'" + question.system + "' is composed of nothing"
-                                                      : "there is nothing to check: the model has no process");
-    return;
-  }
+  if (network->components.empty())
+    return reportEmpty();
   bool stopsAtFirst = lowering.language().ltsa;
   Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
   Finding finding = decide(task);
@@ -615,7 +621,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     finding.notes.clear(); // They are the search's, which both share.
   }
   results.back().seconds = 0;
-  if (lowering.theModel().hasData(question.system))
+  if (model.hasData(question.system))
     return checkDataLiveness(question, definition, &finding);
   checkLiveness(question, LiveSystem(*network), finding, "");
 }
