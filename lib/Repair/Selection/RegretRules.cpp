@@ -128,10 +128,12 @@ Breach ownWakeup(const BeforeAndAfter &change) {
   return "this no longer waits for another thread: " + describeActions(early, *change.faulty.labels);
 }
 
-/// Only what leads to a failure is meant to be out of reach.
+/// Only what leads to a failure is meant to be out of reach, and not because a thread now gets stuck on its way there.
 Breach deadCode(const BeforeAndAfter &change) {
-  return breachIf(change.isWhole && change.before.isComplete && !change.before.reachesError &&
-                      !change.before.deadlock && change.concessions.forbidden.empty() &&
+  bool stalls = change.before.stuck.empty() && !change.after.stuck.empty();
+  bool mayLoseCode =
+      (change.before.reachesError && !stalls) || change.before.deadlock || !change.concessions.forbidden.empty();
+  return breachIf(change.isWhole && change.before.isComplete && !mayLoseCode &&
                       change.after.unvisited > change.before.unvisited,
                   "some statements are never reached any more");
 }
