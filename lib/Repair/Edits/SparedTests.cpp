@@ -73,6 +73,7 @@ public:
           tests.push_back({spellingOf(condition->range)});
           addCallees(Contents(condition));
           addCallees(form.contents);
+          addRelabellings(form.word);
         }
       }
   }
@@ -205,6 +206,20 @@ private:
             if (way && isPartOf(code, spellingOf(way->range)))
               return {branch.condition, way};
     return {};
+  }
+
+  /// The goal would miss an alarm that came under another name.
+  void addRelabellings(StringRef alarm) {
+    StringSet<> seen{alarm};
+    for (SmallVector<StringRef> pending{alarm}; !pending.empty();)
+      for (StringRef word = pending.pop_back_val(); const Outline &outline : system.outlines)
+        for (const ast::RelabelClause *clause : outline.relabelClauses) {
+          if (lastWordIn(*clause->oldLabel).name != word)
+            continue;
+          tests.push_back({spellingOf(clause->range)});
+          if (StringRef renamed = lastWordIn(*clause->newLabel).name; seen.insert(renamed).second)
+            pending.push_back(renamed);
+        }
   }
 
   /// What a test calls is part of it.

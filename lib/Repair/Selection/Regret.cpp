@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Lower/Participants.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -132,10 +133,19 @@ void Regret::findRace(const RepairQuestion &violated) {
 
 StringSet<> Regret::forbiddenWords() const {
   StringSet<> words;
-  for (const Concessions &allowed : make_second_range(allowances))
-    for (LabelId label : allowed.forbidden)
-      if (StringRef word = wordOf(label); settings.sema.labels->text(label).ends_with(word))
-        words.insert(word);
+  auto add = [&](LabelId label) {
+    if (StringRef word = wordOf(label); settings.sema.labels->text(label).ends_with(word))
+      words.insert(word);
+  };
+  for (const auto &[system, allowed] : allowances) {
+    if (allowed.forbidden.empty())
+      continue;
+    for_each(allowed.forbidden, add);
+    for (const Participant &who : participantsOf(system, faulty.lowering()))
+      for (const Participant::Part &part : who.parts)
+        if (who.leaf.component && allowed.forbidden.contains(part.label))
+          add(part.written);
+  }
   return words;
 }
 

@@ -27,7 +27,7 @@ public:
   /// Finds out whether a violation of safety needs a thread to be interrupted between two of its actions. Then each
   /// thread is right by itself, and a repair has to keep what it does.
   void findRace(const RepairQuestion &violated);
-  /// The last words of the actions that such goals never allow, whatever their values.
+  /// The last words of the actions that such goals never allow, whatever their values, before and after relabelling.
   llvm::StringSet<> forbiddenWords() const;
   ActionFacts factsAbout(const std::string &system);
 
