@@ -8,6 +8,7 @@
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Engines/Contracts/Isolation.h"
 #include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/Versions.h"
 
 #include "llvm/Support/Regex.h"
@@ -160,8 +161,11 @@ private:
   }
 
   static Verdict verdictIn(LoadedModel &loaded, const Goal &goal, const RepairSettings &how) {
-    std::optional<Answer> answer = worstResultOf(RepairQuestion::of(goal), loaded.lowering(), how, false, false);
-    return answer ? answer->verdict : Verdict::Violated;
+    RepairQuestion asked = RepairQuestion::of(goal);
+    if (std::optional<Answer> answer = worstResultOf(asked, loaded.lowering(), how, false, false))
+      return answer->verdict;
+    // An error counts as the verdict that is not wanted.
+    return hasForbiddenTarget(asked, loaded.theModel()) ? Verdict::Holds : Verdict::Violated;
   }
 
   /// Whether a repair leaves the clauses of all contracts as they are, with what they are made of.
@@ -203,17 +207,19 @@ private:
       if (!changed.contains(asked.system) && !changed.contains(asked.property))
         continue;
       bool isModular = goal.contract || goal.method.text == ContractsMethod;
-      objection = asked.statement();
+      bool avoids = mustAvoidTarget(question, asked, model);
+      Verdict wanted = avoids ? Verdict::Violated : Verdict::Holds;
+      objection = avoids ? asked.system + " never " + asked.aim() : asked.statement();
       Verdict now = isModular ? verdictIn(repaired, goal, settings) : verdictOf(goal, found.source);
       if (repaired.lowering().theDiagnostics().hasErrors() ||
           (goal.contract && asked.asksTheSame(question) && now != Verdict::Holds))
         return false;
-      if (now != Verdict::Holds && (isModular || now == Verdict::Violated) &&
-          (isModular ? verdictIn(original, goal, settings) : verdictOf(goal, original.text())) == Verdict::Holds)
+      if (now != wanted && (isModular || now != Verdict::Unknown) &&
+          (isModular ? verdictIn(original, goal, settings) : verdictOf(goal, original.text())) == wanted)
         return false;
       if (!goal.contract)
-        outcomes.push_back((now == Verdict::Holds ? "proved again: " : "not proved after this repair: ") + objection);
-      if (now == Verdict::Holds)
+        outcomes.push_back((now == wanted ? "proved again: " : "not proved after this repair: ") + objection);
+      if (now == Verdict::Holds && !avoids)
         expectToHold(asked, repaired, expectations);
     }
     llvm::sort(expectations, [](const SourceEdit &a, const SourceEdit &b) { return a.offset < b.offset; });

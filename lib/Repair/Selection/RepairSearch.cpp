@@ -14,6 +14,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
+#include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -81,6 +82,11 @@ public:
       std::optional<Answer> answer = known && aims.empty() ? *known : answerOf(one, original.lowering(), settings);
       if (!answer)
         return original.failure();
+      if (mustAvoidTarget(goal, one, original.theModel())) {
+        if (answer->verdict == Verdict::Violated)
+          unreached.push_back(one);
+        continue;
+      }
       if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
         continue; // What stops is judged by the comparison, which knows what may.
       if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
@@ -502,6 +508,23 @@ private:
     });
   }
 
+  /// Marks a revision that reaches a forbidden target. Returns false if that is not decided.
+  bool checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how) {
+    bool isDecided = true;
+    for (const RepairQuestion &target : unreached) {
+      if (!revision.changed.empty() && !revision.changed.contains(target.system))
+        continue;
+      std::optional<Answer> answer = worstResultOf(target, lowering, how, false, false);
+      work += ShortWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);
+      isDecided &= answer && answer->verdict != Verdict::Unknown;
+      if (answer && answer->verdict == Verdict::Holds) {
+        revision.harms = true;
+        revision.repair.costs.push_back("now " + target.statement() + ", which a goal forbids");
+      }
+    }
+    return isDecided;
+  }
+
   static std::string describeUntouched(const Aim &aim) { return "'" + aim.question.statement() + "' stays violated"; }
 
   void forget() override {
@@ -538,6 +561,8 @@ private:
       revision.harms |= fails && aim.before == Verdict::Holds;
       revision.unmended += fails;
     }
+    if (!revision.loses)
+      checkTargets(revision, version, alone);
     // Only the assessment leaves a look, so it takes the costs along.
     if (isRepairLogged())
       append_range(revision.notes, revision.repair.costs);
@@ -641,6 +666,10 @@ private:
         expectToHold(aim.question, loaded, expectations);
       }
     }
+    if (!checkTargets(revision, loaded.lowering(), settings)) {
+      revision.outcome = Outcome::Undecided;
+      return;
+    }
     for (const CompositeModel &composite : original.theModel().composites)
       if (!composite.modifiers.property && composite.control == ControlKind::None && composite.deferredErrors.empty() &&
           isChanged(composite.name.text))
@@ -726,7 +755,8 @@ private:
   const Budget &budget;
   LoadedModel original;
   Answer asWritten;
-  std::vector<Aim> aims; ///< The question comes first.
+  std::vector<Aim> aims;                 ///< The question comes first.
+  std::vector<RepairQuestion> unreached; ///< The faulty model avoids these forbidden targets.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};
   std::optional<ClaimProver> prover;

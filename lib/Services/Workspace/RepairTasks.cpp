@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -129,6 +130,10 @@ static bool fits(StringRef wanted, StringRef name) {
   return wanted.empty() || wanted == name;
 }
 
+static bool isInterface(const RepairTask &task) {
+  return task.question.kind == Goal::Kind::Interface;
+}
+
 /// The goals of the file that fit the scope.
 static std::vector<RepairTask> goalsFor(const Model &model, const RepairScope &scope) {
   std::vector<RepairTask> tasks;
@@ -173,6 +178,22 @@ static Expected<std::vector<RepairTask>> completed(const Model &model, const Rep
                  "': --property NAME says what it is to satisfy" + listed(properties));
 }
 
+/// A forbidden target is made reachable only if nothing else is asked. Otherwise this takes those checks out, and
+/// returns the ones whose target is reached.
+static std::vector<RepairTask> takeForbiddenTargets(std::vector<RepairTask> &checks, Lowering &lowering,
+                                                    const RepairSettings &settings) {
+  auto isForbidden = [&](const RepairTask &task) { return hasForbiddenTarget(task.question, lowering.theModel()); };
+  if (all_of(checks, [&](const RepairTask &task) { return isForbidden(task) || isInterface(task); }))
+    return {};
+  std::vector<RepairTask> reached;
+  copy_if(checks, std::back_inserter(reached), [&](const RepairTask &task) {
+    std::optional<Answer> answer = isForbidden(task) ? answerOf(task.question, lowering, settings) : std::nullopt;
+    return answer && answer->verdict == Verdict::Holds;
+  });
+  erase_if(checks, isForbidden);
+  return reached;
+}
+
 Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope) {
   Lowering &lowering = workspace.lowering();
   RepairSettings settings = workspace.repairSettings();
@@ -198,7 +219,6 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
       !isInvariant(propertiesOf(model).front(), model))
     return completed(model, scope);
   std::vector<RepairTask> checks = checksFor(lowering, settings, scope, tasks);
-  auto isInterface = [](const RepairTask &task) { return task.question.kind == Goal::Kind::Interface; };
   if (!hasRepairGoals && isNamed && all_of(checks, isInterface))
     return completed(model, scope);
   auto isElsewhere = [&](const RepairTask &task) {
@@ -212,6 +232,9 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   else if (checks.size() > 1 && model.findDefinition(scope.component))
     return problem("'" + scope.component + "' is in no system of the file's goals: --system NAME --property NAME " +
                    "say which are meant");
+  // These need no repair, but the report mentions them. They come first, so that they undo no other repair.
+  if (!hasRepairGoals)
+    tasks = takeForbiddenTargets(checks, lowering, settings);
   // A file that says what to repair has its reasons for the other violations that it expects.
   auto isOpen = [&](const RepairTask &task) {
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
