@@ -92,7 +92,10 @@ private:
   std::string commandOf(size_t step) const;
   bool isOnPlan(size_t steps) const;
   void forgetPlan();
-  bool composeAsSaved(size_t number, llvm::StringRef wanted);
+  std::unique_ptr<Animation> animatePrograms();
+  std::unique_ptr<Animation> animateProduct();
+  bool goOnWith(std::unique_ptr<Animation> other, size_t number, llvm::StringRef wanted);
+  bool changeToSavedForm(size_t number, llvm::StringRef wanted);
   void showMoves();
   void showStep(size_t number);
   void showBreach(Animation::Breach breach, llvm::StringRef before, llvm::StringRef after);
@@ -309,7 +312,7 @@ Error Console::takeNumbered(size_t number, StringRef rest) {
   auto [value, wanted] = rest.starts_with("is ") ? std::pair(StringRef(), rest.drop_front(3)) : rest.split(" is ");
   std::vector<Animation::Move> moves = animation->moves();
   std::string found = number > 0 && number <= moves.size() ? describeWithMovers(moves[number - 1]) : "";
-  if (!wanted.empty() && found != wanted.trim() && !composeAsSaved(number, wanted.trim()))
+  if (!wanted.empty() && found != wanted.trim() && !changeToSavedForm(number, wanted.trim()))
     return problem("action " + Twine(static_cast<uint64_t>(number)) + " is " +
                    (found.empty() ? "not there" : "'" + found + "' here") + ", it should be '" + wanted.trim() +
                    "': the steps are those of another model, or begin elsewhere");
@@ -357,7 +360,14 @@ Error Console::setVariable(StringRef arguments) {
   auto [name, value] = arguments.split(' ');
   if (name.empty() || value.trim().empty())
     return problem("set needs a variable and a value: 'set x 5'");
-  return animation->setInitial(name, value.trim());
+  // Transition systems have no variables, so a system that has some goes on as programs.
+  std::unique_ptr<Animation> programs =
+      animation->trace().empty() && animation->run().network ? animatePrograms() : nullptr;
+  if (Error error = (programs ? programs : animation)->setInitial(name, value.trim()))
+    return error;
+  if (programs)
+    animation = std::move(programs);
+  return Error::success();
 }
 
 Error Console::undo(StringRef text) {
@@ -732,17 +742,53 @@ std::string Console::commandOf(size_t step) const {
          describeWithMovers(choice.offered);
 }
 
-/// Runs that the first two releases saved have a nested composition of processes as one component. If the steps so far
-/// and the wanted one fit the system in that form, the animation goes on with it.
-bool Console::composeAsSaved(size_t number, StringRef wanted) {
-  std::unique_ptr<Animation> other = workspace.animateComposedFirst(system);
+/// The animation that would follow a run of the system's programs. It is null for a system without data.
+std::unique_ptr<Animation> Console::animatePrograms() {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  std::optional<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : std::nullopt;
+  if (!programs)
+    return nullptr;
+  Run empty;
+  empty.programs = std::make_shared<const ProgramSystem>(std::move(*programs));
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  return result;
+}
+
+/// The same for a run of its product, in which a system with priority may have been checked. It is null for others.
+std::unique_ptr<Animation> Console::animateProduct() {
+  if (lowering.theModel().findSystem(system))
+    return nullptr;
+  std::optional<Network> network = lowering.networkNamed(system);
+  if (!network || !network->priority)
+    return nullptr;
+  LtsRef product = lowering.ltsNamed(system);
+  if (!product)
+    return nullptr;
+  Run empty;
+  empty.network = std::make_shared<const Network>(networkOfOne(product));
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  return result;
+}
+
+/// A run is saved in the form that the system had then, which `violation` and `set` may have changed. Runs that the
+/// first two releases saved have a nested composition of processes as one component.
+bool Console::changeToSavedForm(size_t number, StringRef wanted) {
+  return goOnWith(workspace.animate(system), number, wanted) || goOnWith(animatePrograms(), number, wanted) ||
+         (wanted.ends_with(" by " + system) && goOnWith(animateProduct(), number, wanted)) ||
+         goOnWith(workspace.animateComposedFirst(system), number, wanted);
+}
+
+/// Changes to another form of the system, if the steps so far and the wanted one fit it.
+bool Console::goOnWith(std::unique_ptr<Animation> other, size_t number, StringRef wanted) {
   auto offers = [&](size_t move, StringRef text) {
     std::vector<Animation::Move> moves = other->moves();
     return move < moves.size() && describeWithMovers(moves[move]) == text;
   };
   bool fits = other != nullptr;
-  for (const Valuation &value : animation->initialChoices())
-    fits = fits && !errorToBool(other->setInitial(value.variable, value.text()));
+  // Transition systems choose their initial values by a step.
+  if (fits && !other->run().network)
+    for (const Valuation &value : animation->initialChoices())
+      fits = fits && !errorToBool(other->setInitial(value.variable, value.text()));
   for (const Animation::Choice &choice : animation->choices())
     fits = fits && offers(choice.move, describeWithMovers(choice.offered)) &&
            !errorToBool(other->take(choice.move, choice.value));
