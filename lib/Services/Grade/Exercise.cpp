@@ -2,6 +2,7 @@
 
 #include "Exercise.h"
 
+#include "DriverChannels.h"
 #include "InnerGoals.h"
 #include "SavedFiles.h"
 
@@ -254,16 +255,24 @@ static void takeReference(GradedSystem &system, const SystemVersion &version, co
   system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
 }
 
-static std::vector<LabelId> visibleChannelsOf(const GradedSystem &system, Lowering &lowering) {
+static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, Lowering &lowering) {
   if (!lowering.theModel().hasData(system.name))
     return {};
-  std::set<LabelId> channels;
+  std::map<LabelId, GradedChannel> channels;
   for (const Participant &who : participantsOf(system.name, lowering))
     for (const Participant::Part &part : who.parts)
       if (part.isChannel && part.role == Participant::Part::Role::Plain &&
-          !system.labels->text(part.label).contains('#'))
-        channels.insert(part.label);
-  return {channels.begin(), channels.end()};
+          !system.labels->text(part.label).contains('#')) {
+        GradedChannel &channel = channels[part.label];
+        channel.label = part.label;
+        if (std::optional<uint32_t> number = lowering.theModel().findChannel(part.written)) {
+          channel.model = &lowering.theModel().channels[*number];
+          channel.isSent |= is_contained(who.leaf.component->writes, *number);
+        }
+      }
+  std::vector<GradedChannel> all;
+  append_range(all, make_second_range(channels));
+  return all;
 }
 
 /// A minimized system is exact only up to ERROR, which is enough where the reference has none.
@@ -611,27 +620,37 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   return mark;
 }
 
+static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {
+  std::vector<LabelId> names;
+  append_range(names, map_range(system.channels, std::mem_fn(&GradedChannel::label)));
+  return names;
+}
+
 /// Without an action in its alphabet, a system would let the processes of the exercise do it alone. Beside components,
 /// the name of a channel does the same for all of its values.
 static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
   std::vector<LabelId> blocked = system.reference.shown.labels();
   if (meetsComponents)
-    append_range(blocked, system.channels);
+    append_range(blocked, channelNamesOf(system));
   return blocked;
 }
 
 /// Those of them that a version lacks, as a model lists them.
-static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents) {
+static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents,
+                                    const DriverChannels &drivers) {
   Alphabet own = version.network.visibleAlphabet();
-  LabelMatcher channels(system.labels, system.channels);
+  std::vector<LabelId> names = channelNamesOf(system);
+  LabelMatcher channels(system.labels, names);
   std::vector<std::string> lacking;
   for (LabelId label : labelsBlockedBy(system, meetsComponents)) {
     StringRef text = system.labels->text(label);
     auto isValue = [&](LabelId other) { return isLabelPrefix(text, system.labels->text(other)); };
-    bool isChannel = is_contained(system.channels, label), goesWithChannel = meetsComponents && channels.matches(label);
+    bool isChannel = is_contained(names, label), goesWithChannel = meetsComponents && channels.matches(label);
     if (isChannel ? none_of(own.labels(), isValue) : !goesWithChannel && !own.contains(label) && !text.contains('#'))
       lacking.push_back(sourceOf(text));
   }
+  for (LabelId label : drivers.blockedBy(system))
+    lacking.push_back(sourceOf(system.labels->text(label)));
   return join(lacking, ", ");
 }
 
@@ -679,6 +698,7 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
 Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
                            Budget &budget) const {
   StringMap<std::string> blocked;
+  DriverChannels drivers(goal, systems, versions, judge->lowering());
   bool meetsComponents = judge->theModel().hasData(goal.subject.text);
   for (auto [system, version] : zip(systems, versions)) {
     if (!isAbout(goal, system.users))
@@ -686,7 +706,7 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
     if (!version)
       return markOfMissing(system);
     if (system.name != goal.subject.text && !system.isProperty)
-      if (std::string lacking = lackingActionsOf(system, *version, meetsComponents); !lacking.empty())
+      if (std::string lacking = lackingActionsOf(system, *version, meetsComponents, drivers); !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }
   std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, blocked);
@@ -741,20 +761,29 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
-  // Goals share a lowering if they need the systems in the same form.
+  // Goals share a lowering if they need the systems in the same form, and have no processes to connect to channels.
   auto hasDriver = [&](StringRef side) { return users.contains(side) && judge->theModel().hasData(side); };
-  std::map<std::pair<bool, bool>, std::vector<size_t>> byForm;
-  for (auto [number, goal] : enumerate(goals))
-    byForm[{goal.kind != Goal::Kind::Satisfies, hasDriver(goal.subject.text) || hasDriver(goal.property.text)}]
+  std::map<std::tuple<bool, bool, size_t>, std::vector<size_t>> byForm;
+  std::vector<DriverChannels> connections;
+  for (auto [number, goal] : enumerate(goals)) {
+    bool mayShare = connections.emplace_back(goal, systems, versions, judge->lowering()).empty();
+    byForm[{goal.kind != Goal::Kind::Satisfies, hasDriver(goal.subject.text) || hasDriver(goal.property.text),
+            mayShare ? goals.size() : number}]
         .push_back(number);
+  }
   for (const auto &[form, positions] : byForm) {
-    auto [restMatters, meetsComponents] = form;
+    auto [restMatters, meetsComponents, onlyGoal] = form;
+    const DriverChannels &drivers = connections[positions.front()];
     Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
-    lowering.reuse(judge->lowering(), users);
+    if (drivers.empty())
+      lowering.reuse(judge->lowering(), users);
+    drivers.spellOut(lowering, origin);
     for (auto [system, version] : zip(systems, versions))
-      if (version)
-        lowering.substitute(system.name, version->network, labelsBlockedBy(system, meetsComponents), origin,
-                            restMatters);
+      if (version) {
+        std::vector<LabelId> blocked = labelsBlockedBy(system, meetsComponents);
+        append_range(blocked, drivers.blockedBy(system));
+        lowering.substitute(system.name, version->network, std::move(blocked), origin, restMatters);
+      }
     for (size_t position : positions) {
       const Goal &goal = goals[position];
       marks[position] = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)

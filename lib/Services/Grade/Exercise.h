@@ -11,6 +11,12 @@
 
 namespace tenon {
 
+struct GradedChannel {
+  LabelId label = 0;
+  const ChannelModel *model = nullptr; ///< It is null for a single value that has got a name of its own.
+  bool isSent = false;
+};
+
 /// A system that students define, with the teacher's version of it.
 struct GradedSystem {
   bool counts(LabelId label) const;
@@ -23,9 +29,9 @@ struct GradedSystem {
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
-  llvm::DenseSet<LabelId> watched; ///< What counts, and what goals look at.
-  llvm::StringSet<> users;         ///< The system, and all that is made of it.
-  std::vector<LabelId> channels;   ///< The visible channels of the reference.
+  llvm::DenseSet<LabelId> watched;     ///< What counts, and what goals look at.
+  llvm::StringSet<> users;             ///< The system, and all that is made of it.
+  std::vector<GradedChannel> channels; ///< The visible channels of the reference.
   LabelMatcher listed;
   llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
 };

@@ -1,0 +1,133 @@
+//===- DriverChannels.cpp - Processes on the channels of a graded system --===//
+
+#include "DriverChannels.h"
+
+#include "tenon/Core/Lts/Transform.h"
+#include "tenon/Lower/Participants.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A leaf of a composition.
+struct DriverChannels::Member {
+  /// Whether it may pass messages on this channel of the composition without the one who has `channel`.
+  bool competes(const GradedChannel &channel, LabelId name) const {
+    return system && any_of(system->channels, [&](const GradedChannel &own) {
+             return own.isSent == channel.isSent &&
+                    is_contained(labelsInSystem(own.label, leaf, *system->labels), name);
+           });
+  }
+
+  SystemLeaf leaf;
+  std::set<LabelId> actions;            ///< Under the names of its definition.
+  const GradedSystem *system = nullptr; ///< It is null for a driver.
+};
+
+/// The labels that are messages of the channel.
+static std::set<LabelId> messagesAmong(const auto &all, const GradedChannel &channel, const LabelTable &labels) {
+  std::set<LabelId> messages;
+  for (LabelId label : all)
+    if (StringRef rest = labels.text(label);
+        rest.consume_front(labels.text(channel.label)) &&
+        (rest.empty() ||
+         (rest.consume_front(".") && (rest == "undefined" || (channel.model && channel.model->valuesNamed(rest))))))
+      messages.insert(label);
+  return messages;
+}
+
+DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems, const SystemVersions &versions,
+                               Lowering &judge)
+    : judge(judge), labels(*judge.theModel().labels) {
+  for (StringRef side : {goal.subject.text, goal.property.text}) {
+    if (none_of(systems, [&](const GradedSystem &one) { return !one.channels.empty() && one.users.contains(side); }))
+      continue;
+    std::vector<Member> members;
+    DenseSet<LabelId> known; // The composition knows the channels that a component of the exercise uses.
+    for (const Participant &who : participantsOf(side, judge)) {
+      Member &member = members.emplace_back(Member{who.leaf, {}});
+      for (const Participant::Part &part : who.parts)
+        if (part.isChannel)
+          known.insert(part.label);
+        else
+          member.actions.insert(part.written);
+      for (auto [system, version] : zip(systems, versions))
+        if (version && system.name == who.leaf.definition) {
+          std::vector<LabelId> own = version->network.visibleAlphabet().labels();
+          member.actions.insert(own.begin(), own.end());
+          member.system = &system;
+        }
+    }
+    for (const Member &owner : make_filter_range(members, [](const Member &one) { return one.system != nullptr; }))
+      for (const GradedChannel &channel : owner.system->channels) {
+        auto others = make_filter_range(members, [&](const Member &other) { return &other != &owner; });
+        auto needsOwner = [&](LabelId name) {
+          return !known.contains(name) &&
+                 none_of(others, [&](const Member &other) { return other.competes(channel, name); });
+        };
+        if (any_of(labelsInSystem(channel.label, owner.leaf, labels), needsOwner))
+          for (const Member &other : others)
+            connect(owner, channel, other);
+      }
+  }
+}
+
+LabelId DriverChannels::extended(LabelId label, const Twine &rest) const {
+  return labels.intern((labels.text(label) + rest).str());
+}
+
+/// An action that names the channel stands for those of its messages that the member does not name one by one.
+void DriverChannels::noteValues(const Member &member, LabelId action, const GradedChannel &channel,
+                                const std::set<LabelId> &messages) {
+  if (member.system || member.leaf.component || member.leaf.kind != DefinitionKind::Process)
+    return;
+  Driver &driver = drivers[instanceName(member.leaf.definition, member.leaf.arguments, labels)];
+  driver.leaf = member.leaf;
+  std::set<LabelId> &values = driver.values[action];
+  for (LabelId message : messages)
+    if (LabelId value = extended(action, labels.text(message).substr(labels.text(channel.label).size()));
+        value == action || !member.actions.contains(value))
+      values.insert(value);
+}
+
+void DriverChannels::connect(const Member &owner, const GradedChannel &channel, const Member &other) {
+  std::set<LabelId> own = messagesAmong(owner.actions, channel, labels);
+  // A submission may leave out a channel that is not graded, as it may any such action.
+  if (own.empty() && messagesAmong(owner.system->reference.shown.labels(), channel, labels).empty())
+    return;
+  auto nameOf = [&](LabelId label) { return labels.text(label).split('#').first; };
+  std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;
+  for (const LongerLabel &longer : longerLabels(channel.label, owner.leaf, labels))
+    candidates.push_back(extended(channel.label, "." + longer.rest));
+  DenseSet<LabelId> named;
+  for (LabelId action : other.actions)
+    for (LabelId image : labelsInSystem(action, other.leaf, labels)) {
+      named.insert(image);
+      for (LabelId name : names)
+        if (image == name && !own.empty())
+          noteValues(other, action, channel, own);
+        else if (StringRef rest = nameOf(image); rest.consume_front(nameOf(name)))
+          candidates.push_back(extended(channel.label, rest));
+    }
+  for (LabelId message : messagesAmong(candidates, channel, labels))
+    if (!own.contains(message) &&
+        any_of(labelsInSystem(message, owner.leaf, labels), [&](LabelId image) { return named.contains(image); }))
+      blocked[owner.system->name].insert(message);
+}
+
+void DriverChannels::spellOut(Lowering &lowering, const Lowering &origin) const {
+  for (const auto &entry : drivers) {
+    const Driver &driver = entry.second;
+    auto overValues = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+      if (auto found = driver.values.find(label); found != driver.values.end())
+        append_range(images, found->second);
+      else
+        images.push_back(label);
+    };
+    if (LtsRef lts = judge.process(driver.leaf))
+      lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, overValues))), {},
+                          origin, /*restMatters=*/true);
+  }
+}
+
+} // namespace tenon

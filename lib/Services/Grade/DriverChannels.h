@@ -1,0 +1,47 @@
+//===- DriverChannels.h - Processes on the channels of a graded system ----===//
+//
+// A system stands in the exercise as a plain process, which has only the values that it can pass. So nothing tells a
+// composition that the driver's `c[0]` needs the system, or that its `c` stands for all values. This makes up for that.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_GRADE_DRIVERCHANNELS_H
+#define TENON_LIB_SERVICES_GRADE_DRIVERCHANNELS_H
+
+#include "Exercise.h"
+
+namespace tenon {
+
+/// How the compositions of one goal are connected to the channels of the graded systems.
+class DriverChannels {
+public:
+  /// `judge` lowers the exercise with an empty process in place of each system.
+  DriverChannels(const Goal &goal, llvm::ArrayRef<GradedSystem> systems, const SystemVersions &versions,
+                 Lowering &judge);
+
+  bool empty() const { return blocked.empty() && drivers.empty(); }
+  /// The messages that others name, and that the system has to block because its version lacks them.
+  std::set<LabelId> blockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
+  /// Replaces each process that names a whole channel by one that names its values. `origin` has made the versions.
+  void spellOut(Lowering &lowering, const Lowering &origin) const;
+
+private:
+  struct Member;
+  LabelId extended(LabelId label, const llvm::Twine &rest) const;
+  void noteValues(const Member &member, LabelId action, const GradedChannel &channel,
+                  const std::set<LabelId> &messages);
+  void connect(const Member &owner, const GradedChannel &channel, const Member &other);
+
+  struct Driver {
+    SystemLeaf leaf;
+    std::map<LabelId, std::set<LabelId>> values; ///< By the names that its definition has for channels.
+  };
+  Lowering &judge;
+  LabelTable &labels;
+  llvm::StringMap<std::set<LabelId>> blocked;
+  std::map<std::string, Driver> drivers;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_GRADE_DRIVERCHANNELS_H
