@@ -763,6 +763,11 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
     return None;
   if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
     return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
+  if (isLibrary && expr->name == "__unsupported_if") {
+    StmtId id = claim(expr, /*isAssert=*/false, range);
+    program.stmts[id].kind = StmtKind::Unsupported;
+    return id;
+  }
   if (expr->kind == E::Call) {
     Symbol *symbol = find(expr->name);
     bool isDefined = symbol && symbol->kind == Symbol::Kind::Function && callables[symbol->id].isDefined;

@@ -78,7 +78,8 @@ static std::string wrongArgument(size_t position, FormatArgument given, FormatAr
   return llvm::formatv("__wrong_width({0}, {1}, {2});", position, given.bits, wanted.bits);
 }
 
-FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
+                             bool isMath) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -105,11 +106,16 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
     } else if (c.has('#')) {
       result.refused = c.text.str();
     } else if (c.isNumber()) {
+      std::string number = addParameter(result, c.type(), c.bits);
+      std::string style = llvm::formatv("{0} < 0 ? '-' : {1}, {2}, '{3}', {4}, {5}, {6}", number, plus, c.base(),
+                                        c.letter == 'X' ? 'A' : 'a', width, precision, c.has('0'));
       // The digits of 32 bits are much cheaper for the solver.
-      body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};"
-                            "__put_number(&size{0}, {0} < 0 ? '-' : {2}, {3}, '{4}', {5}, {6}, {7});",
-                            addParameter(result, c.type(), c.bits), c.bits == 64 ? "long" : "int", plus, c.base(),
-                            c.letter == 'X' ? 'A' : 'a', width, precision, c.has('0'));
+      body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};", number,
+                            c.bits == 64 ? "long" : "int");
+      if (isMath)
+        body += llvm::formatv("if (__is_overlong(size{0}, {1}, {2})) __put_overlong(size{0}, {3}); else ", number,
+                              c.base(), c.bits, style);
+      body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
     } else if (c.is('c')) {
       body += llvm::formatv("__pad({0}, 1, ' '); __put({1}); __pad(-({0}), 1, ' ');", width,
                             addParameter(result, "int", 32));

@@ -7,7 +7,8 @@
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
 //   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text`, `__digits`, `__span`, `__real` and `__write`
 //     are the seq::Primitives, and `__exit` and `__unsupported` are statements.
-//   - `__is_strict()` and the names of faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
+//   - `__is_strict`, `__is_known` and the faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
+//   - `__unsupported_if(c)` is a statement for formulas, which may stand only where `__is_known` has given 0.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
 // There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
 //
@@ -198,6 +199,24 @@ void __put_number(struct T *size, int sign, unsigned base, int ten, int width, i
   if (zeros) __pad(width, used, '0'); else if (least > 0) __pad(least, n, '0');
   for (int i = __text() ? n : most; i-- > 0;) if (i < n) __put(digits[i] + (digits[i] < 10 ? '0' : ten - 10));
   if (width) __pad(-width, used, ' ');
+}
+int __is_overlong(unsigned long size, unsigned base, int bits) {
+  /* From this limit on, a mathematical integer has more digits than `__put_number` computes. */
+  unsigned long limit = base == 10 ? 10000000000 : base == 8 ? 0100000000000 : 0x100000000000;
+  if (bits == 64) limit *= limit;
+  if (__is_known(size)) return size >= limit;
+  __unsupported_if(size >= limit);
+  return 0;
+}
+void __put_overlong(unsigned long size, int sign, unsigned base, int ten, int width, int least, int zeros) {
+  unsigned long unit = 1;
+  int rest = 0;
+  for (; unit * base <= size; unit *= base) rest++;
+  /* The first digit takes the sign and the padding on the left. */
+  unsigned long first = size / unit;
+  __put_number(&first, sign, base, ten, width > rest ? width - rest : 0, least - rest, zeros && least < 0);
+  while (unit /= base) { int digit = size / unit % base; __put(digit + (digit < 10 ? '0' : ten - 10)); }
+  __pad(-width, (least > rest ? least : rest + 1) + (sign != 0), ' ');
 }
 void __put_real(double x, int plus, int letter, int width, int precision, int zeros, int point) {
   if (precision > 4095) __unsupported(); /* C promises no longer conversions. */

@@ -29,7 +29,8 @@ struct FormatFunction {
   bool hasFloat = false;
 };
 /// `eprintf` is `fprintf` to the standard error, which nobody sees.
-FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
+FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
+                             bool isMath);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
 /// Why a function cannot be used: `files are`; empty if it is unknown.

@@ -54,6 +54,7 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
           .Case("__real", Meaning(Primitive::Real, ScalarType::floating()))
           .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
           .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
+          .Case("__is_known", Meaning(Primitive{IsKnownPrimitive}, ScalarType::integer()))
           .Default(std::nullopt);
   for (auto [i, fault] : llvm::enumerate(LibraryFaults))
     if (expr->name == fault.name)
@@ -131,7 +132,8 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
     bool isNumber = is(type, ObjectType::Kind::Scalar) && !valueType(type).isPointer();
     given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
   }
-  FormatFunction made = (isScan ? scanFunction : printFunction)(call->name, format->text, given);
+  FormatFunction made = isScan ? scanFunction(call->name, format->text, given)
+                               : printFunction(call->name, format->text, given, program.isMath);
   if (!made.refused.empty()) {
     llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
     error(format, "the conversion `" + shown + "` is outside the subset of C" +

@@ -260,6 +260,8 @@ private:
       return 0;
     if (node.constant == IsStrictPrimitive)
       return options.checkUndefined;
+    if (node.constant == IsKnownPrimitive)
+      return 1;
     if (node.constant >= FirstFaultPrimitive) {
       const LibraryFault &fault = LibraryFaults[node.constant - FirstFaultPrimitive];
       std::string detail = fault.detail;

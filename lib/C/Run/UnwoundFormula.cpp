@@ -67,6 +67,7 @@ private:
   void declare(const Stmt &statement);
   void takeString(StmtId id, const Stmt &statement);
   void cut(StmtId loop, llvm::SMRange range);
+  void cutIf(StmtId id, Term condition);
   State leave();
   void takeArbitrary(const Stmt &statement);
   void executeBody(const Function &callee);
@@ -111,6 +112,7 @@ private:
   /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
   std::vector<size_t> slotOf;
   Term reached = nullptr;
+  Term isUncut = terms.boolean(true);                  ///< No cutIf() has applied so far.
   std::vector<unsigned> depths;                        ///< How many calls of each function have not returned.
   llvm::SMRange lastCall;                              ///< The innermost that is not in the library.
   llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< At the labels of the function at work.
@@ -214,9 +216,23 @@ void UnwoundFormula::Builder::cut(StmtId loop, llvm::SMRange range) {
   ++ends;
 }
 
+/// Unlike cut(), this leaves `reached` alone, so that paths join and loops are counted as they would be without it. The
+/// executions that it cuts off go on in the formula, but have no more violations.
+void UnwoundFormula::Builder::cutIf(StmtId id, Term condition) {
+  Term isCut = terms.andOf({reached, condition});
+  isUncut = terms.andOf({isUncut, terms.notOf(isCut)});
+  // Each cut costs a query, so the rounds of a loop share one.
+  auto same =
+      llvm::find_if(cuts, [&](const Cut &other) { return other.loop == id && other.range.Start == lastCall.Start; });
+  if (same == cuts.end())
+    cuts.push_back({id, isCut, lastCall});
+  else
+    same->condition = terms.orOf({same->condition, isCut});
+}
+
 void UnwoundFormula::Builder::fail(ExprId id, llvm::ArrayRef<Term> conditions) {
   if (llvm::none_of(conditions, [](Term condition) { return isConstant(condition, false); }))
-    violations.push_back({None, id, terms.andOf(conditions)});
+    violations.push_back({None, id, terms.andOf({terms.andOf(conditions), isUncut})});
 }
 
 /// Where paths meet. No two of the states are reached by one execution; if `isComplete`, one of them is whenever
@@ -272,7 +288,7 @@ void UnwoundFormula::Builder::execute(StmtId id) {
     reached = terms.boolean(false);
     return;
   case StmtKind::Unsupported:
-    return cut(id, {});
+    return statement.expr == None ? cut(id, {}) : cutIf(id, evaluate(statement.expr));
   case StmtKind::Declare:
     return declare(statement);
   case StmtKind::Break:
@@ -296,7 +312,7 @@ void UnwoundFormula::Builder::execute(StmtId id) {
   }
   case StmtKind::Assert: {
     Term condition = evaluate(statement.expr);
-    Term violated = terms.andOf({reached, terms.notOf(condition)});
+    Term violated = terms.andOf({reached, terms.notOf(condition), isUncut});
     if (!isConstant(violated, false))
       violations.push_back({id, None, violated});
     return;
@@ -938,6 +954,8 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
   Term nothing = scalars.constant(node.type, 0);
   if (node.constant == IsStrictPrimitive)
     return scalars.constant(node.type, options.checkUndefined);
+  if (node.constant == IsKnownPrimitive)
+    return scalars.constant(node.type, tenon::isConstant(given[0]));
   if (node.constant >= FirstFaultPrimitive)
     fail(id, {terms.boolean(options.checkUndefined), reached, guard});
   switch (auto which = static_cast<Primitive>(node.constant)) {

@@ -14,8 +14,10 @@ namespace tenon::seq {
 
 /// This primitive gives 1 if undefined behavior is an error, and 0 if it is ignored.
 constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
+/// This one gives 1 if its operand has a single value, which is always so in a run, and in a formula for a constant.
+constexpr int64_t IsKnownPrimitive = IsStrictPrimitive + 1;
 /// From here on there is one primitive for each of the LibraryFaults.
-constexpr int64_t FirstFaultPrimitive = IsStrictPrimitive + 1;
+constexpr int64_t FirstFaultPrimitive = IsKnownPrimitive + 1;
 
 /// The library calls `name`, and its arguments take the places of the `#` in `detail`.
 struct LibraryFault {
