@@ -23,8 +23,20 @@ static std::string asIdentifier(std::string name) {
   return name.starts_with('_') ? "v" + name : name;
 }
 
-static std::string assumptionNameOf(const SystemLeaf &leaf) {
-  return asIdentifier(leaf.component ? leaf.component->name : leaf.definition) + "Assumption";
+static void renameEvents(Program &program, const DenseMap<LabelId, LabelId> &names) {
+  auto rename = [&](LabelId &label) {
+    if (auto found = names.find(label); found != names.end())
+      label = found->second;
+  };
+  for_each(program.events, rename);
+  llvm::sort(program.events);
+  for (ProgramTransition &transition : program.transitions)
+    rename(transition.action.label);
+}
+
+static bool isCopy(const SystemLeaf &leaf, const SystemLeaf &other) {
+  return leaf.component ? other.component == leaf.component
+                        : other.definition == leaf.definition && other.arguments == leaf.arguments;
 }
 
 static bool isOfferedOperation(const ProgramTransition &t) {
@@ -204,6 +216,47 @@ private:
                           [&](VariableId id) { return part.variables[id].name; });
   }
 
+  /// The name tells which copies an assumption is about. A single `PAssumption` would be about all of them.
+  std::string assumptionNameOf(const SystemLeaf &leaf, bool isSingle) const {
+    bool hasVariants = any_of(system.leaves, [&](const SystemLeaf &other) {
+      return other.definition == leaf.definition && !isCopy(leaf, other);
+    });
+    std::string name = leaf.component ? leaf.component->name
+                       : hasVariants  ? leaf.operandName(*model.labels, 0)
+                                      : leaf.definition;
+    return asIdentifier(name) + (isSingle && hasVariants && name == leaf.definition ? "_Assumption" : "Assumption");
+  }
+
+  /// Whether a component cannot have this plain action, because it belongs to a channel, an operation or a mutex.
+  bool isReserved(StringRef action) const {
+    auto isOfChannel = [&](const ChannelModel &channel) {
+      StringRef rest = action;
+      return rest.consume_front(model.labels->text(channel.label)) &&
+             (rest.empty() ||
+              ((channel.message || channel.buffer) && rest.consume_front(".") && channel.valuesNamed(rest)));
+    };
+    auto isOfMutex = [&](const ProgramVariable &variable) {
+      return variable.written && variable.written->isMutex && variable.written->root == action.split('.').first;
+    };
+    return any_of(model.channels, isOfChannel) || any_of(whole.variables, isOfMutex);
+  }
+
+  /// The assumption about a process is a component, so it writes `on.c` for a reserved action `c`.
+  DenseMap<LabelId, LabelId> spellingsOf(size_t leaf) const {
+    DenseMap<LabelId, LabelId> spellings;
+    if (system.leaves[leaf].component)
+      return spellings;
+    ArrayRef<LabelId> events = parts.programs[leaf].events;
+    std::string prefix = "on";
+    auto hasPrefix = [&](LabelId event) { return model.labels->text(event).split('.').first == prefix; };
+    while (isReserved(prefix) || any_of(events, hasPrefix))
+      prefix += '_';
+    for (LabelId event : events)
+      if (StringRef text = model.labels->text(event); isReserved(text))
+        spellings[event] = model.labels->intern((prefix + "." + text).str());
+    return spellings;
+  }
+
   void report(ArrayRef<size_t> leaves, std::string name) {
     Program assumption = assumed.programs[leaves.front()];
     AssumptionReport &added = result.assumptions.emplace_back();
@@ -214,6 +267,7 @@ private:
     for (const ProgramTransition &step : assumption.transitions)
       if (std::string text = textOf(step, assumption); !is_contained(added.automaton.alphabet, text))
         added.automaton.alphabet.push_back(text);
+    renameEvents(assumption, spellingsOf(leaves.front()));
     added.automaton.source = printPart(std::move(assumption), model);
   }
 
@@ -276,10 +330,7 @@ private:
       if (is_contained(done, first))
         continue;
       const SystemLeaf &leaf = system.leaves[first];
-      std::vector<size_t> copies = leavesWith([&](const SystemLeaf &other) {
-        return leaf.component ? other.component == leaf.component
-                              : other.definition == leaf.definition && other.arguments == leaf.arguments;
-      });
+      std::vector<size_t> copies = leavesWith([&](const SystemLeaf &other) { return isCopy(leaf, other); });
       auto place = [&](const Program &assumption) -> const SystemParts & {
         for (size_t i : copies)
           assumed.programs[i] = assumption;
@@ -289,7 +340,8 @@ private:
         return decide(place(one), SetsForConjecture).verdict == Verdict::Holds;
       };
       place(TraceTeacher(parts.programs[first], budget).learn(options.learning.learner, isEnough, result));
-      report(copies, assumptionNameOf(leaf));
+      bool isSingle = all_of(covered, [&](size_t i) { return isCopy(leaf, system.leaves[i]); });
+      report(copies, assumptionNameOf(leaf, isSingle));
       append_range(done, copies);
     }
     result.iterations = result.equivalenceQueries;
@@ -309,6 +361,10 @@ private:
     std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
     if (!assumption)
       return false;
+    DenseMap<LabelId, LabelId> meanings;
+    for (auto [event, spelling] : spellingsOf(leaf))
+      meanings[spelling] = event;
+    renameEvents(*assumption, meanings);
     Program &part = assumed.programs[leaf];
     std::vector<VariableId> ids;
     for (const ProgramVariable &variable : assumption->variables) {
@@ -341,7 +397,7 @@ private:
       StringRef name = assumption->declaredName;
       std::vector<size_t> leaves;
       if (given.size() > 1 || name.ends_with("_Assumption"))
-        leaves = leavesWith([&](const SystemLeaf &leaf) { return assumptionNameOf(leaf) == name; });
+        leaves = leavesWith([&](const SystemLeaf &leaf) { return assumptionNameOf(leaf, given.size() == 1) == name; });
       name.consume_back("Assumption");
       if ((leaves.empty() && !addSide(given.size() > 1 || options.assume.empty() ? name : options.assume, leaves)) ||
           !all_of(leaves, [&](size_t i) { return placeGiven(*assumption, i); }))
