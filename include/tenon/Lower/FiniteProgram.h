@@ -5,7 +5,7 @@
 //
 // In the LTS of one component, a label carries behind it how the component uses the channel, `ch.v.!1` (the number
 // counts the parts of the value). lowerToNetwork() then pairs writers with readers, so that one of each takes part in a
-// communication, and gives channels that one component has alone to the environment (docs/semantics.md, Steps).
+// communication, and gives channels that one component has alone to the environment (docs/components.md, Channels).
 //
 //===----------------------------------------------------------------------===//
 

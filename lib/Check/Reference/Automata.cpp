@@ -104,7 +104,8 @@ void Machine::run(Frame &frame, const ast::Alternative &alternative) {
     push(alternative.body);
 }
 
-/// "If the expression in brackets has no variable, as in `[1]`, it is an ordinary FSP label and no constraint."
+/// "Arithmetic or a comparison on integer constants and FSP indices alone … is an ordinary FSP label and no
+/// constraint."
 const ast::Expr *Machine::constraintOf(const ast::Action &action) const {
   if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1 || isPlain(*action.label))
     return nullptr;
@@ -117,7 +118,7 @@ void Machine::run(Frame &frame, const ast::Action &action) {
   if (action.kind == Kind::Statement) {
     if (frame.count == 0 && !beginsStep())
       return;
-    // "An action of an automaton is at least one step."
+    // "Each [action] takes at least one step."
     if (frame.count == 1 && !isOver)
       endStep();
     return sequence(frame, action.statement);
@@ -144,8 +145,8 @@ void Machine::run(Frame &frame, const ast::Action &action) {
   run(frame, simple);
 }
 
-/// "`[else]` [is possible] only if none of the other constraints of that choice [holds]", and "only if such guards are
-/// false, too". The frame counts the alternatives, and has the values of the conditions of the one at hand.
+/// "`[else]` [is possible] only if none of the other constraints of that choice [holds]", and "a guard on variables
+/// counts as a constraint". The frame counts the alternatives, and has the values of the conditions of the one at hand.
 void Machine::otherwise(Frame &frame) {
   if (!beginsStep())
     return;

@@ -8,7 +8,7 @@ namespace tenon::reference {
 namespace {
 
 /// "`channel c : T buffer 3;` queues up to three values, and blocks the writer when it is full." "Properties can read
-/// the number of queued values as `c.length`, and the oldest value as `c.item[0]`."
+/// the number of queued values as `c.length`, and the front of the queue as `c.item[0]`."
 class BufferLeaf final : public Leaf {
 public:
   BufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store)
@@ -37,7 +37,7 @@ public:
     for (size_t i = 0; i < queue.size() && (i == 0 || definition->reordering); ++i)
       prospect.offers.push_back({Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
                                  [this, queue, i](const Datum &) { return Outcomes{{{stateOf(without(queue, i))}}}; }});
-    // "The statement `c.clear;` empties the buffer."
+    // "`c.clear;` empties the buffer."
     prospect.offers.push_back(
         {Offer::Kind::Action, file.save(input + ".clear"), {}, nullptr, nullptr, false, [this](const Datum &) {
            return Outcomes{{{stateOf({})}}};
@@ -45,7 +45,7 @@ public:
     return prospect;
   }
 
-  /// "Values that are left in a buffer at the end are not a deadlock."
+  /// "Values left in a buffer at the end are not a deadlock."
   RestProfile profile(bool, const Scene &) override {
     RestProfile profile;
     profile.hasIdle = true;
@@ -60,7 +60,8 @@ private:
   using Queue = std::vector<Item>;
   enum { Length, Items, Twice };
 
-  /// "`lossy`: A written value may be lost." "`duplicating`: A written value may be doubled. The copy takes no room."
+  /// "`lossy`: A written value may be lost." "`duplicating`: A written value may be doubled. Both copies share one
+  /// place."
   Outcomes written(Queue queue, const Datum &value) {
     Outcomes outcomes;
     if (definition->lossy)

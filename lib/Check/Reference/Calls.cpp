@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Functions cannot be recursive, so inside the function `put`, a call of `put` means the operation. Everywhere else
-/// it means the function." A function of the file does not see those of the component.
+/// "Inside the function `put`, a call of `put` means the operation. Everywhere else it means the function." A function
+/// of the file does not see those of the component.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance) {
@@ -42,7 +42,8 @@ const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &calle
   return callsMutex(callee) ? nullptr : functionCalled(callee, callers(), *instance);
 }
 
-/// "A parameter that the function never assigns is a constant if its argument is one that fits."
+/// "If a function never assigns a parameter, and the argument is a constant … that fits, an `if` or a loop takes no
+/// step to test that parameter alone."
 SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> arguments,
                                              const ast::FunctionStatement &function) const {
   SmallVector<bool, 4> isConstant(arguments.size());
@@ -64,12 +65,13 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   const ast::FunctionStatement &signature = function ? *function : *file().operation(callee.parts.back().name);
   bool isStatement = !frame.as<ast::Expr>();
   if (frame.values.empty()) {
-    // "A call is constant if the function only computes with single values without ranges."
+    // "A call is constant if its arguments are, and the function and those that it calls only compute, with no
+    // variables but their own, and no ranges, arrays, records or sets."
     if (Effects effects =
             function && (wantsConstant || isRetest) ? effectsOf(*function, callers()) : Effects{.acts = true};
         wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
       status = Status::Blocked;
-    // "It does not repeat a call that does more than read."
+    // "It repeats no call of an operation, or of a function that does more than read."
     else if (isRetest && !isOver && effects.acts)
       status = hasFailed ? Status::Done : Status::Blocked;
     // "Calling a function is not a step by itself. The arguments are evaluated and copied as a part of the body's first
@@ -90,7 +92,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (frame.values.size() == 1 + arguments.size() && function)
     return enter(frame, callee, *function, arguments);
   if (frame.values.size() == 1 + arguments.size()) {
-    // "If an argument is out of range, the caller goes to ERROR."
+    // "A component goes to ERROR when it … passes … a value out of range."
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
     if (!hasAccessed || isAtomic())
       values = fitted(values, parametersOf(signature));
@@ -118,7 +120,7 @@ bool Machine::mayMeetMark() const {
 
 void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
                     ArrayRef<const ast::Expr *> arguments) {
-  // "If you call it with a prefix, as in `m.f()`, all actions and calls in its body get the prefix `m`."
+  // "If you call it with a prefix, as in `m.f()`, all actions, channels and calls in its body get the prefix `m`."
   Datum prefix = frame.values.front();
   prefix.label = prefix.label.drop_back(std::min(prefix.label.size(), callee.parts.back().name.size() + 1));
   Datum values = fitted(Datum::ofParts({frame.values.begin() + 1, frame.values.end()}), parametersOf(function));
@@ -126,7 +128,8 @@ void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::Fu
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
   bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
   if (!onlyComputes && !isWithinStep()) {
-    // "A bad argument is an ERROR even if the first step has to wait", and one that reads has had its step.
+    // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait", and one
+    // that reads has had its step.
     if (hasFailed)
       status = Status::Done;
     isOver |= hasAccessed;
@@ -150,8 +153,7 @@ void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::Fu
   }
   if (!followsTest)
     return;
-  // "If a function that begins with `idle` or `accept` would be entered in the same step, then such a test is a step of
-  // its own."
+  // "If `f` begins with the mark `idle` or `accept`, the test of `a` in `a && f()` is a step of its own."
   if (Ways first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
     isOver = true;
     rounds.clear();
@@ -176,7 +178,8 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
   }
 }
 
-/// "In `y = f(x);`, the `return` of `f` is a step that assigns to `y`." Outside of a function, it ends the component.
+/// "A `return` with a value is one step … In `y = f(x);`, its last step also assigns to `y`, unless `y` is shared."
+/// Outside of a function, it ends the component.
 void Machine::giveBack(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
     leave(Exit::Return);

@@ -150,7 +150,7 @@ static Datum power(const Datum &base, Integer exponent) {
   return result;
 }
 
-/// "A shift by N or more gives 0."
+/// "A shift by N to `2**N-1` places gives 0."
 static Datum shift(bool isLeft, const Datum &value, const Integer &distance, const Type &type) {
   if (type.kind == Type::Kind::Bits && distance >= static_cast<int64_t>(type.size))
     return wrap({}, type);

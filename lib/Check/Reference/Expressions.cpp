@@ -71,15 +71,15 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   }
   case Kind::SetSize: // "`#S` is the size of a set."
     return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
-  case Kind::SetElement: { // "`@(S, i)` is its element at position i, counted from 0."
+  case Kind::SetElement: { // "`@(S, i)` is its element i, counted from 0."
     const auto &element = cast<ast::SetElementExpr>(e);
     return yield(membersOf(*element.set)[static_cast<int64_t>(compute(*element.position).number.numerator)]);
   }
   }
 }
 
-/// "If a component has its own variable of the same name, the name means that variable. Where a member of an
-/// enumeration is expected, a name means that member." "A whole record or array is read in one step."
+/// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
+/// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
   if (!hasQueueIndices(frame, root.name, steps) || !hasIndices(frame, steps, 0))
     return;
@@ -110,7 +110,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     yield(std::move(*value));
 }
 
-/// "`&&` and `||` stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
+/// "`&&`, `||` … stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
 void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
   if (e.op == Op::In)
@@ -129,7 +129,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     bool left = holds(frame.values.front());
     if (mayMeetMark())
       noteBranch(*e.lhs, effectsOf(*e.rhs));
-    // "Outside of a quantifier, they are constant only if both operands are."
+    // "Outside of a quantifier, `&&` and `||` are constant only if both operands are."
     if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
       return yield(Datum::ofBool(left));
     frame.values.front() = Datum::ofBool(left);
@@ -144,7 +144,8 @@ bool Machine::isWithinQuantifier() const {
   return false;
 }
 
-/// Only one side of `?:` is evaluated, but "a literal takes the type that it is used with", which may be the other's.
+/// Only one side of `?:` is evaluated, but "an integer literal takes the numeric type that it is used with", which may
+/// be the other's.
 void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.condition);
@@ -200,7 +201,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     evaluate(*e.operand);
 }
 
-/// "`int(w)`, `real(x)` and `bits[8](x)` convert, the last by wrapping."
+/// "`int(x)`, `real(x)` and `bits[8](x)` convert from integers or bits, and the last wraps around."
 void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.arguments.front());
@@ -208,7 +209,7 @@ void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
 }
 
-/// A `def` is "an expression over earlier constants and `def`s".
+/// A `def` is "an expression over earlier constants and defs".
 void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
   if (frame.values.size() < e.arguments.size())
     return evaluate(*e.arguments[frame.values.size()]);

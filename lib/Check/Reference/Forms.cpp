@@ -48,7 +48,7 @@ static const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &
   return call && !file.find<ast::MacroDefinition>(call->callee.name) ? call->label : nullptr;
 }
 
-/// "An expression is constant if evaluating it needs no variable", and does not fail.
+/// "An expression is constant if its evaluation needs no variable and has only constant calls", and does not fail.
 std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected) const {
   Machine own = inner();
   own.wantsConstant = own.hasCommunicated = true;

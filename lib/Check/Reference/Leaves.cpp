@@ -52,8 +52,8 @@ public:
       prospect.offers.push_back(offerOf(std::move(machine)));
     if (isProvider)
       addOperations(state, scene, prospect.offers);
-    // "A component with `or crash` may do the action `crash` wherever it waits for a step. It is then at its END and
-    // offers no operations."
+    // "A component with `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then at
+    // its END and offers no operations."
     if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
       Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
       prospect.offers.push_back(
@@ -140,7 +140,7 @@ private:
     return outcomes;
   }
 
-  /// "Properties see a read [from a buffer] as `c.out[v]`."
+  /// "Properties see … a read [from a buffer] as `c.out`."
   StringRef labelOf(const Communication &wanted) const {
     const ChannelModel *channel = instance.file->channel(wanted.label.label);
     if (wanted.kind != Communication::Kind::Read || !channel || !channel->buffer)
@@ -193,8 +193,9 @@ private:
 
 } // namespace
 
-/// "A component has no END if its code cannot get to the end, as after `while (true)` or `assume(false);`." "It needs
-/// the mark if it uses a buffer or an operation", or shared variables. So its code is run without values.
+/// "A component without `or crash` has no END if its code cannot get to the end, as after `while (true)` or
+/// `assume(false);`." "It needs the mark if it … calls or provides an operation, or uses a buffer or a shared
+/// variable." So its code is run without values.
 RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
   RestProfile profile;
   ThreadStore places;

@@ -112,7 +112,8 @@ Ways Machine::runAll() && {
   return ways;
 }
 
-/// "If an undefined value would decide which partner that is, the ERROR may come as soon as one of them is ready."
+/// "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come although it would
+/// wait."
 void Machine::markDoubts(Ways &ways) const {
   std::set<std::string> partners;
   for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
@@ -122,7 +123,7 @@ void Machine::markDoubts(Ways &ways) const {
     machine.isDoubtful |= machine.hasGuessed && partners.size() > 1;
 }
 
-/// A step that has failed goes on only to find its communication, because it "reaches ERROR only when a partner is
+/// A step that has failed goes on only to find its communication, because it "reaches ERROR only when its partners are
 /// ready".
 void Machine::advance() {
   bool mayCommunicate = !hasCommunicated && !isOver && (!hasAccessed || isAtomic());
@@ -160,7 +161,7 @@ void Machine::drop() {
   thread.frames.pop_back();
 }
 
-/// "A variable declared in a block keeps its value between executions of the block, unless it has an initializer."
+/// "A variable without an initializer … keeps its value when its declaration runs again."
 void Machine::endScope(Frame &frame) {
   for (Variable &variable : frame.locals)
     if (variable.life == Variable::Life::Kept && variable.value.has(Datum::Kind::Number))

@@ -53,7 +53,8 @@ const Variable *Machine::findShared(StringRef name) const {
   return shared ? lastNamed(*shared, name) : nullptr;
 }
 
-/// "A variable at the top of a component starts with its initializer if that is constant, and else with any value."
+/// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
+/// that value … The others start with any value."
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value =

@@ -14,7 +14,7 @@ static size_t smallNumberOf(const Datum &value) {
   return static_cast<size_t>(static_cast<int64_t>(value.number.numerator));
 }
 
-/// "Its buffer is a shared variable", with the members `length` and `item`.
+/// "That buffer is a shared variable", with the members `length` and `item`.
 Variable Machine::initially(const SharedChannel &channel) const {
   Datum capacity = compute(*channel.definition->capacity);
   Type queue{Type::Kind::Record};
@@ -34,8 +34,8 @@ const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
   return channel == file().queues.end() || find(channel->first) ? nullptr : &channel->second;
 }
 
-/// As hasIndices(), for those that choose a shared channel, if the name is that of one. "Where a member of an
-/// enumeration is expected, a name means that member."
+/// As hasIndices(), for those that choose a shared channel, if the name is that of one. "The member of an enumeration
+/// [hides a shared variable] where such a member is expected."
 bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
   auto channel = file().queues.find(name);
   if (channel == file().queues.end() || find(name))
@@ -54,7 +54,7 @@ bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathSt
   return true;
 }
 
-/// "If no channel has the index that comes out, the component goes to ERROR."
+/// "A wrong index is an ERROR."
 Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
                                     ArrayRef<Datum> indices) {
   std::vector<Datum> positions;

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Adding a value that is not of the type is an ERROR. Removing one does nothing."
+/// "Adding a number outside [the range] is an ERROR. Removing one does nothing."
 Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   if (isMember && !convert(value, *set.type->setOf))
     return *convert(fail(), *set.type);
@@ -84,8 +84,8 @@ static Datum accumulated(ast::QuantifierExpr::Word word, const Datum &before, co
                          intType());
 }
 
-/// "A quantifier reads its set once, and then goes through the members in ascending order." Each index has a frame,
-/// whose values are the result so far, the set, and what the value at hand has given.
+/// "In a quantifier, `[m:s]` reads the set and then goes through its members in ascending order." Each index has a
+/// frame, whose values are the result so far, the set, and what the value at hand has given.
 void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   if (frame.values.empty()) {
@@ -105,7 +105,7 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
     return;
   }
   const Datum &all = frame.values[1];
-  // "`min` and `max` of nothing fail."
+  // "Without any `i` [a minimum or maximum] fails, like a division by zero."
   if (frame.count == all.parts.size())
     return yield(frame.phase == 0 && frame.values[0].kind == Datum::Kind::Parts ? fail() : Datum(frame.values[0]));
   if (index.setVariable() && frame.count == 0 && mayMeetMark())
@@ -123,11 +123,11 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
     evaluate(*e.operand);
 }
 
-/// "It is a `select` with one branch for each value." "Over a set, it tests membership within the first step." The
-/// phase counts the indices that have their values.
+/// "It is a `select` with one branch for each value." "Over a set, the first step also tests membership." The phase
+/// counts the indices that have their values.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.phase == statement.indices.size()) {
-    if (frame.count == 1) // "No step goes on beyond the `choose`."
+    if (frame.count == 1) // "The last step of a branch ends with the `choose`."
       endOpenStep();
     return sequence(frame, statement.body);
   }
@@ -138,7 +138,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     push(index.low).isAtomic = true;
     return;
   }
-  // "The marks of all branches count, whatever the set holds." These statements have none of their own.
+  // "The `idle` and `accept` marks of all branches count, whatever the set holds." These statements have none of their
+  // own.
   bool hasNoMarks = isWithinStep() || isa<ast::WhenStatement, ast::AtomicStatement>(statement.body);
   std::vector<Datum> listed = index.setVariable() ? std::vector<Datum>() : valuesOf(index);
   ArrayRef<Datum> values = index.setVariable() ? file().candidatesOf(*frame.values.front().type) : ArrayRef(listed);

@@ -89,7 +89,8 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
   if (!item.initial) {
-    // "A variable that is declared within an operation or an `atomic` block starts with the value nearest to zero."
+    // "Within an operation, an `atomic` block or a step with `when` … the variable starts with the value nearest to
+    // zero each time."
     Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
     if (!isWithinStep())
       variable = {&item.name, Datum::filled(type, thread.hasRestarted ? Datum::Kind::Number : Datum::Kind::Unset),
@@ -125,7 +126,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
-      // "The test of an `if` that names the variable [of a `choose`] is a step."
+      // "The variable [of a choose] is a constant in each branch, but … an `if` still takes a step to test it."
       if (frame.asStatement<ast::IfStatement>() && namesChosen(condition)) {
         if (!beginsStep())
           return std::nullopt;
@@ -201,8 +202,8 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
   }
 }
 
-/// Whether control passes the head of a loop. "A round of a loop that has no step is a silent step, unless it has begun
-/// with a `select`." "A loop in the block can have at most 256 rounds."
+/// Whether control passes the head of a loop. "A round [without a step] counts as one silent step, unless it has begun
+/// with a `select`." "Tenon refuses a loop in the [atomic] block unless … 256 rounds are enough."
 bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxRounds = 256;
   frame.isIdle = frame.hasIdleHead;
@@ -271,7 +272,7 @@ void Machine::leave(Exit exit) {
 // Waiting
 //===----------------------------------------------------------------------===//
 
-/// "`assume(e);` waits until e holds, in a step of its own." "`assert(e);` goes to ERROR unless e holds."
+/// "`assume(e);` waits until e holds." "`assert(e);` goes to ERROR unless e holds."
 void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   if (frame.values.empty())
     return beginsStep() ? evaluate(*statement.condition) : void();
@@ -286,8 +287,8 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   endStep();
 }
 
-/// "If it has to wait, it goes on as soon as e is true of the current values, so a value that it read earlier never
-/// blocks it." So in the middle of an `assume`, the whole condition can be tested in one step.
+/// "If it finds the condition false, it waits until that is true of the current values." So in the middle of an
+/// `assume`, the whole condition can be tested in one step.
 void Machine::retest(Ways &ways) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
     const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
@@ -322,7 +323,7 @@ void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
 }
 
 /// "`idle` before a statement says that waiting there forever is not a deadlock." "Directly before a call of a
-/// function, it covers all waiting inside the call."
+/// function, `idle` covers all waiting inside the call."
 void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   if (frame.count == 0) {
     const auto *marked = dyn_cast<ast::StepStatement>(statement.marked);
@@ -333,16 +334,17 @@ void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   sequence(frame, statement.marked);
 }
 
-/// "A step is unfair if it enters the statement or begins within it."
+/// "A step is unfair if it enters an `unfair` statement or begins within it."
 void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
   if (frame.count == 0 && !leadsToStep())
     return;
   isUnfair |= frame.count == 0;
-  // "The silent step is due if it merely gets to the end."
+  // "That [silent] step is unfair if it jumps out, reads a shared variable, takes a branch of a `select` or `choose`,
+  // or lies within another `unfair`. Otherwise fairness forces it."
   if (frame.count == 1 && !isOver && !hasChosen && !hasAccessed)
     isUnfair =
         any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
-  if (frame.count == 1) // "No step goes on beyond the statement."
+  if (frame.count == 1) // "The last step ends with the statement."
     endOpenStep();
   sequence(frame, statement.body);
 }
@@ -465,7 +467,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
-/// "`c?x;` [with a shared x]: the write after the communication."
+/// With a shared x, `c?x;` is two steps: the communication, then the write.
 void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);

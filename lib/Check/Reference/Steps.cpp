@@ -99,8 +99,8 @@ private:
     found.all.push_back({nullptr, {}, {{party.leaf, party.offer, failed}}, outcomes.all.empty()});
   }
 
-  /// "A channel passes a value from one writer to one reader." "If only one component uses a channel, its partner is
-  /// the environment." An operation has the environment for a partner only if "you check a component alone".
+  /// "`c!e` sends a value to one reader." "The only user of a channel without a buffer has the environment as its
+  /// partner." An operation has the environment for a partner only if "you check a component alone".
   void communicate(const Party &party, const Rule &rule) {
     Kind kind = party.offer->kind;
     bool writes = kind == Kind::Write || kind == Kind::Call, isOperation = kind == Kind::Call || kind == Kind::Answer;
@@ -128,7 +128,7 @@ private:
     });
   }
 
-  /// "The environment sends any value that fits both the channel and the variable."
+  /// "The environment … may send any [value] that fits both `c` and `x`" in `c?x`.
   std::vector<Datum> sentBy(const Type &type, const Type &other) {
     if (!inputs)
       return valuesOf(type, other, found.isPartial);
@@ -191,9 +191,9 @@ private:
     }
   }
 
-  /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name of a channel
-  /// joins every communication on that channel." "A process that names only `c[1]` takes no part in the communications
-  /// of other values. If it has both `c[1]` and a plain `c`, the plain `c` matches the other values."
+  /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
+  /// of a channel joins every communication on that channel." "A process that names only `c[1]` takes no part in the
+  /// communications of other values. If it has both `c[1]` and a plain `c`, the plain `c` matches the other values."
   void join(Meeting meeting, size_t next = 0) {
     ArrayRef<Composition::Member> joiners =
         meeting.rule ? ArrayRef(meeting.rule->joiners) : ArrayRef<Composition::Member>();

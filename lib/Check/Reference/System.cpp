@@ -209,7 +209,7 @@ Expected<std::unique_ptr<System>> System::create(const Model &model, const Syste
 // States and their values
 //===----------------------------------------------------------------------===//
 
-/// "If one component is in ERROR, the whole system is." A watcher in ERROR stays there while the others move on.
+/// "If any part is in ERROR, the whole system is." A watcher in ERROR stays there while the others move on.
 State Interpreter::numberOf(const Row &row) {
   if (is_contained(ArrayRef(row).take_front(watcherPosition), ErrorState))
     return ErrorState;
@@ -286,7 +286,7 @@ Expansion Interpreter::choose(const Cell &cell) {
   return expansion;
 }
 
-/// "A condition that divides by zero or indexes outside of an array counts as false."
+/// "A condition counts as false where the values of its variables make it divide by zero or index outside of an array."
 std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
   for (const BoundCondition &condition : conditions) {
     Machine machine(condition.instance, {}, scene.shared);
@@ -310,8 +310,8 @@ bool Interpreter::isThread(uint32_t leaf) const {
 }
 
 /// "A step is a move of all threads that take part. A call is a move of its caller, and not of the provider." "To read
-/// is to read a shared variable, or to call an operation that assigns nothing. A call that returns a value and leaves
-/// its provider as it was is a read, too."
+/// is to read a shared variable, or to call an operation that has no assignment to its provider's variables. A call
+/// that returns a value and leaves its provider as it was is a read, too."
 Step Interpreter::stepOf(const Meeting &meeting) {
   Step step;
   if (const Composition::Rule *rule = meeting.rule) {
@@ -447,8 +447,8 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
       next[watcherPosition] = outcome.state;
       expansion.steps.emplace_back().target = numberOf(next);
     }
-  // "When a property enters a state with constraints, it takes one of them before any component moves. The initial
-  // state is not urgent."
+  // "When a property enters a state with constraints, it takes one of them before any component moves … The initial
+  // state is never urgent."
   if (!expansion.steps.empty() && options.areConstraintsUrgent && now[watcherPosition] != rowOf(0)[watcherPosition])
     return expansion;
 
