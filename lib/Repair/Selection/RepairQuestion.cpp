@@ -1,6 +1,5 @@
 //===- RepairQuestion.cpp - What a repair is asked for, in words ----------===//
 
-#include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 using namespace llvm;
@@ -46,19 +45,6 @@ std::string RepairQuestion::statement() const {
       (kind == Goal::Kind::Satisfies && (property.empty() || property == DefaultProgress)))
     return system + (property.empty() ? " never comes to ERROR" : " makes progress");
   return system + (kind == Goal::Kind::Satisfies ? " satisfies " : " ") + aim();
-}
-
-bool hasForbiddenTarget(const RepairQuestion &question, const Model &model) {
-  if (question.kind != Goal::Kind::Reaches)
-    return false;
-  auto goals =
-      make_filter_range(model.goals, [&](const Goal &goal) { return question.asksTheSame(RepairQuestion::of(goal)); });
-  return !goals.empty() &&
-         all_of(goals, [](const Goal &goal) { return goal.expectation == Goal::Expectation::Violated; });
-}
-
-bool mustAvoidTarget(const RepairQuestion &asked, const RepairQuestion &other, const Model &model) {
-  return hasForbiddenTarget(other, model) && !hasForbiddenTarget(asked, model);
 }
 
 ArrayRef<StringLiteral> repairMethodNames() {
