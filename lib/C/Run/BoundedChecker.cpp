@@ -231,7 +231,8 @@ private:
     }
     isCut = !loops.empty() || !recursions.empty();
     if (!others.empty())
-      return unknown("the call at " + others.front() + " can have arguments that are outside the subset of C");
+      return unknown("the call at " + others.front() + " can have arguments that are outside the subset of C" +
+                     (program.isMath ? ", such as a number with too many digits to print" : ""));
     if (!isCut)
       return proven();
     cutOff = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");

@@ -42,7 +42,7 @@ void ComponentElaborator::addRestart() {
     for (const DataTarget &scalar : scalarsOf(whole)) {
       if (!scalar.type.isFinite() || (starts *= valueCountOf(scalar.type)) > MaxStarts) {
         diagnostics
-            .error(variable.range, "'" + declaredNameOf(variable) + "' starts with any value, so '" +
+            .error(variable.range, "'" + declaredNameOf(variable) + "' has no constant initializer, so '" +
                                        definition.name.name + "' could restart in more than " + Twine(MaxStarts) +
                                        " ways")
             .note("give it a constant initializer, or declare it `durable`");

@@ -382,12 +382,13 @@ static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) 
   if (std::optional<Answer> result = fillHoles(workspace.frontend(), settings, budget))
     return repairAnswer(snapshot, *result);
   // The editor does not show these errors, because a text with holes is not analyzed while it is typed.
-  std::string errors;
+  std::vector<std::string> errors;
   for (const Diagnostic &error : workspace.diagnostics().all())
     if (error.severity == Severity::Error)
-      errors +=
-          "\n" + (error.range.isValid() ? snapshot.parsed.describe(error.range.Start) + ": " : "") + error.message;
-  return failed("the holes cannot be filled:" + errors);
+      errors.push_back((error.range.isValid() ? snapshot.parsed.describe(error.range.Start) + ": " : "") +
+                       error.message);
+  // A notification shows only the first line, so that has to name a cause.
+  return failed("the holes cannot be filled: " + join(errors, "\n"));
 }
 
 /// The default checks of a system that do not hold. repairTasks() gives none once an included file has a goal.

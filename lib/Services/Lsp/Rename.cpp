@@ -114,7 +114,8 @@ static std::string hiddenUse(NameSearch &search, const NameSearch::Root &root) {
     unsigned buffer = parsed.sources().FindBufferContainingLoc(diagnostic.range.Start);
     if (diagnostic.severity == Severity::Error && buffer != 0 && seen.insert(buffer).second &&
         hasWord(parsed.sources().getMemoryBuffer(buffer)->getBuffer(), name))
-      return parsed.describe(diagnostic.range.Start) + ": the text has syntax errors, where the name may stand unseen";
+      return parsed.describe(diagnostic.range.Start) +
+             ": the text has syntax errors or holes, where the name may stand unseen";
   }
   // A local file that does not exist has no uses, but nothing is known about one on another host.
   for (size_t number : root.files)

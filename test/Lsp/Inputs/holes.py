@@ -22,7 +22,7 @@ for goal in [1, None]:
 
 client.replace(URI, TEXT.replace("x == 2", "y == 2"))
 answer = run("tenon.repair", None)
-expect(not answer["fixes"] and "\nmain.fsp:1:42" in answer["text"], answer)
+expect(not answer["fixes"] and "filled: main.fsp:1:42" in answer["text"], answer)
 
 client.replace(URI, TEXT.replace("??", "y"))
 expect("holes" not in run("tenon.view"))
