@@ -368,10 +368,11 @@ class Page {
       return;
     }
     if (this.active && this.active.key(event)) return event.preventDefault();
-    const first = (list, name) => () => list.length && this.go(`#${name}/0`);
+    const { runs } = this.data;
+    const openFirstRun = () => runs.length && this.go(`#run/${Math.max(0, runs.findIndex((run) => !this.isWitness(run)))}`);
     const acts = { "?": () => this.help(), g: () => document.querySelector("#filter, .tabs [aria-current]").focus(), o: () => this.go("#overview"),
       h: () => document.querySelector('main .button:is([href^="#hand/"], [href^="#branch/"])')?.click(),
-      f: () => this.showAll(), F: () => this.showAll(), r: first(this.data.runs, "run"), n: () => this.nextRun(1), p: () => this.nextRun(-1) };
+      f: () => this.showAll(), F: () => this.showAll(), r: openFirstRun, n: () => this.nextRun(1), p: () => this.nextRun(-1) };
     if (!acts[event.key]) return;
     acts[event.key]();
     event.preventDefault();
