@@ -106,8 +106,8 @@ void Composition::addClearing(Rule rule, const SystemModel &system) {
              [&](const Member &other) { return isRival(other) && other.leaf != user.leaf; });
 }
 
-/// "A server can also consist of several processes." For deadlock, "the actions that a nested composition hides do not
-/// count … if it has only FSP processes, and none of them has an END or an idle state."
+/// "A server can also consist of several processes." For deadlock, "the actions that a nested composition hides [are
+/// ignored] if all its leaves are FSP processes with no END and no idle state."
 void Composition::findServers(const SyncRules &resolved, const SystemModel &system, ArrayRef<LtsRef> processes) {
   DenseSet<uint32_t> others{0, system.ownScope};
   for (auto [leaf, lts] : zip(system.leaves, processes))

@@ -81,7 +81,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   const Type &type = typeOf(declaration.type, item.sizes);
   auto isDeclared = [&](const Variable &variable) { return variable.name == &item.name; };
 
-  // "The constant initializers with which a component begins are no steps."
+  // "An initializer takes no step if it is one of the constant ones at the very beginning of a component."
   isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &typeGiven(*item.initial, type)));
   if (isAtTop && (isDeclaring || !item.initial)) {
     ++thread.declared;
@@ -104,7 +104,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
 
-  // "Any other initializer is an assignment that runs whenever control reaches it."
+  // Any other initializer "is an assignment that runs whenever control reaches it."
   if (frame.values.empty())
     return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
   Datum value = isBlind ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
