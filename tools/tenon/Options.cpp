@@ -592,7 +592,7 @@ static void noteRepairOptions(Options &options) {
   auto given = [](ArrayRef<std::pair<StringRef, int>> candidates) {
     for (auto [name, occurrences] : candidates)
       if (occurrences)
-        return "--" + name.str();
+        return (name.size() == 1 ? "-" : "--") + name.str();
     return std::string();
   };
   auto count = [](const auto &option) { return std::pair(StringRef(option.ArgStr), option.getNumOccurrences()); };
