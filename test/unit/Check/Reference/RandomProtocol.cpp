@@ -19,7 +19,7 @@ const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
     {'k', {"0", "1", "2"}},
     {'n',
      {"x", "@i", "$v", "#$S", "#($s)", "#net", "count [^i:$d] ($b)", "sum [^i:$d] ($v)", "max [^i:$d] ($v)",
-      "min [^i:$d][^i:$d] ($n)", "count [^m:net][^i:$d] ($b)", "$v+1", "q[1].length"}},
+      "min [^i:$d][^i:$d] ($n)", "count [^m:net][^i:$d] ($b)", "$v+1", "q[1].length", "q[x].length"}},
     // Conditions.
     {'b',
      {"@i != x", "g < 2", "$v == $v", "$n < 2", "$n in $S", "$v in ($s)", "$v in {$v, $k}", "$m in net",
