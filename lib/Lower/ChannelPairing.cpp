@@ -49,21 +49,17 @@ public:
       : system(system), table(*system.labels), machines(std::move(machines)), images(system.components.size()),
         blocked(system.components.size()) {}
 
-  Network run(ChannelValues &values, const llvm::DenseSet<LabelId> &namedValues,
-              const std::shared_ptr<const ProgramSystem> &joined) {
+  Network run(const llvm::DenseSet<LabelId> &namedValues, const std::shared_ptr<const ProgramSystem> &joined) {
     for (uint32_t m = 0; m < machines.size(); ++m)
       collect(m);
-    llvm::DenseSet<LabelId> known, taken = namedValues;
-    for (const auto &[channel, labels] : values)
-      known.insert(labels.begin(), labels.end());
+    llvm::DenseSet<LabelId> taken = namedValues;
     for (auto &[channel, use] : channels)
       for (auto &[value, valueUse] : use.values) {
         LabelId name = system.visible(channel), seen = name;
         if (name != LabelTable::Tau)
           seen = table.intern((table.text(name) + table.text(value).substr(table.text(channel).size())).str());
         taken.insert(value);
-        if (pair(channel, value, seen) && seen != name && known.insert(seen).second)
-          values[name].push_back(seen);
+        pair(channel, value, seen);
       }
     for (const auto &[event, offers] : events)
       if (!channels.contains(event) && !taken.contains(event))
@@ -235,8 +231,8 @@ static std::optional<Lts> asProcess(const Program &program, const std::shared_pt
   return builder.build(program.name, LtsBuilder::Keep::All);
 }
 
-llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, ChannelValues &values, const Budget &budget,
-                                              uint64_t maxStates, const llvm::DenseSet<LabelId> &namedValues,
+llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const Budget &budget, uint64_t maxStates,
+                                              const llvm::DenseSet<LabelId> &namedValues,
                                               const std::shared_ptr<const ProgramSystem> &joined) {
   std::vector<LocalStates> machines;
   llvm::DenseMap<size_t, size_t> lastOfSize;
@@ -255,29 +251,5 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, Chann
     machines.push_back(
         {std::make_shared<const Lts>(std::move(*lts)), std::make_shared<const StateMeanings>(std::move(meanings))});
   }
-  return ChannelPairing(system, std::move(machines)).run(values, namedValues, joined);
-}
-
-std::vector<LabelId> tenon::overValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values,
-                                       const Alphabet &occurring) {
-  std::vector<LabelId> result;
-  for (LabelId label : labels) {
-    size_t before = result.size();
-    if (auto channel = values.find(label); channel != values.end() && !occurring.contains(label))
-      llvm::copy_if(channel->second, std::back_inserter(result),
-                    [&](LabelId base) { return occurring.contains(base); });
-    if (result.size() == before)
-      result.push_back(label);
-  }
-  return result;
-}
-
-Lts tenon::overValues(const Lts &lts, const ChannelValues &values, const Alphabet &occurring) {
-  std::vector<std::pair<LabelId, LabelId>> oldToNew;
-  for (LabelId label : lts.alphabet().labels())
-    for (LabelId image : overValues(label, values, occurring)) // Itself, if nothing else: no prefix of it is replaced.
-      // A value that it names is left to the transitions that do.
-      if (image == label || !lts.alphabet().contains(image))
-        oldToNew.emplace_back(label, image);
-  return relabelled(lts, Relabelling(lts.alphabet().table(), oldToNew));
+  return ChannelPairing(system, std::move(machines)).run(namedValues, joined);
 }

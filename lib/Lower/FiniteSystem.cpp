@@ -77,23 +77,7 @@ static std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
   return labels;
 }
 
-/// The label that the world sees of a step. It joins the `values` of its channel.
-static LabelId seenLabel(const ProgramSystem &system, const NamedStep &named, ChannelValues &values) {
-  SeenStep seen = seenAs(system, named);
-  if (seen.label != seen.channel)
-    values[seen.channel].push_back(seen.label);
-  return seen.label;
-}
-
-static void removeRepeats(ChannelValues &values) {
-  for (std::vector<LabelId> &labels : make_second_range(values)) {
-    DenseSet<LabelId> known;
-    erase_if(labels, [&](LabelId label) { return !known.insert(label).second; });
-  }
-}
-
-Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values,
-                         StateMeanings *meanings) {
+Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings) {
   assert(!findInfiniteVariable(system.variables));
   StepPlan plan = planSteps(system, {});
   plan.namesSteps = true;
@@ -101,11 +85,9 @@ Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, Chan
   auto explored = std::make_shared<ExploredSystem>(system, steps, exploreAll(*steps, UINT64_MAX, 1, budget));
   if (Budget::Limit limit = explored->limit(); limit != Budget::Limit::None)
     return createStringError("states of the system: " + budget.describe(limit));
-  ChannelValues unwanted;
   std::vector<LabelId> labels;
   for (const NamedStep &named : explored->steps->namedSteps())
-    labels.push_back(seenLabel(system, named, values ? *values : unwanted));
-  removeRepeats(values ? *values : unwanted);
+    labels.push_back(seenAs(system, named).label);
   Lts whole = explored->takeLts(visibleEvents(system), labels, /*keepsStart=*/false);
 
   // An LTS has one END, which stands for all states of rest without steps.
@@ -135,9 +117,8 @@ namespace {
 
 class GraphBuilder {
 public:
-  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted,
-               ChannelValues &channelValues)
-      : programs(std::move(given)), system(*programs), viewed(steps), view(wanted), values(channelValues) {}
+  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted)
+      : programs(std::move(given)), system(*programs), viewed(steps), view(wanted) {}
   SystemGraph run(StateGraph found, const std::string &name);
 
 private:
@@ -150,7 +131,7 @@ private:
   const ProgramSystem &system;
   ViewedSteps &viewed;
   const GraphView &view;
-  ChannelValues &values;
+  DenseSet<LabelId> usedChannels; ///< Some step passes a value on each of these.
   ArrayRef<DataExprRef> conditions = view.conditions;
   std::shared_ptr<ExploredSystem> explored;
   std::shared_ptr<ComponentOrigin> origin = std::make_shared<ComponentOrigin>();
@@ -165,10 +146,10 @@ private:
 
 /// The position in `rules` for a step between two valuations. Steps share a rule unless something tells them apart.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
-  auto numbered = [&](LabelId label, StringRef kind, size_t number) {
-    return system.labels->intern((system.labels->text(label) + kind + Twine(number)).str());
-  };
-  LabelId own = ruleWithValues(system, named), seen = plainLabels.emplace_back(seenLabel(system, named, values));
+  SeenStep step = seenAs(system, named);
+  if (step.label != step.channel)
+    usedChannels.insert(step.channel);
+  LabelId own = ruleWithValues(system, named), seen = plainLabels.emplace_back(step.label);
   if (from != to) {
     SystemGraph::Change change{seen, seen, valuations[to], valuations[from]};
     change.started.reset(valuations[from]);
@@ -176,8 +157,7 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
     std::vector<uint32_t> key{seen};
     for (uint32_t i = 0; i < conditions.size(); ++i)
       key.push_back(change.started[i] ? 1 : change.ended[i] ? 2 : 0);
-    // No rule has a number that begins with 0.
-    auto [entry, isNew] = changeLabels.try_emplace(key, numbered(seen, ".#0", changeLabels.size()));
+    auto [entry, isNew] = changeLabels.try_emplace(key, system.labels->variant(seen, changeLabels.size(), "change"));
     seen = change.label = entry->second;
     if (isNew)
       result.changes.push_back(std::move(change));
@@ -190,7 +170,7 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
     key.push_back(role.isUnfair && transitionAt(system, mover).isUnfair);
   auto [entry, isNew] = ruleNumbers.try_emplace(std::move(key), rules.size());
   if (isNew) {
-    LabelId rule = rules.emplace_back(numbered(own, ".#", rules.size() + 1));
+    LabelId rule = rules.emplace_back(system.labels->variant(own, rules.size() + 1));
     result.network.seenAs[rule] = seen;
     result.threads.byRule[rule] = std::move(role);
     origin->moversOf[rule] = std::move(movers);
@@ -206,7 +186,7 @@ void GraphBuilder::addRests() {
     isOptional.push_back(result.threads.byRule[rule].isCrash || result.threads.byRule[rule].isUnfair);
   if (isOptional.none())
     return;
-  result.rest = rules.emplace_back(system.labels->intern("tau.#" + std::to_string(rules.size() + 1)));
+  result.rest = rules.emplace_back(system.labels->variant(LabelTable::Tau, rules.size() + 1));
   result.network.seenAs[*result.rest] = LabelTable::Tau;
   std::vector<Transition> old = std::exchange(graph.transitions, {});
   for (size_t s = 0, begin = 0; s < graph.size(); ++s) {
@@ -223,26 +203,18 @@ void GraphBuilder::addRests() {
 void GraphBuilder::addAbsentLabels() {
   for (unsigned i = 0; i < 2 * conditions.size(); ++i) {
     BitVector nothing(conditions.size());
-    LabelId label = plainLabels.emplace_back(system.labels->intern("tau.#00" + std::to_string(i)));
+    LabelId label = plainLabels.emplace_back(system.labels->variant(LabelTable::Tau, i, "absent"));
     SystemGraph::Change &change =
         result.changes.emplace_back(SystemGraph::Change{label, LabelTable::Tau, nothing, nothing});
     (i % 2 == 0 ? change.started : change.ended).set(i / 2);
   }
-  // The `values` include those of other graphs. They count only in a part, which may not have come to them yet.
-  DenseSet<LabelId> occurring(plainLabels.begin(), plainLabels.end());
-  auto hasValues = [&](LabelId label) {
-    return any_of(values.lookup(label), [&](LabelId value) { return result.isPart || occurring.contains(value); });
-  };
   for (const Program &component : system.components)
     for (LabelId channel : component.channels)
       if (LabelId seen = system.visible(channel); seen != LabelTable::Tau)
-        for (LabelId label : view.labels) {
+        for (LabelId label : view.labels)
           // A longer label may be a channel itself, as `c.out` is. In the alphabet, it would not stand for its values.
-          if (isLabelPrefix(system.labels->text(seen), system.labels->text(label)) && !hasValues(label))
+          if (system.labels->covers(seen, label) && !usedChannels.contains(label))
             plainLabels.push_back(label);
-          else if (label == seen && result.isPart)
-            append_range(plainLabels, values[seen]);
-        }
 }
 
 /// Rules are numbered as they first occur, which does not depend on the jobs. Nothing holds in the zero vector.
@@ -273,7 +245,6 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
   numberRules();
-  removeRepeats(values);
   if (view.threads == GraphView::Threads::Fair)
     addRests();
   addAbsentLabels();
@@ -298,11 +269,11 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
 }
 
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
-                         const GraphView &view, ChannelValues &values, const Budget &budget) {
+                         const GraphView &view, const Budget &budget) {
   assert(!findInfiniteVariable(programs->variables) && !programs->monitor);
   ViewedSteps steps(*programs, system, model, view);
   auto build = [&](StateGraph states) {
-    return GraphBuilder(programs, steps, view, values).run(std::move(states), system.name);
+    return GraphBuilder(programs, steps, view).run(std::move(states), system.name);
   };
   if (view.choosePart)
     return build(view.choosePart(steps));

@@ -4,6 +4,8 @@
 
 #include "llvm/ADT/SetVector.h"
 
+#include <map>
+
 using namespace llvm;
 
 namespace tenon {
@@ -23,6 +25,23 @@ TemporalFormulaRef withLabels(const TemporalFormula *formula, function_ref<void(
   change(copy->labels);
   copy->lhs = withLabels(formula->lhs.get(), change);
   copy->rhs = withLabels(formula->rhs.get(), change);
+  return copy;
+}
+
+Fluent withLabels(const Fluent &fluent, const LabelTable &labels, function_ref<void(std::vector<LabelId> &)> change) {
+  std::map<std::pair<size_t, bool>, std::vector<LabelId>, std::greater<>> longestFirst;
+  for (bool starts : {true, false})
+    for (LabelId action : starts ? fluent.starting : fluent.ending)
+      longestFirst[{labels.path(action).size(), starts}].push_back(action);
+  Fluent copy = fluent;
+  copy.starting.clear();
+  copy.ending.clear();
+  DenseSet<LabelId> taken;
+  for (auto &[key, actions] : longestFirst) {
+    change(actions);
+    copy_if(actions, std::back_inserter(key.second ? copy.starting : copy.ending),
+            [&](LabelId label) { return taken.insert(label).second; });
+  }
   return copy;
 }
 

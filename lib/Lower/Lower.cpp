@@ -46,7 +46,7 @@ void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
         (this->*cache)[instance] = lts;
 }
 
-void Lowering::substitute(StringRef process, Network system, std::vector<LabelId> blocked, const Lowering &origin,
+void Lowering::substitute(StringRef process, Network system, std::vector<LabelId> blocked, ChannelNames channels,
                           bool restMatters) {
   LtsBuilder outline(model.labels);
   for (LabelId rule : system.rules().labels()) {
@@ -59,9 +59,9 @@ void Lowering::substitute(StringRef process, Network system, std::vector<LabelId
   system.name = process;
   for (Component &component : system.components)
     component.name = system.name + "." + component.name;
-  substitutes[process] = {system, std::make_shared<const Lts>(outline.build(system.name, LtsBuilder::Keep::All)),
-                          restMatters};
-  channelValues = origin.channelValues;
+  auto shape = std::make_shared<const Lts>(outline.build(system.name, LtsBuilder::Keep::All));
+  substitutes.insert_or_assign(process, Substitute{std::move(system), shape, std::move(channels), restMatters});
+  channelCache.clear();
   memo<LastNetwork>() = {};
 }
 
@@ -148,20 +148,6 @@ LoweredLts Lowering::lts(const DefinitionRef &definition) {
   llvm_unreachable("all kinds of definition are covered");
 }
 
-LoweredLts Lowering::property(const DefinitionRef &definition, const Alphabet &occurring) {
-  LoweredLts whole = lts(definition);
-  if (!whole || channelValues.empty())
-    return whole;
-  return std::make_shared<const Lts>(tenon::overValues(*whole, channelValues, occurring));
-}
-
-LoweredLts Lowering::property(const DefinitionRef &definition, const Network &network) {
-  LoweredLts whole = property(definition, network.alphabet());
-  if (!whole)
-    return whole;
-  return network.overRules(whole);
-}
-
 static Lowered<Network> undivided(auto divided) {
   if (!divided)
     return divided.failure();
@@ -233,13 +219,16 @@ bool isWatcher(const SystemLeaf &leaf, const Model &model) {
   return leaf.kind == DefinitionKind::Constraint ? model.findAssertion(leaf.definition)->property : leaf.isProperty;
 }
 
-LoweredLts Lowering::process(const SystemLeaf &leaf) {
+LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelValues &values) {
   assert(!leaf.component && "components are programs");
   StringRef name = leaf.definition;
-  LoweredLts lts = leaf.kind == DefinitionKind::Process      ? process(*model.findProcess(name), leaf.arguments)
-                   : leaf.kind == DefinitionKind::Import     ? LoweredLts(import(*model.findImport(name)))
-                   : leaf.kind == DefinitionKind::Constraint ? constraint(*model.findAssertion(name), leaf.arguments)
-                                                             : composite(*model.findComposite(name), leaf.arguments);
+  LoweredLts lts = leaf.kind == DefinitionKind::Process  ? process(*model.findProcess(name), leaf.arguments)
+                   : leaf.kind == DefinitionKind::Import ? LoweredLts(import(*model.findImport(name)))
+                   : leaf.kind == DefinitionKind::Constraint
+                       ? constraint(*model.findAssertion(name), leaf.arguments, values)
+                       : composite(*model.findComposite(name), leaf.arguments, values);
+  if (lts && !values.empty())
+    lts = std::make_shared<const Lts>(withValues(*lts, values));
   auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
   if (!lts || !isWatcher(leaf, model) || (!model.hasIdle && none_of(model.imports, importsIdle)))
     return lts;
@@ -291,7 +280,8 @@ Lowered<Network> Lowering::compositeNetwork(const CompositeModel &composite, Arr
   return network;
 }
 
-Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite, ArrayRef<Value> arguments) {
+Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
+                                                        const ChannelValues &values) {
   if (composite && reportDeferred(composite->deferredErrors))
     return std::nullopt;
   if (const SystemModel *data = !arguments.empty() ? nullptr
@@ -303,14 +293,14 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
     return instance ? dataNetwork(*instance) : std::nullopt;
   }
   if (!composite)
-    return processNetwork(nullptr, {}, {});
+    return processNetwork(nullptr, {}, {}, values);
   std::string name = instanceName(composite->name.text, arguments, *model.labels);
   InProgress guard(compositesInProgress, name);
   if (guard.isEndless()) {
     reportEndless(*composite, name, compositesInProgress, diagnostics);
     return std::nullopt;
   }
-  Lowered<DividedNetwork> body = processNetwork(composite, arguments, {});
+  Lowered<DividedNetwork> body = processNetwork(composite, arguments, {}, values);
   if (!body)
     return body;
   Network &network = body->network;
@@ -330,13 +320,16 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   return body;
 }
 
-LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments) {
+LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments,
+                               const ChannelValues &values) {
+  bool isPlain = values.empty() || composite.control != ControlKind::None;
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
-  if (auto cached = compositeCache.find(name); cached != compositeCache.end())
+  if (auto cached = compositeCache.find(name); isPlain && cached != compositeCache.end())
     return cached->second;
   if (ignoresProperties && composite.modifiers.property)
     return bystander(name);
-  Lowered<Network> network = compositeNetwork(composite, arguments);
+  Lowered<Network> network =
+      isPlain ? compositeNetwork(composite, arguments) : undivided(bodyNetwork(&composite, arguments, values));
   if (!network)
     return network.failure();
   if (network->components.empty()) {
@@ -356,7 +349,9 @@ LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> 
     return LoweringFailure::of(lts.takeError(), budget);
   if (composite.modifiers.property)
     lts = completedProperty(*lts);
-  LtsRef composed = compositeCache[name] = std::make_shared<const Lts>(lts->renamed(name));
+  LtsRef composed = std::make_shared<const Lts>(lts->renamed(name));
+  if (isPlain)
+    compositeCache[name] = composed;
   if (isProduct)
     composedOf[composed.get()] = {composed, std::make_shared<const Network>(std::move(*network))};
   return composed;

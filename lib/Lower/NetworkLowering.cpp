@@ -1,5 +1,6 @@
 //===- NetworkLowering.cpp - Leaves and rules to networks -----------------===//
 
+#include "AmongChannels.h"
 #include "SystemChannels.h"
 
 #include "tenon/Lower/SystemGraph.h"
@@ -139,7 +140,8 @@ static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> proces
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
-                                                           DenseSet<const CompositeModel *> whole) {
+                                                           DenseSet<const CompositeModel *> whole,
+                                                           const ChannelValues &values) {
   auto staysWhole = [&](const CompositeModel &inner) {
     return isComposedFirst(inner) || whole.contains(&inner) || (composesLikeLtsa && inner.hiding);
   };
@@ -166,6 +168,8 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     if (!isWithinBudget(number))
       return LoweringFailure::at(limit, budget);
     LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
+    if (lts && !isOutlined && !values.empty())
+      lts = process(system->leaves[number], valuesInLeaf(values, system->leaves[number], lts->alphabet()));
     if (!lts)
       return lts.failure();
     processes.push_back(std::move(lts));
@@ -178,7 +182,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     return LoweringFailure::outOf(budget);
   if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {
     whole.insert(rules->merged.begin(), rules->merged.end());
-    return processNetwork(composite, arguments, std::move(whole));
+    return processNetwork(composite, arguments, std::move(whole), values);
   }
   warnOfSlips(*system, actions);
   noteUnits(*system, rules->merged);
@@ -198,7 +202,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
       if (LoweredLts composed = process(system->leaves[number]); !composed)
         return composed.failure();
-      return processNetwork(composite, arguments, std::move(whole));
+      return processNetwork(composite, arguments, std::move(whole), values);
     }
   for (auto [number, other] : reverse(outlined))
     splice(network, number, other->system);
@@ -240,8 +244,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
       } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
         auto origin = std::make_shared<ComponentOrigin>();
         origin->system = std::make_shared<const ProgramSystem>(std::move(*whole));
-        std::optional<Lts> lts =
-            expectedToStdOptional(lowerToLts(*origin->system, limits, &channelValues, &origin->meaningOf));
+        std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*origin->system, limits, &origin->meaningOf));
         if (!lts)
           continue;
         Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(system.name)));
@@ -276,8 +279,8 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   GraphView limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
-  auto result = std::make_shared<const SystemGraph>(lowerToGraph(
-      std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, channelValues, budget));
+  auto result = std::make_shared<const SystemGraph>(
+      lowerToGraph(std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, budget));
   if (result->limit == Budget::Limit::None)
     return result;
   std::string progress = std::to_string(result->expanded) + " states of the graph";
@@ -322,7 +325,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     program.name =
         leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
   }
-  Expected<Network> network = lowerToNetwork(*programs, channelValues, limits, maxStates, values, following);
+  Expected<Network> network = lowerToNetwork(*programs, limits, maxStates, values, following);
   if (!network)
     return LoweringFailure::of(network.takeError(), budget);
   network->name = system.name;

@@ -70,11 +70,12 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 
 Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
   SystemParts result{std::make_shared<TermContext>(), {}};
+  ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     std::optional<Program> program;
     if (leaf.component)
       program = lowering.program(*leaf.component, *result.terms, options);
-    else if (LoweredLts lts = lowering.process(leaf))
+    else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
       return lts.failure();
@@ -345,7 +346,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
   }
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
-  else if (LoweredLts process = lowering.lts(*model.findDefinition(property)))
+  else if (LoweredLts process = lowering.lts(*model.findDefinition(property), ChannelNames(system, model)))
     lowered.monitor = monitorOf(*process, *lowered.terms);
   else
     return process.failure();

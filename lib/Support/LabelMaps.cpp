@@ -64,7 +64,7 @@ std::string nameOfRule(llvm::StringRef label) {
   while (label.contains('#')) {
     auto [before, after] = label.split('#');
     name += before.rtrim('.');
-    label = after.ltrim("0123456789");
+    label = after.substr(after.find_first_of(".#"));
   }
   return name + label.str();
 }

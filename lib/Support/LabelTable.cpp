@@ -3,21 +3,93 @@
 #include "tenon/Support/LabelTable.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
 
 namespace tenon {
+
+static SmallString<64> printLabel(const LabelParts &label) {
+  SmallString<64> text;
+  const LabelTag *tag = label.tags.begin();
+  for (size_t i = 0; i < label.path.size(); ++i) {
+    if (i != 0)
+      text += '.';
+    text += label.path[i].text();
+    for (; tag != label.tags.end() && tag->position == i + 1; ++tag)
+      text.append({tag->kind == LabelTag::Kind::Scope ? "#" : ".#", tag->purpose, std::to_string(tag->number)});
+  }
+  assert(tag == label.tags.end() && "tags stand in the order of their positions");
+  return text;
+}
 
 LabelTable::LabelTable() {
   intern("tau");
 }
 
-LabelId LabelTable::intern(llvm::StringRef text) {
-  auto [entry, isNew] = ids.try_emplace(text, static_cast<LabelId>(texts.size()));
-  if (isNew)
-    texts.push_back(entry->getKey());
-  return entry->second;
+LabelId LabelTable::intern(const LabelParts &parts) {
+  assert(!parts.path.empty());
+  std::optional<LabelId> untagged = parts.tags.empty() ? std::nullopt : std::optional(intern(parts.path));
+  auto [known, isNew] = ids.try_emplace(printLabel(parts), static_cast<LabelId>(entries.size()));
+  if (!isNew)
+    return known->second;
+  Entry entry{known->getKey(), {}, untagged.value_or(known->second)};
+  if (untagged) {
+    SmallVector<LabelTag, 2> tags(parts.tags);
+    for (LabelTag &tag : tags)
+      tag.purpose = tag.purpose.copy(storage);
+    entry.parts = {path(*untagged), ArrayRef(tags).copy(storage)};
+  } else {
+    // The parts share their characters with the text.
+    PathBuffer own;
+    size_t offset = 0;
+    for (const PathPart &part : parts.path) {
+      own.emplace_back(entry.text.substr(offset, part.text().size()));
+      offset += part.text().size() + 1;
+    }
+    entry.parts.path = LabelPath(own).copy(storage);
+  }
+  entries.push_back(entry);
+  return known->second;
 }
 
-bool LabelTable::lookup(llvm::StringRef text, LabelId &id) const {
+/// Some callers still glue the texts of tagged labels together.
+static std::pair<PathBuffer, SmallVector<LabelTag, 2>> readTagged(StringRef text) {
+  PathBuffer path;
+  SmallVector<LabelTag, 2> tags;
+  if (text.starts_with("#"))
+    return {readPath(text), {}};
+  for (const PathPart &part : readPath(text)) {
+    auto [name, rest] = part.text().split('#');
+    if (!name.empty() || rest.empty())
+      path.emplace_back(name);
+    for (bool isVariant = name.empty(); !rest.empty(); rest = rest.split('#').second, isVariant = false) {
+      StringRef tag = rest.split('#').first;
+      size_t digits = std::min(tag.find_first_of("123456789"), tag.size() - 1);
+      tags.push_back({isVariant ? LabelTag::Kind::Variant : LabelTag::Kind::Scope, 0,
+                      static_cast<uint32_t>(path.size()), tag.take_front(digits)});
+      if (tag.substr(digits).getAsInteger(10, tags.back().number))
+        return {readPath(text), {}};
+    }
+  }
+  return {path, tags};
+}
+
+LabelId LabelTable::intern(StringRef text) {
+  LabelId known = Tau;
+  if (lookup(text, known))
+    return known;
+  auto [path, tags] = readTagged(text);
+  return intern(LabelParts{path, tags});
+}
+
+std::optional<LabelId> LabelTable::find(const LabelParts &parts) const {
+  LabelId id = Tau;
+  return lookup(printLabel(parts), id) ? std::optional(id) : std::nullopt;
+}
+
+bool LabelTable::lookup(StringRef text, LabelId &id) const {
   auto entry = ids.find(text);
   if (entry == ids.end())
     return false;
@@ -25,44 +97,97 @@ bool LabelTable::lookup(llvm::StringRef text, LabelId &id) const {
   return true;
 }
 
-/// The digits of an index part without its sign, if `part` is one.
-static bool isNumber(llvm::StringRef part, bool &negative, llvm::StringRef &digits) {
-  negative = part.consume_front("-");
-  digits = part;
-  return !part.empty() && llvm::all_of(part, [](char c) { return c >= '0' && c <= '9'; });
+//===----------------------------------------------------------------------===//
+// Tags
+//===----------------------------------------------------------------------===//
+
+uint32_t LabelTable::scope(LabelId id) const {
+  for (const LabelTag &tag : entries[id].parts.tags)
+    if (tag.kind == LabelTag::Kind::Scope)
+      return tag.number;
+  return 0;
 }
 
-static int compareNumbers(bool negativeA, llvm::StringRef a, bool negativeB, llvm::StringRef b) {
-  if (negativeA != negativeB)
-    return negativeA ? -1 : 1;
-  int order = a.size() != b.size() ? (a.size() < b.size() ? -1 : 1) : a.compare(b);
-  return negativeA ? -order : order;
+std::optional<LabelId> LabelTable::original(LabelId id, StringRef purpose) const {
+  LabelParts own = parts(id);
+  if (own.tags.empty())
+    return std::nullopt;
+  const LabelTag &last = own.tags.back();
+  if (last.kind != LabelTag::Kind::Variant || last.purpose != purpose || last.position != own.path.size())
+    return std::nullopt;
+  return find(LabelParts{own.path, own.tags.drop_back()});
 }
 
-static int compareParts(llvm::StringRef a, llvm::StringRef b) {
-  bool negativeA, negativeB;
-  llvm::StringRef digitsA, digitsB;
-  bool numberA = isNumber(a, negativeA, digitsA), numberB = isNumber(b, negativeB, digitsB);
-  if (numberA != numberB)
-    return numberA ? -1 : 1;
-  return numberA ? compareNumbers(negativeA, digitsA, negativeB, digitsB) : a.compare(b);
+LabelId LabelTable::tagged(LabelId id, LabelTag tag) {
+  SmallVector<LabelTag, 2> tags(parts(id).tags);
+  tag.position = static_cast<uint32_t>(path(id).size());
+  tags.push_back(tag);
+  return intern(LabelParts{path(id), tags});
 }
 
-int compareLabels(llvm::StringRef a, llvm::StringRef b) {
-  while (true) {
-    auto [headA, tailA] = a.split('.');
-    auto [headB, tailB] = b.split('.');
-    if (headA != headB)
-      return compareParts(headA, headB);
-    bool moreA = headA.size() < a.size(), moreB = headB.size() < b.size();
-    if (!moreA || !moreB)
-      return moreA ? 1 : moreB ? -1 : 0;
-    a = tailA;
-    b = tailB;
-  }
+LabelId LabelTable::scoped(LabelId id, uint32_t scope) {
+  assert(scope != 0);
+  return tagged(id, {.kind = LabelTag::Kind::Scope, .number = scope});
 }
 
-bool isLabelPrefix(llvm::StringRef prefix, llvm::StringRef label) {
+LabelId LabelTable::variant(LabelId id, size_t number, StringRef purpose) {
+  return tagged(id, {.kind = LabelTag::Kind::Variant, .number = static_cast<uint32_t>(number), .purpose = purpose});
+}
+
+//===----------------------------------------------------------------------===//
+// Longer and shorter paths
+//===----------------------------------------------------------------------===//
+
+/// The tags of a label with this path and nothing but a scope, which may be 0.
+static SmallVector<LabelTag, 1> tagsOfScope(uint32_t scope, LabelPath path) {
+  if (scope == 0)
+    return {};
+  return {LabelTag{LabelTag::Kind::Scope, scope, static_cast<uint32_t>(path.size())}};
+}
+
+LabelId LabelTable::withPath(LabelId id, LabelPath path) {
+  return intern(LabelParts{path, tagsOfScope(scope(id), path)});
+}
+
+LabelId LabelTable::withValues(LabelId rule, LabelPath values) {
+  return intern(LabelParts{joinedPath(path(rule), values), parts(rule).tags});
+}
+
+SmallVector<LabelId, 4> LabelTable::prefixes(LabelId id) const {
+  SmallVector<LabelId, 4> known;
+  for (LabelPath front = path(id).drop_back(); !front.empty(); front = front.drop_back())
+    if (std::optional<LabelId> prefix = find(LabelParts{front, tagsOfScope(scope(id), front)}))
+      known.push_back(*prefix);
+  return known;
+}
+
+//===----------------------------------------------------------------------===//
+// Order
+//===----------------------------------------------------------------------===//
+
+int compareLabels(const LabelParts &a, const LabelParts &b) {
+  if (int order = comparePaths(a.path, b.path); order != 0 || a.tags == b.tags)
+    return order;
+  auto key = [](const LabelTag &tag) { return std::tuple(tag.position, tag.kind, tag.purpose, tag.number); };
+  auto isLess = [&](const LabelTag &x, const LabelTag &y) { return key(x) < key(y); };
+  return std::lexicographical_compare(a.tags.begin(), a.tags.end(), b.tags.begin(), b.tags.end(), isLess) ? -1 : 1;
+}
+
+void LabelTable::sortUnique(std::vector<LabelId> &labels) const {
+  // Labels are often made in their order, and numbers are quicker to compare.
+  llvm::sort(labels);
+  labels.erase(llvm::unique(labels), labels.end());
+  auto isEarlier = [&](LabelId a, LabelId b) { return isBefore(a, b); };
+  if (!is_sorted(labels, isEarlier))
+    llvm::sort(labels, isEarlier);
+}
+
+int compareLabels(StringRef a, StringRef b) {
+  auto one = readTagged(a), other = readTagged(b);
+  return compareLabels(LabelParts{one.first, one.second}, LabelParts{other.first, other.second});
+}
+
+bool isLabelPrefix(StringRef prefix, StringRef label) {
   return label.starts_with(prefix) && (label.size() == prefix.size() || label[prefix.size()] == '.');
 }
 

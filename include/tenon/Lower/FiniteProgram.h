@@ -56,32 +56,21 @@ struct ComponentOrigin {
 llvm::Expected<Lts> lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels, const Budget &budget,
                                uint64_t maxStates = DefaultMaxStates, StateMeanings *meanings = nullptr);
 
-/// The values of a channel in a network, by the channel's name: labels `ch.v`.
-using ChannelValues = llvm::MapVector<LabelId, std::vector<LabelId>>;
-
 /// Builds one LTS for a whole system of finite data, including its monitor with constraints and `reject`. Steps that
 /// complete a violation lead to ERROR. Labels are `ch.v`, and hidden steps are silent. Traces are as long as in the
-/// system, plus one silent step if there are several initial valuations that matter. `values` receives the channel
-/// values that occur. `meanings` refers to the system.
-llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, ChannelValues *values = nullptr,
-                               StateMeanings *meanings = nullptr);
+/// system, plus one silent step if there are several initial valuations that matter. `meanings` refers to the system.
+llvm::Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings = nullptr);
 
 /// Builds a network with a component for each program, which still has its own variables. The monitor is left out. The
 /// rule of a channel becomes a rule for each value and each pair of a writer and a reader. An event with the name of a
 /// channel joins all of these; one of `namedValues`, `ch.v`, joins those of its value and never happens alone.
 ///
-/// `values` gets the values of the visible channels. It fails as lowerToLts() does, and is linear in its result.
+/// It fails as lowerToLts() does, and is linear in its result.
 /// Given the same programs with their variables `joined`, it gives each component its origin.
-llvm::Expected<Network> lowerToNetwork(const ProgramSystem &system, ChannelValues &values, const Budget &budget,
+llvm::Expected<Network> lowerToNetwork(const ProgramSystem &system, const Budget &budget,
                                        uint64_t maxStates = DefaultMaxStates,
                                        const llvm::DenseSet<LabelId> &namedValues = {},
                                        const std::shared_ptr<const ProgramSystem> &joined = {});
-
-/// A set of labels in which the name of a channel is replaced by those of its values that are among `occurring`; other
-/// labels stay, and so does a name without such values.
-std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> labels, const ChannelValues &values, const Alphabet &occurring);
-/// The LTS with its labels replaced in this way.
-Lts overValues(const Lts &lts, const ChannelValues &values, const Alphabet &occurring);
 
 } // namespace tenon
 

@@ -13,6 +13,7 @@
 #include "tenon/Core/Search/Compose.h"
 #include "tenon/Front/Sema/Evaluator.h"
 #include "tenon/Front/Sema/Model.h"
+#include "tenon/Lower/ChannelNames.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/Lowered.h"
 #include "tenon/Support/Budget.h"
@@ -81,12 +82,14 @@ public:
   /// Runs lowerComponent() and reports its problem, if any. Returns nullopt after an error.
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
   /// The LTS of a leaf that is no component. A property only watches, so it is idle everywhere in a model with idle
-  /// states.
-  LoweredLts process(const SystemLeaf &leaf);
+  /// states. Here and below, the name of a channel also stands for its `values`, in each part that does not name them.
+  LoweredLts process(const SystemLeaf &leaf, const ChannelValues &values = {});
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
-  LoweredLts constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments);
+  LoweredLts constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments,
+                        const ChannelValues &values = {});
   /// Builds the LTS of a composite with actual parameters (empty: the defaults).
-  LoweredLts composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
+  LoweredLts composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments,
+                       const ChannelValues &values = {});
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
   std::shared_ptr<const Network> partsOf(const Lts &lts) const { return composedOf.lookup(&lts).second; }
@@ -110,16 +113,16 @@ public:
   /// The global process that a sequential composition names.
   LoweredLts callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
-  /// Lowers a definition that watches a system. The result is that of lts(), with each label that names a channel
-  /// replaced by those of its values that the system has. For a network, it has the rules of these labels.
+  /// The channels of the system with this name, which is also the name of its network.
+  const ChannelNames &channelsOf(llvm::StringRef system) const;
+  /// lts() and process() for what runs beside these channels. If one part of a composition or formula has a plain `c`
+  /// and another has `c[1]`, both take part in `c[1]`. The `c` of the result stands for the values that nobody names.
+  LoweredLts lts(const DefinitionRef &definition, const ChannelNames &channels);
+  LoweredLts process(const SystemLeaf &leaf, const ChannelNames &channels);
+  /// Lowers a definition that watches a system. Each label that names a channel is replaced by those of its values that
+  /// are `occurring`. For a network, the result has the rules of these labels.
+  LoweredLts property(const DefinitionRef &definition, const ChannelNames &channels, const Alphabet &occurring);
   LoweredLts property(const DefinitionRef &definition, const Network &network);
-  LoweredLts property(const DefinitionRef &definition, const Alphabet &occurring);
-  /// Replaces each label that names a channel by those of its values that are in `occurring`.
-  std::vector<LabelId> overValues(llvm::ArrayRef<LabelId> labels, const Alphabet &occurring) const {
-    return tenon::overValues(labels, channelValues, occurring);
-  }
-  /// Whether a channel of finite data has been lowered.
-  bool hasChannels() const { return !channelValues.empty(); }
 
   /// A lowering of the same model in which every `property` is a process without actions, so that a system is what it
   /// would be if nothing watched it.
@@ -128,10 +131,11 @@ public:
   /// Takes over the transition systems of another version of the model with the same table of labels, except those of
   /// the `changed` definitions.
   void reuse(const Lowering &other, const llvm::StringSet<> &changed);
-  /// Lets a process that has not been used yet stand for the product of `system`, which `origin` has made of another
-  /// model with the same table of labels. Its alphabet also has `blocked`. Networks get the components of the system
-  /// wherever these mean the same as the product. Unless `restMatters`, they may differ in what is a deadlock.
-  void substitute(llvm::StringRef process, Network system, std::vector<LabelId> blocked, const Lowering &origin,
+  /// Lets a process that has not been used yet stand for the product of `system`, which has these `channels`, and comes
+  /// from another model with the same table of labels. Its alphabet also has `blocked`. Networks get the components of
+  /// the system wherever these mean the same as the product. Unless `restMatters`, they may differ in what is a
+  /// deadlock.
+  void substitute(llvm::StringRef process, Network system, std::vector<LabelId> blocked, ChannelNames channels,
                   bool restMatters);
 
   /// How many states a component with data may have; more are Budget::Limit::States.
@@ -179,6 +183,7 @@ private:
   struct Substitute {
     Network system;
     LtsRef outline; ///< It has the alphabet, and state i has a loop with the visible label of rule i of the system.
+    ChannelNames channels;
     bool restMatters = true;
   };
   /// The substitute of this name, if it has several components and has not been composed.
@@ -189,10 +194,11 @@ private:
     std::vector<Operand> operands;
   };
   /// The body of a composite with its priority and hiding, or DEFAULT if it is null.
-  Lowered<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments);
+  Lowered<DividedNetwork> bodyNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
+                                      const ChannelValues &values = {});
   /// The composites in `whole` are composed first, beside those that always are.
   Lowered<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
-                                         llvm::DenseSet<const CompositeModel *> whole);
+                                         llvm::DenseSet<const CompositeModel *> whole, const ChannelValues &values);
   Lowered<DividedNetwork> dataNetwork(const SystemModel &system);
   Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
                                      llvm::function_ref<void(ProgramSystem &)> extend = {});
@@ -222,7 +228,7 @@ private:
   llvm::StringMap<DividedNetwork> dataCache;
   llvm::StringMap<uint64_t> largeSystems;                      ///< The greatest limit that hasSmallParts() has denied.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
-  ChannelValues channelValues;                                 ///< The channel values of all networks so far.
+  mutable llvm::StringMap<ChannelNames> channelCache;          ///< By the name of the system.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.
 };
 

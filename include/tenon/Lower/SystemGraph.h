@@ -62,9 +62,9 @@ struct SystemGraph {
 };
 
 /// Explores the compiled steps of `programs`, which lowerSystem() has made of `system`. It takes about twice the time
-/// of a search for deadlock with as many states, and the memory of exploreAll(). `values` gets the values that occur.
+/// of a search for deadlock with as many states, and the memory of exploreAll().
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
-                         const GraphView &view, ChannelValues &values, const Budget &budget);
+                         const GraphView &view, const Budget &budget);
 
 } // namespace tenon
 

@@ -110,7 +110,8 @@ Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked
 /// The review needs the graph if the formula names an action that the system lacks, or if no run counts.
 bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
   Alphabet occurring = part.network.visibleAlphabet();
-  if (any_of(lowering.overValues(view.labels, occurring), [&](LabelId label) { return !occurring.contains(label); }))
+  if (any_of(lowering.channelsOf(question.system).overValues(view.labels, occurring),
+             [&](LabelId label) { return !occurring.contains(label); }))
     return true;
   if (question.meaning.fair == Choice::Weak)
     return false;

@@ -30,15 +30,14 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
     addKind({label, label}, combines);
   // The formula may name both a channel and one of its values.
   for (LabelId label : named)
-    for (StringRef prefix = source.labels->text(label); prefix.contains('.');) {
-      prefix = prefix.rsplit('.').first;
-      if (LabelId channel; source.labels->lookup(prefix, channel) && standIns.contains(channel))
+    for (LabelId channel : source.labels->prefixes(label))
+      if (standIns.contains(channel))
         addKind({label, channel}, combines);
-    }
+  auto replace = [this](std::vector<LabelId> &labels) { labels = expand(labels); };
   for (uint32_t number : fluents)
     if (const Fluent &fluent = source.fluents[number]; !fluent.condition)
-      model.fluents[number] = {"", expand(fluent.starting), expand(fluent.ending), fluent.initially};
-  formula = withLabels(&written, [this](std::vector<LabelId> &labels) { labels = expand(labels); });
+      model.fluents[number] = withLabels(fluent, *source.labels, replace);
+  formula = withLabels(&written, replace);
 }
 
 LabelId FormulaOverSteps::addLabel(SeenStep step) {

@@ -78,18 +78,18 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
   if (std::optional<ProgramSystem> system = lowerSystem(data, lowering))
     for (const Program &component : system->components)
       for (LabelId channel : component.channels)
-        for (LabelId label : lowering.overValues(system->visible(channel), occurring))
+        for (LabelId label : lowering.channelsOf(name).overValues(system->visible(channel), occurring))
           exempt.insert(label);
   erase_if(labels, [&](LabelId label) { return exempt.contains(label); });
   return labels;
 }
 
 static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTest *> tests, const Alphabet &occurring,
-                                                       const Lowering &lowering) {
+                                                       const ChannelNames &channels) {
   std::vector<ProgressRequirement> requirements;
   for (const ProgressTest *test : tests)
-    requirements.push_back({test->conditional, lowering.overValues(test->condition, occurring),
-                            lowering.overValues(test->labels, occurring), false});
+    requirements.push_back({test->conditional, channels.overValues(test->condition, occurring),
+                            channels.overValues(test->labels, occurring), false});
   return requirements;
 }
 
@@ -105,7 +105,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   LiveSystem seen = watched(whole, lowering.language());
   const Network &network = seen.network;
   Alphabet occurring = network.visibleAlphabet();
-  std::vector<ProgressRequirement> requirements = requirementsOf(tests, occurring, lowering);
+  std::vector<ProgressRequirement> requirements =
+      requirementsOf(tests, occurring, lowering.channelsOf(question.system));
   for (const ProgressTest *test : tests)
     review->warnOfAbsentLabels(*test, question, occurring, question.aim || isOnlyTarget);
   if (tests.empty())
@@ -333,7 +334,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.failure());
   const Network &network = live->network;
   std::optional<FormulaOverValues> expanded;
-  if (lowering.hasChannels() || live->graph)
+  if (!lowering.channelsOf(system).empty() || live->graph)
     expanded.emplace(*assertion.formula, network, live->graph.get(), lowering);
   Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
   FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
@@ -418,7 +419,8 @@ static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRe
 /// Whether a part of a graph violates each test. The review would take an action that the part lacks for a slip.
 static bool violatesAll(const LiveSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
   Alphabet occurring = part.network.visibleAlphabet();
-  std::vector<ProgressRequirement> requirements = requirementsOf(tests, occurring, lowering);
+  std::vector<ProgressRequirement> requirements =
+      requirementsOf(tests, occurring, lowering.channelsOf(part.network.name));
   for (const ProgressRequirement &requirement : requirements)
     for (LabelId label : concat<const LabelId>(requirement.condition, requirement.labels))
       if (!occurring.contains(label))

@@ -284,9 +284,8 @@ static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open,
   return Error::success();
 }
 
-/// `values` gets those that the channels carry.
-static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
-                                  ChannelValues &values) {
+static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open,
+                                  ArrayRef<OutsideStep> steps) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   Lowered<ProgramSystem> system;
@@ -304,7 +303,7 @@ static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVaria
     return problem(system.failure().isLimit() ? system.failure().reason : "the model has errors");
   if (Error error = addOutsideSteps(*system, open, steps))
     return error;
-  return lowerToLts(*system, lowering.theBudget(), &values);
+  return lowerToLts(*system, lowering.theBudget());
 }
 
 static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
@@ -313,19 +312,16 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
   if (!steps)
     return problem("there are too many values to try what those can do");
-  ChannelValues leftValues, rightValues;
-  Expected<Lts> one = besideOthers(left, open, *steps, leftValues);
+  Expected<Lts> one = besideOthers(left, open, *steps);
   if (!one)
     return one.takeError();
-  Expected<Lts> other = besideOthers(right, open, *steps, rightValues);
+  Expected<Lts> other = besideOthers(right, open, *steps);
   if (!other)
     return other.takeError();
   // The right side watches all values of its channels, also those that it never sends.
-  Lts watcher = overValues(*other, leftValues, one->alphabet());
+  Lts watcher = left.lowering.channelsOf(left.name).overValues(*other, one->alphabet());
   std::vector<LabelId> watched = watcher.alphabet().labels();
-  for (const auto &[channel, values] : leftValues)
-    if (rightValues.contains(channel))
-      append_range(watched, values);
+  append_range(watched, watchedMessages(right.name, one->alphabet(), right.lowering));
   if (LtsRef alone = right.lowering.ltsNamed(right.name))
     append_range(watched, alone->alphabet().labels());
   return compare(std::make_shared<const Lts>(std::move(*one)),

@@ -83,7 +83,9 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
   const SystemModel *data = model.findSystem(question.system);
   if (!data || model.hasData(question.property))
     return std::nullopt;
-  LtsRef property = propertyOfTraces(lowering.ltsNamed(question.property), most, lowering.theBudget());
+  LtsRef property =
+      propertyOfTraces(lowering.lts(*model.findDefinition(question.property), lowering.channelsOf(question.system)),
+                       most, lowering.theBudget());
   if (!property || namesMissingValue(*property, *data, model))
     return std::nullopt;
   std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
@@ -131,8 +133,9 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   std::optional<Network> network = lowering.networkNamed(question.system);
   if (!network || !specification)
     return std::nullopt;
-  LtsRef property = propertyOfTraces(lowerSpecification(*specification, network->visibleAlphabet(), lowering), most,
-                                     lowering.theBudget());
+  LtsRef property = propertyOfTraces(
+      lowerSpecification(*specification, lowering.channelsOf(question.system), network->visibleAlphabet(), lowering),
+      most, lowering.theBudget());
   if (!property)
     return std::nullopt;
   network->components.insert(network->components.begin(),
@@ -164,7 +167,7 @@ std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
     return std::nullopt;
   // A label that stands for all values of a channel is replaced by these only in the whole specification.
   std::vector<LabelId> labels = network->visibleAlphabet().labels();
-  if (lowering.overValues(labels, system->alphabet()) != labels)
+  if (lowering.channelsOf(question.system).overValues(labels, system->alphabet()) != labels)
     return std::nullopt;
   std::optional<Lts> part = partAlong(*network, *system, lowering.theBudget());
   if (!part)
@@ -196,9 +199,9 @@ void Checker::checkRefines(const Question &question) {
     return;
   if (!result) {
     LoweredLts left = lowering.ltsNamed(question.system);
-    LoweredLts right =
-        left ? lowerSpecification(*lowering.theModel().findDefinition(question.property), left->alphabet(), lowering)
-             : left;
+    LoweredLts right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
+                                                 lowering.channelsOf(question.system), left->alphabet(), lowering)
+                            : left;
     if (!right)
       return addLimit(question, right.failure());
     if (Error error = compare(left, right).moveInto(result))

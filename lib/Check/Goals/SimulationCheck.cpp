@@ -82,7 +82,8 @@ static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOp
 static LoweredLts followerOf(const SimulationSide &side, const Network &system, const SimulationOptions &options) {
   std::optional<DefinitionRef> definition = side.lowering.theModel().findDefinition(side.name);
   if (definition && options.ignoreForeign)
-    return lowerSpecification(*definition, system.visibleAlphabet(), side.lowering);
+    return lowerSpecification(*definition, side.lowering.channelsOf(system.name), system.visibleAlphabet(),
+                              side.lowering);
   return side.lowering.ltsNamed(side.name);
 }
 

@@ -2,11 +2,6 @@
 
 #include "tenon/Check/Goals/Specification.h"
 
-#include "tenon/Lower/MessageLabels.h"
-#include "tenon/Lower/ProgramLowering.h"
-
-#include "llvm/ADT/StringSet.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -26,27 +21,18 @@ Lts blocking(const Lts &lts, ArrayRef<LabelId> labels) {
 }
 
 std::vector<LabelId> watchedMessages(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  const SystemModel *data = model.findSystem(specification);
-  if (!data)
-    return {};
-  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
-  if (!programs)
-    return {};
-  StringSet<> channels;
-  for (const Program &program : programs->components)
-    for (LabelId channel : program.channels)
-      if (LabelId seen = programs->visible(channel); program.process.empty() && seen != LabelTable::Tau)
-        channels.insert(model.labels->text(seen));
-  auto isWatched = [&](const ChannelModel &, StringRef name) { return channels.contains(name); };
+  const ChannelNames &channels = lowering.channelsOf(specification);
   std::vector<LabelId> messages;
-  copy_if(occurring.labels(), std::back_inserter(messages),
-          [&](LabelId label) { return !channelsOfMessage(label, model, isWatched).empty(); });
+  copy_if(occurring.labels(), std::back_inserter(messages), [&](LabelId label) {
+    std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+    return suffix && suffix->isWhole();
+  });
   return messages;
 }
 
-LoweredLts lowerSpecification(const DefinitionRef &specification, const Alphabet &occurring, Lowering &lowering) {
-  LoweredLts own = lowering.property(specification, occurring);
+LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
+                              const Alphabet &occurring, Lowering &lowering) {
+  LoweredLts own = lowering.property(specification, channels, occurring);
   if (!own)
     return own;
   std::vector<LabelId> missing =

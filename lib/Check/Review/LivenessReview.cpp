@@ -101,7 +101,8 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
                                 bool isMeant) {
   const LabelTable &table = *lowering.theModel().labels;
   auto occurs = [&](LabelId label) {
-    return any_of(lowering.overValues(label, occurring), [&](LabelId value) { return occurring.contains(value); });
+    return any_of(lowering.channelsOf(question.system).overValues(label, occurring),
+                  [&](LabelId value) { return occurring.contains(value); });
   };
   auto message = [&](const std::string &action) {
     return "'" + action + "' of progress test '" + test.name + "' never occurs: " + question.system +

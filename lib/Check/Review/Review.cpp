@@ -208,7 +208,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   if (!network)
     return false;
   Alphabet occurring = network->alphabet();
-  std::vector<LabelId> wanted = lowering.overValues(labels, occurring);
+  std::vector<LabelId> wanted = lowering.channelsOf(name).overValues(labels, occurring);
   erase_if(wanted, [&](LabelId label) { return !occurring.contains(label); });
   if (wanted.empty())
     return true;

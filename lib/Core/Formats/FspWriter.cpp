@@ -23,7 +23,7 @@ struct LabelPart {
   bool isIndex() const { return name.empty(); }
   friend bool operator==(const LabelPart &, const LabelPart &) = default;
 };
-using LabelParts = llvm::SmallVector<LabelPart, 4>;
+using WrittenLabel = llvm::SmallVector<LabelPart, 4>;
 
 constexpr size_t LineWidth = 100;
 
@@ -46,10 +46,10 @@ static bool isKeyword(llvm::StringRef text) {
 }
 
 /// How FSP can spell a label, if it can.
-static std::optional<LabelParts> splitLabel(llvm::StringRef label) {
+static std::optional<WrittenLabel> splitLabel(llvm::StringRef label) {
   if (label == "tau")
     return std::nullopt;
-  LabelParts parts;
+  WrittenLabel parts;
   llvm::SmallVector<llvm::StringRef, 4> texts;
   label.split(texts, '.');
   for (llvm::StringRef text : texts) {
@@ -67,7 +67,7 @@ static std::optional<LabelParts> splitLabel(llvm::StringRef label) {
 }
 
 /// What a label has in common with those that differ from it in the index at a position only.
-static std::string keyWithoutIndex(const LabelParts &label, size_t at) {
+static std::string keyWithoutIndex(const WrittenLabel &label, size_t at) {
   std::string key;
   for (auto [i, part] : llvm::enumerate(label)) {
     key += part.name;
@@ -79,17 +79,17 @@ static std::string keyWithoutIndex(const LabelParts &label, size_t at) {
 }
 
 /// Joins labels that differ in one index only, where these follow each other. Labels come in label order.
-static void joinRuns(std::vector<LabelParts> &labels) {
+static void joinRuns(std::vector<WrittenLabel> &labels) {
   size_t longest = 0;
-  for (const LabelParts &label : labels)
+  for (const WrittenLabel &label : labels)
     longest = std::max(longest, label.size());
   for (size_t at = longest; at-- > 0 && labels.size() > 1;) {
-    std::vector<LabelParts> joined;
+    std::vector<WrittenLabel> joined;
     llvm::StringMap<size_t> lastOf; // Of those with the same key, in `joined`.
-    for (LabelParts &label : labels) {
+    for (WrittenLabel &label : labels) {
       if (at < label.size() && label[at].isIndex()) {
         auto [last, isNew] = lastOf.try_emplace(keyWithoutIndex(label, at), joined.size());
-        if (LabelParts *run = isNew ? nullptr : &joined[last->second]; run && (*run)[at].high + 1 == label[at].low) {
+        if (WrittenLabel *run = isNew ? nullptr : &joined[last->second]; run && (*run)[at].high + 1 == label[at].low) {
           (*run)[at].high = label[at].high;
           continue;
         }
@@ -107,7 +107,7 @@ static std::string spellIndex(int64_t index) {
   return index == Least ? std::to_string(Least + 1) + "-1" : std::to_string(index);
 }
 
-static std::string spell(const LabelParts &parts) {
+static std::string spell(const WrittenLabel &parts) {
   std::string text;
   for (const LabelPart &part : parts) {
     if (!part.isIndex())
@@ -121,7 +121,7 @@ static std::string spell(const LabelParts &parts) {
 }
 
 std::optional<std::string> spellLabel(llvm::StringRef label) {
-  std::optional<LabelParts> parts = splitLabel(label);
+  std::optional<WrittenLabel> parts = splitLabel(label);
   return parts ? std::optional(spell(*parts)) : std::nullopt;
 }
 
@@ -142,11 +142,11 @@ static std::string folded(llvm::StringRef text, size_t column) {
 }
 
 /// `a`, `a[0..2]` or `{a, b}`.
-static std::string spellSet(std::vector<LabelParts> labels, bool forceBraces = false) {
+static std::string spellSet(std::vector<WrittenLabel> labels, bool forceBraces = false) {
   joinRuns(labels);
   std::string text;
   llvm::interleave(
-      labels, [&](const LabelParts &label) { text += spell(label); }, [&] { text += ", "; });
+      labels, [&](const WrittenLabel &label) { text += spell(label); }, [&] { text += ", "; });
   return labels.size() == 1 && !forceBraces ? text : "{" + text + "}";
 }
 
@@ -178,7 +178,7 @@ private:
   const Lts &lts;
   std::string name;
   FspOptions options;
-  std::vector<LabelParts> spelling; ///< Per action; tau's is the fresh label.
+  std::vector<WrittenLabel> spelling; ///< Per action; tau's is the fresh label.
   std::string freshLabel;
   std::vector<std::string> spelledAlone; ///< Per action.
   std::string row;                       ///< The alternatives of the state that is being written.
@@ -198,7 +198,7 @@ llvm::Error FspWriter::spellAlphabet() {
     llvm::StringRef text = lts.alphabet().text(a);
     if (text.starts_with("@") && isIdentifier(text.drop_front(), true))
       continue;
-    std::optional<LabelParts> parts = splitLabel(text);
+    std::optional<WrittenLabel> parts = splitLabel(text);
     if (!parts)
       return llvm::createStringError("the label '" + text.str() + "' cannot be written in FSP");
     spelling[a] = std::move(*parts);
@@ -251,7 +251,7 @@ bool FspWriter::canDoAnything(StateId s) const {
 }
 
 /// `Req3Ok` for `req[3].ok`.
-static std::string stateNameFor(const LabelParts &label) {
+static std::string stateNameFor(const WrittenLabel &label) {
   std::string text;
   for (const LabelPart &part : label) {
     if (part.isIndex()) {
@@ -294,7 +294,7 @@ void FspWriter::chooseFreshNames() {
   // Hiding matches by prefix, so no label may begin with the fresh one.
   auto isTaken = [&] {
     return llvm::any_of(spelling,
-                        [&](const LabelParts &parts) { return !parts.empty() && parts[0].name == freshLabel; });
+                        [&](const WrittenLabel &parts) { return !parts.empty() && parts[0].name == freshLabel; });
   };
   freshLabel = "silent";
   for (unsigned i = 1; isTaken(); ++i)
@@ -393,7 +393,7 @@ void FspWriter::write(llvm::raw_ostream &os) {
     isFirst = false;
     writeState(s, os);
   }
-  std::vector<LabelParts> unused;
+  std::vector<WrittenLabel> unused;
   for (Action a = 1; a < spelling.size(); ++a)
     if (!isUsed[a] && !isAccept(a))
       unused.push_back(spelling[a]);

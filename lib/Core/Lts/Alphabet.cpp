@@ -12,12 +12,8 @@ Alphabet::Alphabet() : Alphabet(std::make_shared<LabelTable>(), {}) {}
 
 Alphabet::Alphabet(std::shared_ptr<LabelTable> table, std::vector<LabelId> labels) {
   auto fresh = std::make_shared<Data>();
-  llvm::sort(labels);
-  labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
-  auto isBefore = [&](LabelId a, LabelId b) { return compareLabels(table->text(a), table->text(b)) < 0; };
   llvm::erase(labels, LabelTable::Tau);
-  if (!llvm::is_sorted(labels, isBefore))
-    llvm::sort(labels, isBefore);
+  table->sortUnique(labels);
 
   fresh->labels.reserve(labels.size() + 1);
   fresh->labels.push_back(LabelTable::Tau);
@@ -41,6 +37,13 @@ std::optional<Action> Alphabet::find(llvm::StringRef text) const {
   if (!data->table->lookup(text, label))
     return std::nullopt;
   return find(label);
+}
+
+llvm::ArrayRef<LabelId> Alphabet::startingWith(LabelPath front) const {
+  auto order = [&](LabelId label) { return comparePaths(data->table->path(label).take_front(front.size()), front); };
+  llvm::ArrayRef<LabelId> visible = llvm::ArrayRef(data->labels).drop_front();
+  return {llvm::partition_point(visible, [&](LabelId label) { return order(label) < 0; }),
+          llvm::partition_point(visible, [&](LabelId label) { return order(label) <= 0; })};
 }
 
 std::vector<Action> Alphabet::actions() const {

@@ -104,15 +104,15 @@ std::optional<std::vector<DataValue>> tenon::chooseValues(llvm::ArrayRef<StepInp
 
 LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                           Delivery delivery) {
-  std::string text = labels.text(action.label).str();
+  llvm::SmallVector<std::string, 4> texts;
   for (auto [i, value] : llvm::enumerate(message)) {
     Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
     for (const Rational &number : value.elements)
-      text += "." + printValue({sort, {number}}, action.message ? action.message->scalars[i].named.get() : nullptr);
+      texts.push_back(printValue({sort, {number}}, action.message ? action.message->scalars[i].named.get() : nullptr));
   }
-  return labels.intern(text + (delivery == Delivery::Undefined ? ".undefined"
-                               : delivery == Delivery::Failed  ? ".failed"
-                                                               : ""));
+  if (delivery != Delivery::Whole)
+    texts.push_back(failureName(action.message.get(), delivery));
+  return labels.withValues(action.label, PathBuffer(texts.begin(), texts.end()));
 }
 
 std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t variableCount) {

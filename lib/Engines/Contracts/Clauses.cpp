@@ -54,7 +54,7 @@ Expected<LoweredLts> watcherOfGoal(StringRef name, const Network &network, Lower
     return allowingAnything(model.labels);
   LoweredLts property;
   if (std::optional<DefinitionRef> definition = model.findDefinition(name)) {
-    property = lowering.property(*definition, network.alphabet());
+    property = lowering.property(*definition, lowering.channelsOf(network.name), network.alphabet());
   } else if (!lowering.reportDeferred(model.findAssertion(name)->deferredErrors)) {
     FormulaOverValues own(*model.findAssertion(name)->formula, network, nullptr, lowering);
     if (Error obstacle =

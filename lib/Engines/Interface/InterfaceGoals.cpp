@@ -58,6 +58,7 @@ private:
   const InterfaceOptions &options;
   const std::string componentName = question.componentName(model).str(),
                     propertyName = question.propertyName(model).str();
+  const ChannelNames &channels = lowering.channelsOf(componentName);
   InterfaceEvidence result;
   LtsRef component, property;
   LtsRef system; ///< Both composed.
@@ -90,7 +91,7 @@ LoweredInPlace InterfaceTask::compose() {
   system = component = alone;
   if (!question.property)
     return IsLowered;
-  LoweredLts watcher = lowering.property(*question.property, component->alphabet());
+  LoweredLts watcher = lowering.property(*question.property, channels, component->alphabet());
   if (!watcher)
     return watcher.failure();
   property = watcher;
@@ -133,19 +134,9 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
 
 /// Whether the label is a message that never passes on a channel or operation of the system.
 bool InterfaceTask::isAbsentValue(LabelId label) const {
-  if (system->alphabet().contains(label))
-    return false;
-  StringRef text = model.labels->text(label);
-  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
-    LabelId name = LabelTable::Tau;
-    if (!model.labels->lookup(text.take_front(dot), name) ||
-        lowering.overValues(name, system->alphabet()).front() == name)
-      continue;
-    std::optional<uint32_t> channel = model.findChannel(name);
-    if (!channel || model.channels[*channel].valuesNamed(text.substr(dot + 1)))
-      return true;
-  }
-  return false;
+  std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+  return suffix && suffix->isWhole() && !system->alphabet().contains(label) &&
+         channels.overValues(suffix->name, system->alphabet()).front() != suffix->name;
 }
 
 /// As in a property, the name of a channel or operation stands for those of its messages that are not named themselves.
@@ -156,7 +147,7 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   images[TauAction].push_back(LabelTable::Tau);
   for (Action action = 1; action <= given.alphabet().size(); ++action) {
     LabelId label = model.labels->intern(given.alphabet().text(action));
-    for (LabelId image : lowering.overValues(label, system->alphabet()))
+    for (LabelId image : channels.overValues(label, system->alphabet()))
       if (image == label ? !isAbsentValue(label) : !given.alphabet().find(model.labels->text(image))) {
         images[action].push_back(image);
         builder.addLabel(image);
@@ -177,10 +168,10 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
   if (!visible)
     return visible.failure();
   if (options.alphabet.empty()) // An operation never happens by itself.
-    for (LabelId label : lowering.overValues(openOperationsOf(lowering, question), component->alphabet()))
+    for (LabelId label : channels.overValues(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
-  if (given && lowering.hasChannels())
+  if (given && !channels.empty())
     *given = overSystemLabels(*given);
   chooseAlphabet(std::move(*visible), given);
   return IsLowered;

@@ -98,24 +98,6 @@ std::optional<uint32_t> NamedType::find(llvm::StringRef member) const {
   return found == members.end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members.begin()));
 }
 
-std::optional<std::vector<int64_t>> ChannelModel::valuesNamed(llvm::StringRef suffix) const {
-  static const NamedType Truth{"bool", {"false", "true"}, {}};
-  llvm::SmallVector<llvm::StringRef, 4> parts;
-  suffix.split(parts, '.');
-  if (parts.size() != (message ? message->scalars.size() : std::max(type.size, 1U)))
-    return std::nullopt;
-  std::vector<int64_t> values;
-  for (auto [i, part] : llvm::enumerate(parts)) {
-    const DataType &scalar = message ? message->scalars[i] : type;
-    const NamedType *names = scalar.kind == DataType::Kind::Bool ? &Truth : scalar.named.get();
-    if (names && names->find(part))
-      values.push_back(*names->find(part));
-    else if (names || part.getAsInteger(10, values.emplace_back()))
-      return std::nullopt;
-  }
-  return values;
-}
-
 MessageType::MessageType(bool isOperation, std::vector<DataType> parameterTypes, std::optional<DataType> resultType)
     : isOperation(isOperation), parameters(std::move(parameterTypes)), result(std::move(resultType)) {
   for (const DataType &parameter : parameters)

@@ -107,7 +107,7 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)
         if (StringRef rest = labels.text(label); rest.consume_front(labels.text(name)) && rest.consume_front("."))
-          found.push_back({operation, label, rest});
+          found.push_back({operation, label, rest, labels.after(name, label)});
     }
   });
   return found;

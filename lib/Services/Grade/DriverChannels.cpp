@@ -115,7 +115,7 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
       blocked[owner.system->name].insert(message);
 }
 
-void DriverChannels::spellOut(Lowering &lowering, const Lowering &origin) const {
+void DriverChannels::spellOut(Lowering &lowering) const {
   for (const auto &entry : drivers) {
     const Driver &driver = entry.second;
     auto overValues = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
@@ -126,7 +126,7 @@ void DriverChannels::spellOut(Lowering &lowering, const Lowering &origin) const 
     };
     if (LtsRef lts = judge.process(driver.leaf))
       lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, overValues))), {},
-                          origin, /*restMatters=*/true);
+                          ChannelNames(labels), /*restMatters=*/true);
   }
 }
 

@@ -22,8 +22,8 @@ public:
   bool empty() const { return blocked.empty() && drivers.empty(); }
   /// The messages that others name, and that the system has to block because its version lacks them.
   std::set<LabelId> blockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
-  /// Replaces each process that names a whole channel by one that names its values. `origin` has made the versions.
-  void spellOut(Lowering &lowering, const Lowering &origin) const;
+  /// Replaces each process that names a whole channel by one that names its values.
+  void spellOut(Lowering &lowering) const;
 
 private:
   struct Member;

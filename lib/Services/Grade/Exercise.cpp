@@ -777,12 +777,13 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
     Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
     if (drivers.empty())
       lowering.reuse(judge->lowering(), users);
-    drivers.spellOut(lowering, origin);
+    drivers.spellOut(lowering);
     for (auto [system, version] : zip(systems, versions))
       if (version) {
         std::vector<LabelId> blocked = labelsBlockedBy(system, meetsComponents);
         append_range(blocked, drivers.blockedBy(system));
-        lowering.substitute(system.name, version->network, std::move(blocked), origin, restMatters);
+        lowering.substitute(system.name, version->network, std::move(blocked), origin.channelsOf(version->network.name),
+                            restMatters);
       }
     for (size_t position : positions) {
       const Goal &goal = goals[position];

@@ -5,6 +5,7 @@
 #include "RandomSystems.h"
 
 #include "tenon/Core/Lts/Relations.h"
+#include "tenon/Lower/ChannelNames.h"
 #include "tenon/Lower/FiniteProgram.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -44,10 +45,20 @@ std::optional<Lts> monitorLts(const ProgramSystem &system, const ChannelValues &
   return monitor.partial ? lts : completedProperty(lts);
 }
 
-Network networkOfParts(ProgramSystem system, ChannelValues &values) {
+/// No action of a random system begins with the name of a channel.
+ChannelValues valuesIn(const Network &network, const ProgramSystem &system) {
+  ChannelValues values;
+  Alphabet occurring = network.alphabet();
+  for (const Program &program : system.components)
+    for (LabelId channel : program.channels)
+      values[channel] = occurring.startingWith(system.labels->path(channel));
+  return values;
+}
+
+Network networkOfParts(ProgramSystem system) {
   for (Program &program : system.components)
     program.variables = system.variables;
-  return llvm::cantFail(lowerToNetwork(system, values, Budget()));
+  return llvm::cantFail(lowerToNetwork(system, Budget()));
 }
 
 } // namespace
@@ -65,14 +76,14 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
     ExplicitExploration exploration = explore(system, 3000, system.monitor.has_value());
     if (!exploration.complete)
       continue;
-    ChannelValues values;
-    Network network = networkOfParts(system, values);
+    Network network = networkOfParts(system);
     if (system.monitor) {
+      ChannelValues values = valuesIn(network, system);
       std::optional<Lts> monitor = monitorLts(system, values, network.alphabet());
       if (!monitor)
         continue;
       network.components.push_back(
-          {"P", network.overRules(std::make_shared<const Lts>(overValues(*monitor, values, network.alphabet())))});
+          {"P", network.seenPartOf(*network.overRules(std::make_shared<const Lts>(withValues(*monitor, values))))});
     }
     SafetyOptions search;
     Budget budget;

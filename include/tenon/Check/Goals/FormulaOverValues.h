@@ -26,7 +26,7 @@ public:
   TemporalFormulaRef formula;
 
 private:
-  const Lowering &lowering;
+  const ChannelNames &channels;
   llvm::ArrayRef<SystemGraph::Change> changes;
   ChannelValues moreValues;
 };

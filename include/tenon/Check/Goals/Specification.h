@@ -20,7 +20,8 @@ Lts blocking(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 std::vector<LabelId> watchedMessages(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
 
 /// Lowers a specification as Lowering::property() does, with all of its watchedMessages() in the alphabet.
-LoweredLts lowerSpecification(const DefinitionRef &specification, const Alphabet &occurring, Lowering &lowering);
+LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
+                              const Alphabet &occurring, Lowering &lowering);
 
 } // namespace tenon
 

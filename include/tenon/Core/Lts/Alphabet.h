@@ -38,13 +38,18 @@ public:
   /// Its text; "tau" for TauAction.
   llvm::StringRef text(Action action) const { return data->table->text(data->labels[action]); }
 
+  LabelParts parts(Action action) const { return data->table->parts(data->labels[action]); }
+  LabelPath path(Action action) const { return parts(action).path; }
+
   std::optional<Action> find(LabelId label) const;
   std::optional<Action> find(llvm::StringRef text) const;
   bool contains(LabelId label) const { return find(label).has_value(); }
 
   /// Visible labels in order.
   std::vector<LabelId> labels() const { return {data->labels.begin() + 1, data->labels.end()}; }
-  /// Their actions, from 1 to size().
+  /// Those whose paths start with `front`. The time is logarithmic.
+  llvm::ArrayRef<LabelId> startingWith(LabelPath front) const;
+  /// The actions of all visible labels, from 1 to size().
   std::vector<Action> actions() const;
   const std::shared_ptr<LabelTable> &table() const { return data->table; }
 

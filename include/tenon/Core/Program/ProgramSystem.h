@@ -54,13 +54,6 @@ struct ProgramSystem {
 /// A place of the whole: one location for each component, then the monitor's.
 using Place = llvm::SmallVector<Location, 4>;
 
-/// Tells whether a message was computed in full, or where that failed.
-enum class Delivery : uint8_t {
-  Whole,
-  Undefined, ///< The writer or caller fails before it has its values.
-  Failed,    ///< The operation fails before it has its result.
-};
-
 /// One symbolic step: a guarded assignment of all at once. Its terms are over the variables before it, and the inputs.
 struct SystemStep {
   Term guard = nullptr;

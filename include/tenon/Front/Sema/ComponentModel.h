@@ -29,6 +29,12 @@ struct ComponentModel;
 struct Statement;
 using StatementRef = std::shared_ptr<const Statement>;
 
+/// What the end of a label says about a communication.
+struct NamedMessage {
+  std::vector<int64_t> values; ///< The single values, as far as they were computed.
+  Delivery delivery = Delivery::Whole;
+};
+
 /// `channel c[1..3] : int;` is three channels, `c.1`, `c.2` and `c.3`. An operation has one for each name that it is
 /// offered or called by: the provider reads from it, callers write to it.
 struct ChannelModel {
@@ -41,9 +47,14 @@ struct ChannelModel {
   std::shared_ptr<const ComponentModel> buffer = {};
 
   bool isOperation() const { return message && message->isOperation; }
-  /// Parses the end of a label, such as `3.ack`, into single values. Returns nullopt unless it names a whole message. A
+  /// Reads the end of a label, such as `3.ack`, as single values. Returns nullopt unless it names a whole message. A
   /// number may be outside of its range.
-  std::optional<std::vector<int64_t>> valuesNamed(llvm::StringRef suffix) const;
+  std::optional<std::vector<int64_t>> valuesNamed(LabelPath suffix) const;
+  std::optional<std::vector<int64_t>> valuesNamed(llvm::StringRef suffix) const {
+    return valuesNamed(readPath(suffix));
+  }
+  /// The same, but it also reads the ends of communications that fail: `undefined` and `3.failed`.
+  std::optional<NamedMessage> messageNamed(LabelPath suffix) const;
 };
 
 /// A variable of a component: a single value or a row of them. A record `p` is a variable for each member, `p.id`; an

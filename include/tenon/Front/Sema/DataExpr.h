@@ -94,6 +94,17 @@ struct MessageType {
   friend bool operator==(const MessageType &, const MessageType &) = default;
 };
 
+/// Tells whether a message was computed in full, or where that failed.
+enum class Delivery : uint8_t {
+  Whole,
+  Undefined, ///< The writer or caller fails before it has its values.
+  Failed,    ///< The operation fails before it has its result.
+};
+
+/// What a label has in place of the values that were not computed: `undefined` or `failed`. If an enumeration has such
+/// a member at that place of the message, the name gets underscores in front. `message` is null for numbers.
+std::string failureName(const MessageType *message, Delivery delivery);
+
 /// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`.
 std::string toString(const DataType &type);
 

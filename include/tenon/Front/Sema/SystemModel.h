@@ -141,7 +141,8 @@ void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
 struct LongerLabel {
   const LabelOperation *operation = nullptr;
   LabelId label = 0;
-  llvm::StringRef rest; ///< What follows the action's name and the dot.
+  llvm::StringRef rest;
+  LabelPath parts; ///< What follows the action's name.
 };
 std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels);
 

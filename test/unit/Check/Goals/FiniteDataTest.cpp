@@ -74,8 +74,7 @@ SafetySearch searchComponents(ProgramSystem system) {
   for (Program &program : system.components)
     program.variables = system.variables;
   Budget budget;
-  ChannelValues values;
-  return searchSafety(cantFail(lowerToNetwork(system, values, budget)), {}, budget);
+  return searchSafety(cantFail(lowerToNetwork(system, budget)), {}, budget);
 }
 
 void compareViolation(const ProgramSystem &system, const std::string &context, Tally &tally) {

@@ -1,0 +1,57 @@
+//===- MessageNames.cpp - How labels name the messages of a channel -------===//
+
+#include "tenon/Front/Sema/ComponentModel.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string failureName(const MessageType *message, Delivery delivery) {
+  assert(delivery != Delivery::Whole);
+  std::string name = delivery == Delivery::Undefined ? "undefined" : "failed";
+  size_t place = message && delivery == Delivery::Failed ? message->argumentScalars : 0;
+  const NamedType *members = message && place < message->scalars.size() ? message->scalars[place].named.get() : nullptr;
+  while (members && members->find(name))
+    name.insert(0, "_");
+  return name;
+}
+
+static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &type) {
+  static const NamedType Truth{"bool", {"false", "true"}, {}};
+  const NamedType *names = type.kind == DataType::Kind::Bool ? &Truth : type.named.get();
+  if (!names)
+    return part.number();
+  return names->find(part.text());
+}
+
+/// Reads the parts as the first values of a message.
+static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, const ChannelModel &channel) {
+  std::vector<int64_t> values;
+  for (auto [i, part] : enumerate(parts)) {
+    std::optional<int64_t> value = scalarNamed(part, channel.message ? channel.message->scalars[i] : channel.type);
+    if (!value)
+      return std::nullopt;
+    values.push_back(*value);
+  }
+  return values;
+}
+
+std::optional<std::vector<int64_t>> ChannelModel::valuesNamed(LabelPath suffix) const {
+  if (suffix.empty() || suffix.size() != (message ? message->scalars.size() : std::max(type.size, 1U)))
+    return std::nullopt;
+  return firstValuesNamed(suffix, *this);
+}
+
+std::optional<NamedMessage> ChannelModel::messageNamed(LabelPath suffix) const {
+  if (std::optional<std::vector<int64_t>> values = valuesNamed(suffix))
+    return NamedMessage{std::move(*values)};
+  if (suffix.size() == 1 && suffix.back().text() == failureName(message.get(), Delivery::Undefined))
+    return NamedMessage{{}, Delivery::Undefined};
+  if (isOperation() && message->result && suffix.size() == message->argumentScalars + 1 &&
+      suffix.back().text() == failureName(message.get(), Delivery::Failed))
+    if (std::optional<std::vector<int64_t>> arguments = firstValuesNamed(suffix.drop_back(), *this))
+      return NamedMessage{std::move(*arguments), Delivery::Failed};
+  return std::nullopt;
+}
+
+} // namespace tenon
