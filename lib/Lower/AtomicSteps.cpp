@@ -282,9 +282,11 @@ private:
     std::vector<Term> received;
     for (const DataType &type : reads ? types.take_front(arguments) : types.drop_front(arguments)) {
       StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
-      input.narrowTo(variableOf({}, type));
-      if (!channel.isOperation() && !channel.type.named)
+      if (!channel.isOperation() && !channel.type.named) {
         input.narrowTo(variableOf({}, source.target.type));
+        action.storable = input;
+      }
+      input.narrowTo(variableOf({}, type));
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
     if (!received.empty())

@@ -34,30 +34,36 @@ using Offers = std::map<uint32_t, llvm::SmallVector<LabelId, 1>>;
 struct ValueUse {
   Offers writes, reads, fails;
   bool isWritten = false; ///< A transition writes it.
+  bool isUndefined = false;
 };
 
 struct ChannelUse {
   std::vector<uint32_t> users;
   llvm::MapVector<LabelId, ValueUse> values;
-  Offers others;            ///< The reads that fail with values that their component does not know.
-  bool isOperation = false; ///< Each side has only the labels that it does.
+  Offers others; ///< The reads that fail with values that their component does not know.
+  const MessageType *message = nullptr;
+
+  /// Each side of an operation has only the labels that it does.
+  bool isOperation() const { return message && message->isOperation; }
 };
 
 class ChannelPairing {
 public:
-  ChannelPairing(const ProgramSystem &system, std::vector<LocalStates> machines)
-      : system(system), table(*system.labels), machines(std::move(machines)), images(system.components.size()),
-        blocked(system.components.size()) {}
+  ChannelPairing(const ProgramSystem &system, std::vector<LocalStates> machines, const OpenLabels &openLabels)
+      : system(system), openLabels(openLabels), table(*system.labels), machines(std::move(machines)),
+        images(system.components.size()), blocked(system.components.size()) {}
 
   Network run(const llvm::DenseSet<LabelId> &namedValues, const std::shared_ptr<const ProgramSystem> &joined) {
     for (uint32_t m = 0; m < machines.size(); ++m)
-      collect(m);
+      collectChannels(m);
+    for (uint32_t m = 0; m < machines.size(); ++m)
+      collectLabels(m);
     llvm::DenseSet<LabelId> taken = namedValues;
     for (auto &[channel, use] : channels)
       for (auto &[value, valueUse] : use.values) {
         LabelId name = system.visible(channel), seen = name;
         if (name != LabelTable::Tau)
-          seen = table.intern((table.text(name) + table.text(value).substr(table.text(channel).size())).str());
+          seen = table.withValues(name, table.after(channel, value));
         taken.insert(value);
         pair(channel, value, seen);
       }
@@ -82,24 +88,31 @@ public:
   }
 
 private:
-  void collect(uint32_t m) {
+  void collectChannels(uint32_t m) {
     const Program &program = system.components[m];
     for (LabelId channel : program.channels)
       channels[channel].users.push_back(m);
     for (const ProgramTransition &transition : program.transitions)
-      if (transition.action.isOperation())
-        channels[transition.action.label].isOperation = true;
+      if (transition.action.communicates() && transition.action.message)
+        channels[transition.action.label].message = transition.action.message.get();
+  }
+
+  void collectLabels(uint32_t m) {
     const Lts &lts = *machines[m].lts;
     llvm::DenseSet<LabelId> done = labelsDoneBy(lts, /*isProperty=*/false);
     for (LabelId label : lts.alphabet().labels()) {
-      std::optional<OpenLabel> open = program.channels.empty() ? std::nullopt : parseOpenLabel(table.text(label));
-      if (!open) {
+      auto entry = openLabels.find(label);
+      if (entry == openLabels.end()) {
         events[machines[m].ruleOf(label)][m] = {label};
         continue;
       }
-      LabelId channel = machines[m].ruleOf(table.intern(open->channel));
+      const OpenLabel *open = &entry->second;
+      LabelId channel = machines[m].ruleOf(open->channel);
       ChannelUse &use = channels[channel];
-      ValueUse &value = use.values[table.intern((table.text(channel) + open->base.substr(open->channel.size())).str())];
+      ValueUse &value =
+          use.values[open->values ? table.withValues(channel, *open->values)
+                                  : table.withValues(channel, PathPart(failureName(use.message, Delivery::Undefined)))];
+      value.isUndefined = !open->values;
       value.isWritten |= open->mark == ChannelMark::Write && done.contains(label);
       (open->mark == ChannelMark::Write  ? value.writes
        : open->mark == ChannelMark::Read ? value.reads
@@ -124,31 +137,33 @@ private:
     return pairs;
   }
 
-  /// Makes the rules for one value, and says whether the network has its label.
-  bool pair(LabelId channel, LabelId label, LabelId seen) {
+  /// Makes the rules for one value.
+  void pair(LabelId channel, LabelId label, LabelId seen) {
     ChannelUse &use = channels[channel];
     const ValueUse &value = use.values[label];
     // Every reader waits for undefined values, but few writers have any.
-    bool isVoid = !value.isWritten && table.text(label).ends_with(".undefined");
+    bool isVoid = !value.isWritten && value.isUndefined;
     std::vector<Offers> pairs = isVoid ? std::vector<Offers>() : pairsOf(use, value);
-    Offers followers = events.lookup(label);
+    // A message can look like another channel, as `door[open]` does beside the operation `door.open`.
+    Offers followers = channels.contains(label) ? Offers() : events.lookup(label);
     followers.merge(events.lookup(channel));
-    for (auto [number, offers] : llvm::enumerate(pairs)) {
+    size_t &count = ruleCounts[label];
+    auto newRule = [&] { return ++count == 1 && pairs.size() <= 1 ? label : table.variant(label, count); };
+    for (Offers &offers : pairs) {
       offers.insert(followers.begin(), followers.end());
-      addRule(pairs.size() == 1 ? label : table.intern((table.text(label) + ".#" + llvm::Twine(number + 1)).str()),
-              seen, offers);
+      addRule(newRule(), seen, offers);
     }
     if (!pairs.empty())
-      return true;
+      return;
     // What nobody takes or nobody offers is blocked. A channel whose writes cannot be reached keeps one label.
-    if (isVoid ? use.values.size() > 1 || value.writes.empty() || !value.fails.empty() : use.isOperation)
-      return false;
-    addRule(label, seen, {});
+    if (isVoid ? use.values.size() > 1 || value.writes.empty() || !value.fails.empty() : use.isOperation())
+      return;
+    LabelId rule = newRule();
+    addRule(rule, seen, {});
     for (uint32_t m : use.users)
-      blocked[m].push_back(label);
+      blocked[m].push_back(rule);
     for (uint32_t m : llvm::make_first_range(followers))
-      blocked[m].push_back(label);
-    return true;
+      blocked[m].push_back(rule);
   }
 
   void addRule(LabelId rule, LabelId seen, const Offers &offers) {
@@ -171,6 +186,8 @@ private:
   }
 
   const ProgramSystem &system;
+  const OpenLabels &openLabels;
+  llvm::DenseMap<LabelId, size_t> ruleCounts;
   LabelTable &table;
   std::vector<LocalStates> machines;
   llvm::MapVector<LabelId, ChannelUse> channels;
@@ -235,6 +252,7 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const
                                               const llvm::DenseSet<LabelId> &namedValues,
                                               const std::shared_ptr<const ProgramSystem> &joined) {
   std::vector<LocalStates> machines;
+  OpenLabels open;
   llvm::DenseMap<size_t, size_t> lastOfSize;
   for (const Program &program : system.components) {
     size_t &last = lastOfSize.try_emplace(program.transitions.size(), machines.size()).first->second;
@@ -245,11 +263,11 @@ llvm::Expected<Network> tenon::lowerToNetwork(const ProgramSystem &system, const
     std::optional<Lts> lts = asProcess(program, system.labels);
     StateMeanings meanings = [](StateId state) { return StateMeaning{{state}}; };
     if (!lts)
-      if (llvm::Error error = lowerToLts(program, system.labels, budget, maxStates, &meanings).moveInto(lts))
+      if (llvm::Error error = lowerToOpenLts(program, system.labels, budget, maxStates, &meanings, open).moveInto(lts))
         return error;
     last = machines.size();
     machines.push_back(
         {std::make_shared<const Lts>(std::move(*lts)), std::make_shared<const StateMeanings>(std::move(meanings))});
   }
-  return ChannelPairing(system, std::move(machines)).run(namedValues, joined);
+  return ChannelPairing(system, std::move(machines), open).run(namedValues, joined);
 }

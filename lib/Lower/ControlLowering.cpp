@@ -80,20 +80,21 @@ bool SpecLowering::holds(const TemporalFormula &formula, function_ref<bool(uint3
 }
 
 void SpecLowering::warnOfAbsent(ArrayRef<LabelId> labels, SMRange place, const Twine &consequence) {
-  std::vector<std::string> absent;
+  std::vector<LabelId> absent;
   for (LabelId label : labels)
     if (known.insert(label).second)
-      absent.push_back(model.labels->text(label).str());
+      absent.push_back(label);
   if (absent.empty())
     return;
   LabelSpelling spelling;
   for (const Component &component : problem.plant.components)
     spelling.add(component.lts->alphabet());
-  std::string hint = any_of(absent, [&](StringRef text) { return spelling.matches(text); })
+  auto paths = to_vector(map_range(absent, [&](LabelId label) { return model.labels->path(label); }));
+  std::string hint = any_of(paths, [&](LabelPath path) { return spelling.matches(path); })
                          ? "; a label is meant exactly here, so write its indices"
-                         : spelling.suggestion(spelling.mostTelling(absent));
+                         : spelling.suggestion(model.labels->path(spelling.mostTelling(absent, *model.labels)));
   diagnostics.warning(Warning::AbsentAction, place,
-                      "the plant does not have " + compactSet(absent) + consequence + hint);
+                      "the plant does not have " + compactSet(paths) + consequence + hint);
 }
 
 TemporalFormulaRef SpecLowering::track(PlantFluent fluent) {

@@ -32,9 +32,10 @@ struct State {
 class Enumeration {
 public:
   Enumeration(const Program &source, const std::shared_ptr<LabelTable> &labelTable, const Budget &runBudget,
-              uint64_t mostStates)
-      : program(source), table(labelTable), budget(runBudget), maxStates(mostStates), layout(source.variables),
-        evaluator(source.variables), live(liveVariables(source, source.variables.size())), builder(labelTable) {
+              uint64_t mostStates, OpenLabels &openLabels)
+      : program(source), opened(openLabels), table(labelTable), budget(runBudget), maxStates(mostStates),
+        layout(source.variables), evaluator(source.variables), live(liveVariables(source, source.variables.size())),
+        builder(labelTable) {
     for (const ProgramVariable &variable : program.variables) {
       domains.push_back(*smallDomainOf(variable));
       initial.push_back(
@@ -216,15 +217,20 @@ private:
     llvm::SetVector<LabelId> read; ///< Values that some read takes.
   };
 
+  /// `base` is the label with the values. It is tau for an undefined message.
   LabelId open(LabelId channel, LabelId base, ChannelMark mark) {
-    llvm::StringRef text = table->text(base);
-    return table->intern(
-        openLabel(text, mark, static_cast<unsigned>(text.substr(table->text(channel).size()).count('.'))));
+    auto sign = static_cast<char>(mark);
+    auto [entry, isNew] = openNumbers.try_emplace({channel, base, sign});
+    if (isNew) {
+      std::optional<LabelPath> values =
+          base == LabelTable::Tau ? std::nullopt : std::optional(table->after(channel, base));
+      entry->second = table->variant(values ? base : channel, values ? values->size() + 1 : 0, {&sign, 1});
+      opened[entry->second] = {mark, channel, values};
+    }
+    return entry->second;
   }
 
-  LabelId undefined(LabelId channel, ChannelMark mark) {
-    return table->intern(openLabel((table->text(channel) + ".undefined").str(), mark, 1));
-  }
+  LabelId undefined(LabelId channel, ChannelMark mark) { return open(channel, LabelTable::Tau, mark); }
 
   void collectChannels() {
     for (LabelId channel : program.channels)
@@ -339,6 +345,8 @@ private:
   }
 
   const Program &program;
+  OpenLabels &opened;
+  llvm::DenseMap<std::tuple<LabelId, LabelId, char>, LabelId> openNumbers;
   std::shared_ptr<LabelTable> table;
   const Budget &budget;
   uint64_t maxStates;
@@ -361,6 +369,13 @@ private:
 
 llvm::Expected<Lts> tenon::lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
                                       const Budget &budget, uint64_t maxStates, StateMeanings *meanings) {
+  OpenLabels unwanted;
+  return lowerToOpenLts(program, labels, budget, maxStates, meanings, unwanted);
+}
+
+llvm::Expected<Lts> tenon::lowerToOpenLts(const Program &program, const std::shared_ptr<LabelTable> &labels,
+                                          const Budget &budget, uint64_t maxStates, StateMeanings *meanings,
+                                          OpenLabels &open) {
   assert(!findInfiniteVariable(program.variables));
-  return Enumeration(program, labels, budget, maxStates).run(meanings);
+  return Enumeration(program, labels, budget, maxStates, open).run(meanings);
 }

@@ -97,8 +97,8 @@ static void warnOfNothing(DiagnosticEngine &diagnostics, DenseSet<const char *> 
     size_t first = i;
     bool isThere = false, isReversed = true;
     for (; i < written.labels.size() && written.places[i].Start == written.places[first].Start; ++i) {
-      isThere |= spelling.matches(table.text(written.labels[i]));
-      isReversed &= spelling.matches(table.text(written.newLabels[i]));
+      isThere |= spelling.matches(table.path(written.labels[i]));
+      isReversed &= spelling.matches(table.path(written.newLabels[i]));
     }
     if (isThere || !warned.insert(written.places[first].Start.getPointer()).second)
       continue;

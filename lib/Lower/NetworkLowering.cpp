@@ -48,14 +48,14 @@ std::string Lowering::unitOf(const Network &network, StringRef component) const 
 /// not tell their pairs apart.
 static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const LabelTable &table) {
   IntEqClasses rivals;
-  StringMap<unsigned> firstWith;
+  DenseMap<LabelId, unsigned> firstWith;
   std::vector<std::pair<const Operand *, const Component *>> all;
   for (const Operand &operand : operands)
     for (const Component &component : operand.components) {
       rivals.grow(all.size() + 1);
       for (LabelId rule : component.lts->alphabet().labels())
-        if (auto [value, pair] = table.text(rule).rsplit(".#"); !pair.empty())
-          rivals.join(all.size(), firstWith.try_emplace(value, all.size()).first->second);
+        if (std::optional<LabelId> value = table.original(rule))
+          rivals.join(all.size(), firstWith.try_emplace(*value, all.size()).first->second);
       all.emplace_back(&operand, &component);
     }
   std::vector<Operand> result(operands.size());
@@ -105,11 +105,10 @@ Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition
 static void spellRules(SyncRules &rules, const SystemModel &system, Network &network) {
   DenseMap<LabelId, unsigned> counts;
   for (SyncRule &rule : rules.all) {
-    StringRef text = network.table->text(rule.name);
-    LabelId name = rule.scope == 0 ? rule.name : network.table->intern(text.rsplit('#').first);
+    LabelId name = network.table->plain(rule.name);
     bool isHidden = rule.scope != 0 && rule.scope != system.ownScope;
     if (isHidden || rule.label != rule.name) {
-      rule.label = network.table->intern((network.table->text(name) + ".#" + Twine(++counts[name])).str());
+      rule.label = network.table->variant(name, ++counts[name]);
       network.seenAs[rule.label] = isHidden ? LabelTable::Tau : name;
     } else {
       rule.label = name;
@@ -177,7 +176,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
       actions.push_back({number, label});
   }
   std::optional<SyncRules> rules = resolveRules(
-      *system, actions, *model.labels, [](LabelId label) { return label; }, budget);
+      *system, actions, model, [](LabelId label) { return label; }, budget);
   if (!rules)
     return LoweringFailure::outOf(budget);
   if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {

@@ -43,8 +43,8 @@ void splice(Network &network, size_t place, const Network &inner) {
     for (const Transition &loop : outline.lts->successors(state)) {
       LabelId outer = outline.lts->alphabet().label(loop.action), label = outer;
       if (outer == LabelTable::Tau || outside.contains(outer)) {
-        StringRef name = network.table->text(outer == LabelTable::Tau ? rule : outer);
-        label = network.table->intern((name + ".#" + Twine(place) + "#" + Twine(state)).str());
+        label = network.table->variant(network.table->variant(outer == LabelTable::Tau ? rule : outer, place, "part"),
+                                       state);
         network.seenAs.insert({label, network.labelOf(outer)});
       }
       inside[rule].push_back(label);

@@ -2,8 +2,6 @@
 
 #include "tenon/Lower/Participants.h"
 
-#include "SystemChannels.h"
-
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -22,11 +20,10 @@ DenseSet<LabelId> labelsDoneBy(const Lts &lts, bool isProperty) {
 }
 
 LabelId withoutValue(LabelId label, const DenseSet<LabelId> &channels, const LabelTable &table) {
-  if (channels.empty())
+  if (channels.empty() || channels.contains(label))
     return label;
-  StringRef text = table.text(label), scope = text.substr(text.find('#'));
-  for (size_t end = text.size() - scope.size(); end != StringRef::npos; end = text.take_front(end).rfind('.'))
-    if (LabelId name; table.lookup((text.take_front(end) + scope).str(), name) && channels.contains(name))
+  for (LabelId name : table.prefixes(label))
+    if (channels.contains(name))
       return name;
   return label;
 }
@@ -59,8 +56,8 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
                                                                          : Participant::Part::Role::Offer;
     for (LabelId channel : program.channels)
       for (const LongerLabel &longer : longerLabels(channel, participant.leaf, *model.labels))
-        if (model.channels[*model.findChannel(channel)].valuesNamed(longer.rest)) {
-          LabelId value = model.labels->intern((model.labels->text(channel) + "." + longer.rest).str());
+        if (model.channels[*model.findChannel(channel)].valuesNamed(longer.parts)) {
+          LabelId value = model.labels->extended(channel, longer.parts);
           parts.push_back({value, value, done.contains(channel), /*isChannel=*/true});
         }
   } else if (LtsRef lts = lowering.process(participant.leaf)) {
@@ -80,7 +77,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   if (!system)
     return {};
   std::vector<Participant> participants;
-  SystemChannels known(*system, model);
+  ChannelNames known(*system, model);
   DenseSet<LabelId> channels;
   for (SystemLeaf &leaf : system->leaves) {
     if (leaf.component && leaf.component->isShared) // It has no action of its own.
@@ -123,16 +120,16 @@ static void collectPatterns(const BodyModel *body, std::vector<const LabelPatter
 }
 
 /// Whether the pattern can stand for the label, if an index may have any value.
-static bool canSpell(ArrayRef<LabelPattern::Part> pattern, StringRef label, const LabelTable &table) {
+static bool canSpell(ArrayRef<LabelPattern::Part> pattern, LabelPath label, const LabelTable &table) {
   if (pattern.empty() || label.empty())
     return pattern.empty() && label.empty();
-  auto goesOn = [&](StringRef head) {
-    return isLabelPrefix(head, label) && canSpell(pattern.drop_front(), label.substr(head.size() + 1), table);
+  auto goesOn = [&](LabelPath head) {
+    return startsWith(label, head) && canSpell(pattern.drop_front(), label.drop_front(head.size()), table);
   };
   const LabelPattern::Part &first = pattern.front();
   if (first.kind != LabelPattern::Part::Kind::Set)
-    return goesOn(first.kind == LabelPattern::Part::Kind::Text ? first.text : label.split('.').first);
-  return any_of(first.set->constant, [&](LabelId member) { return goesOn(table.text(member)); }) ||
+    return goesOn(first.kind == LabelPattern::Part::Kind::Text ? PathPart(first.text) : label.front());
+  return any_of(first.set->constant, [&](LabelId member) { return goesOn(table.path(member)); }) ||
          any_of(first.set->elements, [&](const LabelPattern *member) {
            SmallVector<LabelPattern::Part, 4> joined(member->parts);
            append_range(joined, pattern.drop_front());
@@ -158,7 +155,7 @@ SMRange placeOfAction(const Participant &participant, LabelId written, const Mod
   if (process.extension)
     append_range(patterns, process.extension->elements);
   for (const LabelPattern *pattern : patterns)
-    if (canSpell(pattern->parts, model.labels->text(written), *model.labels))
+    if (canSpell(pattern->parts, model.labels->path(written), *model.labels))
       return pattern->range;
   return process.name.range;
 }

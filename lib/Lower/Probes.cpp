@@ -111,9 +111,8 @@ private:
   LabelId freshLabel(const Twine &wanted) const {
     for (std::string text = wanted.str();; text.insert(0, "_"))
       if (LabelId label = programs.labels->intern(text); none_of(programs.components, [&](const Program &program) {
-            return is_contained(program.events, label) || any_of(program.channels, [&](LabelId channel) {
-                     return isLabelPrefix(programs.labels->text(channel), text);
-                   });
+            return is_contained(program.events, label) ||
+                   any_of(program.channels, [&](LabelId channel) { return programs.labels->covers(channel, label); });
           }))
         return label;
   }

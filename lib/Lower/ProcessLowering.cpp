@@ -177,11 +177,9 @@ static bool flattenNumbers(ArrayRef<Value> indices, const LabelTable &labels, Sm
       numbers.push_back(index.number());
       continue;
     }
-    SmallVector<StringRef, 4> parts;
-    labels.text(index.label()).split(parts, '.');
-    for (StringRef part : parts) {
+    for (const PathPart &part : labels.path(index.label())) {
       int32_t number;
-      if (part.getAsInteger(10, number))
+      if (part.text().getAsInteger(10, number))
         return false;
       numbers.push_back(number);
     }

@@ -159,7 +159,8 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!result)
     return result;
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
-    if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, leaf.range, lowering.theDiagnostics()))
+    if (!leaf.component &&
+        !channels.checkValues(program, /*isMonitor=*/false, *result, leaf.range, lowering.theDiagnostics()))
       return std::nullopt;
     channels.followValues(program, *result->terms);
   }
@@ -183,7 +184,7 @@ void tenon::gatherVariables(ProgramSystem &system) {
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
   const Model &model = lowering.theModel();
-  SystemChannels channels(system, model);
+  ChannelNames channels(system, model);
   auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
   bool isNamed = property && llvm::any_of(property->alphabet().labels(), isValue);
   for (const SystemLeaf &leaf : system.leaves)
@@ -194,10 +195,10 @@ bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts
 }
 
 bool tenon::namesMissingValue(const Lts &property, const SystemModel &system, const Model &model) {
-  SystemChannels channels(system, model);
+  ChannelNames channels(system, model);
   return llvm::any_of(property.alphabet().labels(), [&](LabelId label) {
     auto suffix = channels.suffixOf(label);
-    return suffix && !suffix->values;
+    return suffix && !suffix->isWhole();
   });
 }
 
@@ -344,23 +345,23 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     if (!bound)
       return std::nullopt;
   }
+  SystemChannels channels(system, model);
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
-  else if (LoweredLts process = lowering.lts(*model.findDefinition(property), ChannelNames(system, model)))
+  else if (LoweredLts process = lowering.lts(*model.findDefinition(property), channels.names()))
     lowered.monitor = monitorOf(*process, *lowered.terms);
   else
     return process.failure();
-  SystemChannels channels(system, model);
   const ProcessModel *process = model.findProcess(property);
   // Over plain finite channels, a process may name values that do not exist, like any other action that never happens.
   bool isStrict = bound || system.isFlat || !whyNotExplicit(system).empty();
-  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/isStrict,
+  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/isStrict, lowered,
                             bound     ? bound->range
                             : process ? process->name.range
                                       : system.range,
                             lowering.theDiagnostics()))
     return std::nullopt;
-  auto namesValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
+  auto namesValue = [&](LabelId label) { return channels.names().suffixOf(label).has_value(); };
   auto mayReject = [](const Program &part) {
     return !llvm::all_of(part.locations, std::mem_fn(&ProgramLocation::accepting));
   };

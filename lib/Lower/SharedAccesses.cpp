@@ -296,7 +296,7 @@ private:
   bool addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessHalves &halves);
   void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessHalves halves);
   void followJoints(uint32_t number);
-  LabelId newRule(const Twine &name);
+  LabelId newRule(LabelId name);
 
   ProgramSystem &programs;
   const SystemModel &system;
@@ -306,17 +306,16 @@ private:
   LabelTable &labels = *programs.labels;
   StringMap<Home> homes;
   DenseSet<LabelId> taken;
-  StringMap<unsigned> numbers; ///< The last one that a rule of this name has got.
+  DenseMap<LabelId, unsigned> numbers; ///< The last one that a rule of this name has got.
   MapVector<LabelId, Joint> joints;
   AccessSignatures signatures;
 };
 
 } // namespace
 
-LabelId SharedConnector::newRule(const Twine &name) {
-  std::string text = name.str();
-  for (unsigned &number = numbers[text];;)
-    if (LabelId label = labels.intern(text + "#" + std::to_string(++number)); taken.insert(label).second)
+LabelId SharedConnector::newRule(LabelId name) {
+  for (unsigned &number = numbers[name];;)
+    if (LabelId label = labels.scoped(name, ++number); taken.insert(label).second)
       return label;
 }
 
@@ -335,7 +334,7 @@ bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramT
                                 const AccessHalves &halves) {
   constexpr uint64_t MaxCases = 256;
   LabelId action = step.action.label;
-  std::string name = "'" + nameOfRule(labels.text(action)) + "'";
+  std::string name = "'" + labels.plainText(action).str() + "'";
   Joint &joint = joints.insert({action, {user, step.range}}).first->second;
   std::vector<StepInput> fields = halves.provider.inputs;
   append_range(fields, halves.caller.inputs);
@@ -359,7 +358,7 @@ bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramT
       message.push_back(constantOf(terms, value));
     ArrayRef<Term> arguments = ArrayRef(message).take_front(halves.caller.sent.size()),
                    results = ArrayRef(message).drop_front(arguments.size());
-    LabelId rule = joint.rules.emplace_back(newRule(labels.text(action)));
+    LabelId rule = joint.rules.emplace_back(newRule(action));
     addStep(user, provider, step, rule,
             {asEvent(halves.caller, arguments, results, terms), asEvent(halves.provider, results, arguments, terms)});
   });
@@ -393,7 +392,7 @@ bool SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arra
   if (step.action.label != LabelTable::Tau)
     return addEvents(user, provider, step, halves);
   const SystemLeaf &leaf = system.leaves[user];
-  LabelId rule = newRule((leaf.prefix.empty() ? "" : leaf.prefix + ".") + variables[used.front()].name);
+  LabelId rule = newRule(labels.intern((leaf.prefix.empty() ? "" : leaf.prefix + ".") + variables[used.front()].name));
   programs.hidden.push_back(rule);
   addStep(user, provider, step, rule, std::move(halves));
   return true;
@@ -475,7 +474,7 @@ Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms
     }
     LabelId action = step.action.label;
     step.action = cutter.cut(step.action, signatures).caller;
-    step.action.label = labels.intern(labels.text(action).str() + "#" + std::to_string(number));
+    step.action.label = labels.scoped(action, static_cast<uint32_t>(number) + 1);
     program.channels.push_back(step.action.label);
   }
   erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));

@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon {
 
 SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
-    : singleValues(system.leaves.size()), system(system), labels(*model.labels) {
+    : singleValues(system.leaves.size()), system(system), model(model), labels(*model.labels), known(system, model) {
   using Role = LeafAction::Role;
   for (uint32_t position = 0; position < system.leaves.size(); ++position) {
     const SystemLeaf &leaf = system.leaves[position];
@@ -26,7 +26,6 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
         connected.push_back({position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
         for (LabelId label : labelsInSystem(channel.label, leaf, labels)) {
           Users &users = channels[label];
-          users.channel = &channel;
           (role == Role::Reads ? users.readers : users.writers).push_back(position);
         }
       }
@@ -42,17 +41,6 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
 // Values in labels
 //===----------------------------------------------------------------------===//
 
-std::optional<SystemChannels::Suffix> SystemChannels::suffixOf(LabelId label) const {
-  StringRef text = labels.text(label).split('#').first, scope = labels.text(label).substr(text.size());
-  for (size_t dot = text.rfind('.'); dot != StringRef::npos && !channels.contains(label);
-       dot = text.take_front(dot).rfind('.'))
-    if (LabelId name = 0; labels.lookup((text.take_front(dot) + scope).str(), name) && channels.contains(name)) {
-      const ChannelModel *channel = channels.at(name).channel;
-      return Suffix{name, channel, text.substr(dot + 1), channel->valuesNamed(text.substr(dot + 1))};
-    }
-  return std::nullopt;
-}
-
 /// The whole message, as the events that join a communication see it.
 static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms) {
   std::vector<StepInput> fields;
@@ -64,30 +52,28 @@ static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext
   return fields;
 }
 
-/// Whether the end of a label stands for a message that is not whole. Interfaces have such labels.
-static bool namesFailure(StringRef suffix) {
-  return suffix == "undefined" || suffix == "failed" || suffix.ends_with(".failed");
-}
-
-bool SystemChannels::checkValues(const Program &program, bool isMonitor, SMRange where,
+bool SystemChannels::checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, SMRange where,
                                  DiagnosticEngine &diagnostics) const {
   constexpr uint64_t MaxNamedValues = 256;
   TermContext terms;
   for (LabelId label : program.events) {
-    std::optional<Suffix> suffix = suffixOf(label);
-    if (!suffix || actions.contains(label) || namesFailure(suffix->text))
+    std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label);
+    if (!suffix || actions.contains(label) || suffix->isFailure())
       continue;
+    auto hasAction = [&](const Program &part) {
+      return any_of(part.events, [&](LabelId event) { return labels.plain(event) == label; });
+    };
     const ChannelModel &channel = *suffix->channel;
-    if (suffix->values ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty() ||
-                             isTarget(program.name)
-                       : !isMonitor)
+    if (suffix->isWhole() ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty() ||
+                                isTarget(program.name)
+                          : !isMonitor || any_of(parts.components, hasAction))
       continue;
     StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";
     diagnostics
-        .error(where,
-               "'" + program.name + "' has the label '" + labels.text(label) + "', but " +
-                   (suffix->values ? (kind + " '" + name + "' has more than " + Twine(MaxNamedValues) + " values").str()
-                                   : ("that is no value of " + kind + " '" + name + "'").str()))
+        .error(where, "'" + program.name + "' has the label '" + labels.text(label) + "', but " +
+                          (suffix->isWhole()
+                               ? (kind + " '" + name + "' has more than " + Twine(MaxNamedValues) + " values").str()
+                               : ("that is no value of " + kind + " '" + name + "'").str()))
         .note(channel.range,
               channel.isOperation() ? "a label names all arguments, then the result" : "the channel is declared here")
         .note("`" + name + "` stands for every value, and a constraint `[…]` can test the variable that gets it");
@@ -114,11 +100,12 @@ void SystemChannels::followValues(Program &program, TermContext &terms) const {
   DenseMap<LabelId, ProgramAction> picks;
   MapVector<LabelId, ProgramAction> others; // By channel.
   for (LabelId label : program.events)
-    if (std::optional<Suffix> suffix = suffixOf(label); suffix && (suffix->values || namesFailure(suffix->text))) {
+    if (std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label); suffix && suffix->message) {
       ProgramAction &pick = picks[label], &rest = others[suffix->name];
       pick.label = rest.label = suffix->name;
-      pick.guardAfter = suffix->values ? isMessage(*suffix->channel, *suffix->values, terms) : terms.boolean(false);
-      pick.takesUndefined = !suffix->values;
+      pick.guardAfter =
+          suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms) : terms.boolean(false);
+      pick.takesUndefined = suffix->isFailure();
       rest.guardAfter =
           terms.andOf({rest.guardAfter ? rest.guardAfter : terms.boolean(true), terms.notOf(pick.guardAfter)});
       rest.takesUndefined &= !pick.takesUndefined;
@@ -129,7 +116,7 @@ void SystemChannels::followValues(Program &program, TermContext &terms) const {
   picks.insert(others.begin(), others.end());
   for (ProgramTransition &transition : program.transitions)
     if (auto pick = picks.find(transition.action.label); pick != picks.end() && !transition.action.communicates()) {
-      transition.text = nameOfRule(labels.text(transition.action.label));
+      transition.text = labels.plainText(transition.action.label).str();
       transition.action.label = pick->second.label;
       transition.action.guardAfter = pick->second.guardAfter;
       transition.action.takesUndefined = pick->second.takesUndefined;
@@ -150,16 +137,11 @@ void followValues(Program &program, const SystemModel &system, const Model &mode
   SystemChannels(system, model).followValues(program, terms);
 }
 
-LabelId SystemChannels::channelOf(LabelId label) const {
-  std::optional<Suffix> suffix = suffixOf(label);
-  return suffix && (suffix->values || namesFailure(suffix->text)) ? suffix->name : label;
-}
-
 void SystemChannels::spellValues(Program &program, DenseSet<LabelId> &values) const {
   DenseMap<LabelId, LabelId> spelled;
   for (LabelId &label : program.events)
-    if (LabelId channel = channelOf(label), old = label; channel != label) {
-      label = spelled[old] = labels.intern((labels.text(channel) + "." + suffixOf(old)->text).str());
+    if (LabelId channel = known.channelOf(label), old = label; channel != label) {
+      label = spelled[old] = labels.withValues(channel, labels.after(channel, old));
       values.insert(label);
     }
   llvm::sort(program.events);
@@ -172,33 +154,15 @@ void SystemChannels::spellValues(Program &program, DenseSet<LabelId> &values) co
 // Values that are renamed or hidden one by one
 //===----------------------------------------------------------------------===//
 
-/// A value that gets a name without a value in it, `/{yes/c[1]}`, passes on a channel that carries nothing.
-static const ChannelModel &signalChannel() {
-  static const ChannelModel Signal{
-      {}, {}, {}, {}, std::make_shared<const MessageType>(false, std::vector<DataType>(), std::nullopt)};
-  return Signal;
-}
-
 void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
   for (const LongerLabel &longer : longerLabels(channel.label, system.leaves[leaf], labels)) {
-    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.rest);
+    std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
     if (!values)
       continue;
-    LabelId own = labels.intern((labels.text(channel.label) + "." + longer.rest).str());
+    LabelId own = labels.extended(channel.label, longer.parts);
     namedValues.insert({longer.operation, longer.label});
     singleValues[leaf][own] = {&channel, *values};
     connected.push_back({leaf, own, role});
-    for (LabelId image : labelsInSystem(own, system.leaves[leaf], labels)) {
-      if (channels.contains(channelOf(image)))
-        continue;
-      StringRef text = labels.text(image).split('#').first, scope = labels.text(image).substr(text.size()), name = text;
-      for (size_t i = 0; i < values->size(); ++i)
-        name = name.rsplit('.').first;
-      if (channel.valuesNamed(text.substr(name.size() + 1)))
-        channels[labels.intern((name + scope).str())].channel = &channel;
-      else
-        channels[image].channel = &signalChannel();
-    }
   }
 }
 
@@ -206,7 +170,7 @@ void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel
 void SystemChannels::splitEvents(uint32_t leaf, Program &program) const {
   for (LabelId event : std::vector(program.events))
     for (const LongerLabel &longer : longerLabels(event, system.leaves[leaf], labels)) {
-      LabelId own = labels.intern((labels.text(event) + "." + longer.rest).str());
+      LabelId own = labels.extended(event, longer.parts);
       if (!namedValues.contains({longer.operation, longer.label}) || is_contained(program.events, own))
         continue;
       program.events.push_back(own);
@@ -267,8 +231,8 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
       *term = *term ? withInputs(terms, *term, own) : nullptr;
   action.inputs = messageOf(channel, terms);
   for (StepInput &input : action.inputs)
-    if (Sort sort = input.name->sort();
-        !input.low && (sort.length > 0 ? sort.elementSort() : sort).kind == SortKind::Int) {
+    if (Sort sort = input.name->sort(); (!input.low || (hasPartner && !channel.message && !channel.carries(values))) &&
+                                        (sort.length > 0 ? sort.elementSort() : sort).kind == SortKind::Int) {
       input.low = DynamicAPInt(*min_element(values));
       input.high = DynamicAPInt(*max_element(values));
     }
@@ -280,36 +244,71 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
 // Rules
 //===----------------------------------------------------------------------===//
 
+/// The bounds of the numbers that a leaf itself expects in one of its communications.
+ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
+  if (!singleValues[part.action.leaf].contains(part.action.label))
+    return variableOf({}, model.channels[*model.findChannel(part.action.label)].type);
+  std::vector<int64_t> values = known.suffixOf(part.label)->message->values;
+  ProgramVariable bounds;
+  bounds.low = DynamicAPInt(*min_element(values));
+  bounds.high = DynamicAPInt(*max_element(values));
+  return bounds;
+}
+
+static ProgramVariable hullOf(ProgramVariable one, const ProgramVariable &other) {
+  if (!one.low || !other.low)
+    return {};
+  one.low = std::min(*one.low, *other.low);
+  one.high = std::max(*one.high, *other.high);
+  return one;
+}
+
+/// A relabelling can connect channels of different ranges. A reader then takes whatever fits its variable.
+void SystemChannels::admitPassing(ProgramAction &read) const {
+  auto users = channels.find(read.label);
+  if (!read.storable || users == channels.end() || !users->second.passing)
+    return;
+  for (StepInput &input : read.inputs) {
+    input.low = read.storable->low;
+    input.high = read.storable->high;
+    input.narrowTo(*users->second.passing);
+  }
+}
+
 void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
   append_range(program.channels, make_first_range(singleValues[leaf]));
   for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
     std::set<LabelId> all;
     for (LabelId own : *alphabet)
       for (LabelId label : images.lookup(own))
-        all.insert(alphabet == &program.channels ? channelOf(label) : label);
+        all.insert(alphabet == &program.channels ? known.channelOf(label) : label);
     alphabet->assign(all.begin(), all.end());
   }
   for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
-    ProgramTransition others = transition;
+    SmallVector<Term, 0> apart;
     for (const auto &[own, single] : singleValues[leaf]) {
       if (!transition.action.communicates() || single.channel->label != transition.action.label)
         continue;
       Term isMeant = isMessage(*single.channel, single.values, terms);
-      restrictMessages(others.action, terms.notOf(isMeant), terms);
+      apart.push_back(isMeant);
       for (LabelId label : images.lookup(own)) {
         ProgramAction &action = program.transitions.emplace_back(transition).action;
         restrictMessages(action, isMeant, terms);
-        action.label = channelOf(label);
-        const Users &users = channels.at(action.label);
-        translateMessage(action, constantMessage(*single.channel, single.values, terms), *users.channel,
-                         label == action.label ? std::vector<int64_t>() : *suffixOf(label)->values, users.isShared,
-                         terms);
+        action.label = known.channelOf(label);
+        translateMessage(action, constantMessage(*single.channel, single.values, terms), *known.find(action.label),
+                         label == action.label ? std::vector<int64_t>() : known.suffixOf(label)->message->values,
+                         channels.at(action.label).isShared, terms);
       }
     }
     if (transition.action.label == LabelTable::Tau)
-      program.transitions.push_back(others);
-    for (LabelId label : images.lookup(transition.action.label))
-      program.transitions.emplace_back(others).action.label = label;
+      program.transitions.push_back(transition);
+    for (LabelId label : images.lookup(transition.action.label)) {
+      ProgramAction &action = program.transitions.emplace_back(transition).action;
+      action.label = label;
+      admitPassing(action);
+      for (Term isMeant : apart)
+        restrictMessages(action, terms.notOf(isMeant), terms);
+    }
   }
 }
 
@@ -319,25 +318,32 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
     result.hidden.push_back(rule.label);
   else if (rule.label != rule.name)
     result.seenAs[rule.label] = rule.name;
-  Users users = channels.lookup(rule.name);
-  if (!users.channel)
+  const ChannelModel *channel = known.find(rule.name);
+  if (!channel)
     return true;
+  known.add(rule.label, *channel);
+  Users users = channels.lookup(rule.name);
   SmallDenseSet<uint32_t> leaves;
   for (const SyncRule::Part &part : rule.parts)
     if (part.action.role != LeafAction::Role::Joins)
       leaves.insert(part.action.leaf);
   users.isShared = leaves.size() > 1;
-  channels[rule.label] = users;
-  if (users.channel->buffer)
+  if (channel->buffer)
     result.buffered.insert(rule.label);
   for (auto [action, label] : rule.parts)
     if (singleValues[action.leaf].contains(action.label) &&
-        (label == rule.label ? users.channel != &signalChannel() : !suffixOf(label)->values)) {
+        (label == rule.label ? channel != &ChannelNames::signal() : !known.suffixOf(label)->isWhole())) {
       diagnostics.error(system.leaves[action.leaf].range,
                         "'" + labels.text(action.label) + "' is one value, and cannot become the channel '" +
-                            nameOfRule(labels.text(rule.name)) + "'; name one of its values");
+                            labels.plainText(rule.name).str() + "'; name one of its values");
       return false;
     }
+  bool hasNumbers = channel != &ChannelNames::signal() && !channel->isOperation() &&
+                    channel->type.valueType().kind == DataType::Kind::Int;
+  for (const SyncRule::Part &part : rule.parts)
+    if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
+      users.passing = users.passing ? hullOf(*users.passing, boundsOf(part)) : boundsOf(part);
+  channels[rule.label] = std::move(users);
   return true;
 }
 
@@ -352,7 +358,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     Program &program = result.components[number];
     program.name = leaf.name;
     program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
-    processes.push_back(leaf.component ? nullptr : lowering.process(leaf));
+    processes.push_back(leaf.component ? nullptr : lowering.process(leaf, known));
     if (!namedValues.empty())
       splitEvents(number, program);
     for (LabelId event : program.events)
@@ -362,13 +368,13 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
         connected.push_back({number, channel, LeafAction::Role::Reads});
   }
   std::optional<SyncRules> rules = resolveRules(
-      system, connected, labels, [&](LabelId label) { return channelOf(label); }, lowering.theBudget());
+      system, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
   if (!rules)
     return LoweringFailure::outOf(lowering.theBudget());
   if (rules->tooManyWays)
     lowering.theDiagnostics()
         .error(system.range, "in '" + system.name + "' the merged action '" +
-                                 nameOfRule(labels.text(*rules->tooManyWays)) + "' can happen in more than " +
+                                 labels.plainText(*rules->tooManyWays).str() + "' can happen in more than " +
                                  Twine(SyncRules::MaxWays) + " ways")
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
   if (rules->tooManyWays ||
@@ -381,7 +387,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     applyRules(number, result.components[number], images[number], *result.terms);
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
-  auto isChannel = [&](LabelId label) { return channels.contains(channelOf(label)); };
+  auto isChannel = [&](LabelId label) { return known.find(known.channelOf(label)) != nullptr; };
   if (!connectShared(result, system, isChannel, lowering.theDiagnostics()))
     return std::nullopt;
   return result;
@@ -405,7 +411,7 @@ void SystemChannels::settleClearing(std::vector<Program> &programs, size_t buffe
   if (!isUsed)
     erase_if(programs[buffer].transitions, [&](const ProgramTransition &t) { return t.action.label == clear; });
   // One that was renamed is meant to happen together with something else.
-  if (isUsed && (users.size() <= 2 || !labels.text(clear).split('#').first.ends_with(".clear")))
+  if (isUsed && (users.size() <= 2 || !isClearing(clear, system.leaves[buffer], model)))
     return;
   for (size_t i : users) {
     llvm::erase(programs[i].events, clear);
@@ -420,9 +426,9 @@ void SystemChannels::settleClearing(std::vector<Program> &programs, size_t buffe
 
 void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
   DenseSet<const MessageType *> offered;
-  for (const Users &users : make_second_range(channels))
+  for (const auto &[name, users] : channels)
     if (!users.readers.empty())
-      offered.insert(users.channel->message.get());
+      offered.insert(known.find(name)->message.get());
   for (size_t i = 0; i < programs.size() && !isOpen; ++i) {
     auto lacksPartner = [&](const ProgramAction &action, ActionKind kind) {
       return action.kind == kind && action.isOperation() &&
@@ -434,7 +440,7 @@ void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, Te
     for (ProgramTransition &call : programs[i].transitions)
       if (lacksPartner(call.action, ActionKind::Write) &&
           (offered.contains(call.action.message.get()) || channels.at(call.action.label).writers.size() > 1)) {
-        call.text = ("nobody offers " + labels.text(call.action.label).split('#').first).str();
+        call.text = ("nobody offers " + labels.plainText(call.action.label)).str();
         call.action = ProgramAction::constraint(call.action.guard ? call.action.guard : terms.boolean(true));
         call.to = ErrorLocation;
       }

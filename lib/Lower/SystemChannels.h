@@ -22,20 +22,13 @@ public:
   /// The actions that connect() has found rules for.
   llvm::ArrayRef<LeafAction> leafActions() const { return connected; }
 
-  /// A label below the name of a channel, such as `enc.3`.
-  struct Suffix {
-    LabelId name = 0;
-    const ChannelModel *channel = nullptr;
-    llvm::StringRef text;
-    std::optional<std::vector<int64_t>> values; ///< Nothing unless it names a whole message.
-  };
-  std::optional<Suffix> suffixOf(LabelId label) const;
-  /// The channel of which the label is a value, or else the label itself.
-  LabelId channelOf(LabelId label) const;
+  /// After connect(), the rules of the channels are among them.
+  const ChannelNames &names() const { return known; }
 
   /// False, with an error at `where`, if a process or property names a value of a channel that has too many, or a
-  /// property names a part of a message.
-  bool checkValues(const Program &program, bool isMonitor, llvm::SMRange where, DiagnosticEngine &diagnostics) const;
+  /// property names a part of a message that is no action of the system's `parts` either.
+  bool checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, llvm::SMRange where,
+                   DiagnosticEngine &diagnostics) const;
 
   /// Makes each label `ch.v` of a program an event `ch` that picks this value. Where it has `ch`, too, that stands for
   /// the other values; otherwise these pass it by. Its own reads and writes stay as they are.
@@ -51,9 +44,10 @@ private:
   void settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const;
 
   struct Users {
-    const ChannelModel *channel = nullptr;
     llvm::SmallVector<size_t, 2> readers, writers; ///< Numbers of leaves.
     bool isShared = false;                         ///< Several leaves have its rule, so the environment does not.
+    /// For numbers, these bounds hold all that the leaves of the rule can write or read, by their own channels.
+    std::optional<ProgramVariable> passing;
   };
   void settleClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
 
@@ -65,13 +59,17 @@ private:
   void findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role);
   void splitEvents(uint32_t leaf, Program &program) const;
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
+  ProgramVariable boundsOf(const SyncRule::Part &part) const;
+  void admitPassing(ProgramAction &read) const;
   void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
 
   std::vector<LeafAction> connected;
   std::vector<llvm::MapVector<LabelId, SingleValue>> singleValues; ///< For each leaf, by labels such as `c.3`.
   llvm::DenseSet<std::pair<const LabelOperation *, LabelId>> namedValues;
   const SystemModel &system;
+  const Model &model;
   LabelTable &labels;
+  ChannelNames known;
   llvm::DenseMap<LabelId, Users> channels;
   llvm::DenseSet<LabelId> actions; ///< The plain ones of components.
 };

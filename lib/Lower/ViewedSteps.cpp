@@ -25,7 +25,7 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
   LabelId seen = system.visible(name);
   if (seen == LabelTable::Tau || rule == name)
     return {seen, seen};
-  return {seen == name ? rule : system.labels->intern(nameOfRule(system.labels->text(rule))), seen};
+  return {seen == name ? rule : system.labels->plain(rule), seen};
 }
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
@@ -93,8 +93,7 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
       monitor.transitions.push_back({0, ProgramAction::constraint(condition), 0, {}, {}});
     for (const Program &component : system.components)
       for (LabelId rule : concat<const LabelId>(component.events, component.channels))
-        if (StringRef name = system.labels->text(system.visible(rule));
-            any_of(view.labels, [&](LabelId label) { return isLabelPrefix(name, system.labels->text(label)); }))
+        if (any_of(view.labels, [&](LabelId label) { return system.labels->covers(system.visible(rule), label); }))
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
   }

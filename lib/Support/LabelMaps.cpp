@@ -3,19 +3,8 @@
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/Twine.h"
 
 namespace tenon {
-
-/// Calls `visit` with each proper dot-prefix of `text` that `table` knows, the longest first, until it answers true.
-template <typename Visitor> static bool anyKnownPrefix(const LabelTable &table, llvm::StringRef text, Visitor visit) {
-  for (size_t dot = text.rfind('.'); dot != llvm::StringRef::npos; dot = text.substr(0, dot).rfind('.')) {
-    LabelId prefix;
-    if (table.lookup(text.substr(0, dot), prefix) && visit(prefix, text.substr(dot)))
-      return true;
-  }
-  return false;
-}
 
 Relabelling::Relabelling(std::shared_ptr<LabelTable> labels, const std::vector<std::pair<LabelId, LabelId>> &oldToNew)
     : table(std::move(labels)) {
@@ -33,18 +22,13 @@ void Relabelling::apply(LabelId label, llvm::SmallVectorImpl<LabelId> &images) c
     images.append(exact->second.begin(), exact->second.end());
     return;
   }
-  if (label != LabelTable::Tau && !map.empty()) {
-    bool found = anyKnownPrefix(*table, table->text(label), [&](LabelId prefix, llvm::StringRef rest) {
-      auto entry = map.find(prefix);
-      if (entry == map.end())
-        return false;
-      for (LabelId image : entry->second)
-        images.push_back(table->intern((table->text(image) + rest).str()));
-      return true;
-    });
-    if (found)
-      return;
-  }
+  if (!map.empty())
+    for (LabelId prefix : table->prefixes(label))
+      if (auto entry = map.find(prefix); entry != map.end()) {
+        for (LabelId image : entry->second)
+          images.push_back(table->extended(image, table->after(prefix, label)));
+        return;
+      }
   images.push_back(label);
 }
 
@@ -54,9 +38,8 @@ LabelMatcher::LabelMatcher(std::shared_ptr<LabelTable> labels, const std::vector
 bool LabelMatcher::matches(LabelId label) const {
   if (members.empty() || label == LabelTable::Tau)
     return false;
-  return members.contains(label) || anyKnownPrefix(*table, table->text(label), [&](LabelId prefix, llvm::StringRef) {
-           return members.contains(prefix);
-         });
+  return members.contains(label) ||
+         llvm::any_of(table->prefixes(label), [&](LabelId prefix) { return members.contains(prefix); });
 }
 
 std::string nameOfRule(llvm::StringRef label) {

@@ -65,6 +65,17 @@ PathBuffer wordsOfPath(LabelPath path) {
   return words;
 }
 
+LabelPath upToLastWord(LabelPath path) {
+  while (!path.empty() && path.back().isNumber())
+    path = path.drop_back();
+  return path;
+}
+
+StringRef lastWordOf(LabelPath path) {
+  path = upToLastWord(path);
+  return path.empty() ? StringRef() : path.back().text();
+}
+
 static int compareNumbers(StringRef a, StringRef b) {
   bool isNegative = a.consume_front("-");
   if (isNegative != b.consume_front("-"))

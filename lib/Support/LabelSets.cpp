@@ -15,38 +15,32 @@ namespace {
 
 /// First parts with the same rests.
 struct Group {
-  std::vector<StringRef> heads;
+  std::vector<PathPart> heads;
   std::string rest;
 };
 
-bool isNumber(StringRef part) {
-  int64_t value;
-  return !part.getAsInteger(10, value);
-}
-
-bool follows(StringRef part, StringRef next) {
-  int64_t a, b;
-  return !part.getAsInteger(10, a) && !next.getAsInteger(10, b) && b == a + 1;
+bool follows(const PathPart &part, const PathPart &next) {
+  return part.number() && next.number() == *part.number() + 1;
 }
 
 std::string braced(ArrayRef<std::string> items) {
   return items.size() == 1 ? items.front() : "{" + join(items, ", ") + "}";
 }
 
-std::string headsOf(ArrayRef<StringRef> heads) {
+std::string headsOf(ArrayRef<PathPart> heads) {
   std::vector<std::string> items;
   for (size_t i = 0, last; i < heads.size(); i = last + 1) {
     for (last = i; last + 1 < heads.size() && follows(heads[last], heads[last + 1]);)
       ++last;
-    if (!isNumber(heads[i]))
-      items.push_back(heads[i].str());
+    if (!heads[i].isNumber())
+      items.push_back(heads[i].text().str());
     else
-      items.push_back(("[" + heads[i] + (last > i ? ".." + heads[last] : Twine()) + "]").str());
+      items.push_back(("[" + heads[i].text() + (last > i ? ".." + heads[last].text() : Twine()) + "]").str());
   }
   return braced(items);
 }
 
-void addHead(std::vector<Group> &groups, StringRef head, const std::string &rest) {
+void addHead(std::vector<Group> &groups, const PathPart &head, const std::string &rest) {
   auto same = find_if(groups, [&](const Group &group) { return group.rest == rest; });
   if (same == groups.end())
     groups.push_back({{head}, rest});
@@ -54,16 +48,16 @@ void addHead(std::vector<Group> &groups, StringRef head, const std::string &rest
     same->heads.push_back(head);
 }
 
-std::string compact(ArrayRef<StringRef> labels) {
+std::string compact(ArrayRef<LabelPath> labels) {
   std::vector<Group> groups;
   for (size_t i = 0, next; i < labels.size(); i = next) {
-    StringRef head = labels[i].split('.').first;
-    std::vector<StringRef> tails;
-    for (next = i; next < labels.size() && labels[next].split('.').first == head; ++next)
-      if (labels[next].size() == head.size())
+    const PathPart &head = labels[i].front();
+    std::vector<LabelPath> tails;
+    for (next = i; next < labels.size() && labels[next].front() == head; ++next)
+      if (labels[next].size() == 1)
         addHead(groups, head, "");
       else
-        tails.push_back(labels[next].drop_front(head.size() + 1));
+        tails.push_back(labels[next].drop_front());
     if (!tails.empty())
       addHead(groups, head, compact(tails));
   }
@@ -77,18 +71,22 @@ std::string compact(ArrayRef<StringRef> labels) {
 
 } // namespace
 
+std::string compactSet(ArrayRef<LabelPath> labels) {
+  return labels.empty() ? "{}" : compact(labels);
+}
+
 std::string compactSet(ArrayRef<std::string> labels) {
-  if (labels.empty())
-    return "{}";
-  return compact(std::vector<StringRef>(labels.begin(), labels.end()));
+  std::vector<PathBuffer> paths;
+  append_range(paths, map_range(labels, readPath));
+  return compactSet(std::vector<LabelPath>(paths.begin(), paths.end()));
 }
 
 std::string describeActions(llvm::ArrayRef<LabelId> actions, const LabelTable &labels) {
   constexpr size_t Line = 100;
-  std::vector<std::string> names;
+  std::vector<LabelPath> names;
   for (LabelId label : actions)
-    names.push_back(labels.text(label).split('#').first.str());
-  llvm::sort(names, [](llvm::StringRef a, llvm::StringRef b) { return compareLabels(a, b) < 0; });
+    names.push_back(labels.path(label));
+  llvm::sort(names, [](LabelPath a, LabelPath b) { return comparePaths(a, b) < 0; });
   names.erase(llvm::unique(names), names.end());
   for (size_t shown = names.size();; shown /= 2)
     if (std::string text = compactSet(llvm::ArrayRef(names).take_front(shown)); text.size() <= Line || shown == 1)

@@ -27,7 +27,7 @@ struct LabelOrder {
   bool operator()(const std::string &a, const std::string &b) const {
     if (a == "tau" || b == "tau")
       return a == "tau" && b != "tau";
-    return compareLabels(a, b) < 0;
+    return comparePaths(readPath(a), readPath(b)) < 0;
   }
 };
 

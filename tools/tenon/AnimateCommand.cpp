@@ -168,12 +168,6 @@ bool consumeName(StringRef &line, StringRef name) {
   return true;
 }
 
-/// The channel of `pay?given` and `pay!4`.
-StringRef channelOf(StringRef action) {
-  size_t mark = action.find_first_of("?!(");
-  return action.starts_with("[") || mark == StringRef::npos ? StringRef() : action.take_front(mark);
-}
-
 } // namespace
 
 //===----------------------------------------------------------------------===//
@@ -184,9 +178,7 @@ bool Console::isListed(const Animation::Move &move) const {
   if (!menu)
     return true;
   const LabelTable &labels = *lowering.theModel().labels;
-  return any_of(menu->labels, [&](LabelId label) {
-    return isLabelPrefix(labels.text(label), move.action) || isLabelPrefix(labels.text(label), channelOf(move.action));
-  });
+  return any_of(menu->labels, [&](LabelId label) { return labels.covers(label, move.label); });
 }
 
 std::vector<size_t> Console::offered(ArrayRef<Animation::Move> moves) const {
@@ -342,7 +334,8 @@ Error Console::takeNamed(StringRef line) {
     if (!typed.empty() && typed == move.statement)
       rest = {};
     else if (!consumeName(rest, move.text) && !consumeName(rest, move.action) &&
-             !consumeName(rest, move.hiddenAction) && !consumeName(rest, channelOf(move.action)))
+             !consumeName(rest, move.hiddenAction) &&
+             (move.label == LabelTable::Tau || !consumeName(rest, lowering.theModel().labels->text(move.label))))
       continue;
     found.push_back(number);
     value = rest;

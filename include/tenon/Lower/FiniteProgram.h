@@ -3,8 +3,8 @@
 // A component whose data is finite, as a transition system: a state is a location with values for the variables that
 // matter there, a communication of value v on channel ch is the label `ch.v`, everything else is silent.
 //
-// In the LTS of one component, a label carries behind it how the component uses the channel, `ch.v.!1` (the number
-// counts the parts of the value). lowerToNetwork() then pairs writers with readers, so that one of each takes part in a
+// In the LTS of one component, a communication has a variant of that label, which says how the component uses the
+// channel. lowerToNetwork() then pairs writers with readers, so that one of each takes part in a
 // communication, and gives channels that one component has alone to the environment (docs/components.md, Channels).
 //
 //===----------------------------------------------------------------------===//

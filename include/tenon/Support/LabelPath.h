@@ -50,6 +50,11 @@ PathBuffer joinedPath(LabelPath front, LabelPath back);
 /// The parts that are no numbers: `phil` and `eat`.
 PathBuffer wordsOfPath(LabelPath path);
 
+/// The path up to its last word, without the numbers behind that: `car.1.enter` for `car.1.enter.3`.
+LabelPath upToLastWord(LabelPath path);
+/// That word, which says what is done. It is empty if there are only numbers.
+llvm::StringRef lastWordOf(LabelPath path);
+
 /// `a.b.c` starts with `a.b` and with itself, but `a.bc` does not.
 inline bool startsWith(LabelPath path, LabelPath front) {
   return path.take_front(front.size()) == front;

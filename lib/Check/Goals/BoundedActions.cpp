@@ -57,9 +57,7 @@ static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lower
   DenseSet<LabelId> done = labelsDoneBy(*lts, /*isProperty=*/false), bounded;
   for (DenseSet<LabelId> *labels : {&done, &*recurring}) // An action in a step with shared variables has become a call.
     for (LabelId label : DenseSet<LabelId>(*labels))
-      if (LabelId action = 0;
-          lowering.theModel().labels->lookup(lowering.theModel().labels->text(label).split('#').first, action))
-        labels->insert(action);
+      labels->insert(lowering.theModel().labels->plain(label));
   // In a component that stays active, an action that never happens is more likely a fault than a bound of zero.
   bool staysActive = any_of(component.alphabet, [&](LabelId label) { return recurring->contains(label); });
   for (LabelId label : component.alphabet)

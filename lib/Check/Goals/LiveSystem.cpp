@@ -33,8 +33,6 @@ void LiveSystem::tidy(Run &run) const {
   erase_if(run.trace, [](const Run::Step &step) { return step.text == InitialChoiceText || step.movers.empty(); });
   if (!run.cycle.empty() && run.cycle.front().movers.empty())
     run.cycle.resize(1);
-  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
-    step.action = nameOfRule(step.action);
   if (run.programs)
     run.network = nullptr;
 }
@@ -52,12 +50,13 @@ void LiveSystem::qualifyCertificate(Answer &answer) const {
 }
 
 std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> labels) {
-  std::vector<std::string> result;
-  for (LabelId label : labels)
-    result.push_back(table.text(label).str());
-  llvm::sort(result, [](StringRef a, StringRef b) {
-    return (a == "tau") != (b == "tau") ? a == "tau" : compareLabels(a, b) < 0;
+  std::vector<LabelId> sorted = labels;
+  llvm::sort(sorted, [&](LabelId a, LabelId b) {
+    return (a == LabelTable::Tau) != (b == LabelTable::Tau) ? a == LabelTable::Tau : table.isBefore(a, b);
   });
+  std::vector<std::string> result;
+  for (LabelId label : sorted)
+    result.push_back(table.text(label).str());
   return result;
 }
 

@@ -28,7 +28,7 @@ public:
   bool isDeadlock() override;
   ArrayRef<uint32_t> partsOf(uint32_t rule) const override { return rules[rule].parts; }
   uint32_t ownerOf(uint32_t cell) const override { return owners[cell]; }
-  StringRef labelOf(uint32_t rule) const override { return system.labels->text(rules[rule].label); }
+  LabelPath labelOf(uint32_t rule) const override { return system.labels->path(rules[rule].label); }
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
   ProgramRun runAlong(const Path &path);

@@ -30,7 +30,7 @@ struct StarvationSearch {
       if (formula.op == Op::Fluent)
         names.push_back(model.fluents[formula.fluent].name);
       for (LabelId label : formula.labels)
-        names.push_back(nameOfRule(model.labels->text(label)));
+        names.push_back(model.labels->plainText(label).str());
       return;
     }
     bool negatesLeft = formula.op == Op::Not || formula.op == Op::Implies;
@@ -55,7 +55,7 @@ std::vector<std::string> starvingIn(const Lasso &run, const TemporalFormula &for
     search.cycle.push_back(step.label);
   if (!run.cycle.empty())
     search.visit(formula, /*isWanted=*/true, /*isDue=*/false);
-  llvm::sort(search.names, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
+  llvm::sort(search.names, [](StringRef a, StringRef b) { return comparePaths(readPath(a), readPath(b)) < 0; });
   search.names.erase(llvm::unique(search.names), search.names.end());
   return search.names;
 }

@@ -70,22 +70,25 @@ private:
   }
 
   /// Whether the rest of a label can be a part or a value of a variable.
-  static bool canFollow(const DataType &type, StringRef rest) {
-    return type.isArray() || type.isCompound() || rest.ltrim("-0123456789").empty() || rest == "true" ||
-           rest == "false" || (type.named && type.named->find(rest));
+  static bool canFollow(const DataType &type, LabelPath rest) {
+    if (type.isArray() || type.isCompound() || rest.empty())
+      return true;
+    StringRef value = rest.front().text();
+    return rest.size() == 1 &&
+           (rest.front().isNumber() || value == "true" || value == "false" || (type.named && type.named->find(value)));
   }
 
-  bool hasAction(const Participant &participant, StringRef name) const {
+  bool hasAction(const Participant &participant, LabelPath name) const {
     return !isWatcher(participant.leaf) && any_of(participant.parts, [&](const Participant::Part &part) {
-      StringRef action = model.labels->text(part.label).split('#').first;
+      LabelPath action = model.labels->path(part.label);
       std::optional<uint32_t> channel = model.findChannel(part.written);
-      return isLabelPrefix(name, action) || (channel && isLabelPrefix(action, name) &&
-                                             model.channels[*channel].valuesNamed(name.substr(action.size() + 1)));
+      return startsWith(action, name) || (channel && startsWith(name, action) &&
+                                          model.channels[*channel].valuesNamed(name.drop_front(action.size())));
     });
   }
 
   /// One formula can be asked of several systems, of which only some have the action.
-  bool isAction(StringRef name) {
+  bool isAction(LabelPath name) {
     auto isIn = [&](StringRef definition) {
       auto [entry, isNew] = participants.try_emplace(definition);
       if (isNew)
@@ -98,11 +101,11 @@ private:
   }
 
   void check(LabelId label, function_ref<SMRange()> place) {
-    StringRef text = model.labels->text(label);
-    for (size_t end = text.size(); end != StringRef::npos; end = text.take_front(end).rfind('.'))
-      if (auto found = variables.find(text.take_front(end));
+    LabelPath path = model.labels->path(label);
+    for (LabelPath name = path; !name.empty(); name = name.drop_back())
+      if (auto found = variables.find(dottedText(name));
           found != variables.end() && !reported.contains(found->second.variable) &&
-          canFollow(*found->second.variable->declared, text.substr(end + 1)) && !isAction(found->getKey()))
+          canFollow(*found->second.variable->declared, path.drop_front(name.size())) && !isAction(name))
         return report(found->second, place());
   }
 

@@ -45,7 +45,7 @@ Expected<Composition> Composition::create(const Model &model, const SystemModel 
       }
   }
   std::optional<SyncRules> resolved = resolveRules(
-      system, actions, labels, [&](LabelId label) { return channelOf(label, channels, labels); }, Budget());
+      system, actions, model, [&](LabelId label) { return channelOf(label, channels, labels); }, Budget());
   if (resolved->tooManyWays)
     return problem("an action can happen in too many ways");
   Composition result;

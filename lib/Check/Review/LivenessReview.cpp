@@ -42,15 +42,14 @@ private:
 //===----------------------------------------------------------------------===//
 
 /// Where the assertion names the label; at least its own name.
-static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowering &lowering) {
+static SMRange placeOf(LabelId label, const AssertionModel &assertion, Lowering &lowering) {
   DenseMap<LabelId, SMRange> places;
-  LabelId id;
-  if (!assertion.declaration || !lowering.theModel().labels->lookup(label, id))
+  if (!assertion.declaration)
     return assertion.name.range;
   FormulaExpander expander(lowering.theModel(), lowering.theEvaluator());
   expander.recordPlaces(places);
   expander.expand(*assertion.declaration, {});
-  SMRange place = places.lookup(id);
+  SMRange place = places.lookup(label);
   return place.isValid() ? place : assertion.name.range;
 }
 
@@ -58,7 +57,7 @@ static SMRange placeOf(StringRef label, const AssertionModel &assertion, Lowerin
 static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
   std::vector<LabelId> moved;
   copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
-    return actions.usesOf(label).empty() && !actions.reprefixed(actions.nameOf(label)).empty();
+    return actions.usesOf(label).empty() && !actions.reprefixed(actions.pathOf(label)).empty();
   });
   return moved.empty() ? "" : "; " + actions.describeLikely(moved);
 }
@@ -80,14 +79,15 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
   if (labels.empty() || !warned.insert(assertion.name.text).second)
     return;
-  std::vector<std::string> absent = sortedTexts(*lowering.theModel().labels, labels);
-  absent.erase(std::unique(absent.begin(), absent.end()), absent.end());
-  bool many = absent.size() > 1;
+  const LabelTable &table = *lowering.theModel().labels;
+  table.sortUnique(labels);
+  bool many = labels.size() > 1;
   const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-  std::string text = spelling.mostTelling(absent), offer = spelling.suggestion(text);
+  LabelId named = spelling.mostTelling(labels, table);
+  std::string text = table.text(named).str(), offer = spelling.suggestion(table.path(named));
   if (offer.empty())
     offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
-  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(text, assertion, lowering),
+  lowering.theDiagnostics().warning(Warning::AbsentAction, placeOf(named, assertion, lowering),
                                     "'" + text + "'" + (many ? " and other actions" : "") + " of assertion '" +
                                         assertion.name.text + "' never " + (many ? "occur" : "occurs") + ": " + system +
                                         " does not have " + (many ? "them" : "it") + ", or hides " +
@@ -115,10 +115,14 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
       continue;
     bool isEmpty = absent.size() == labels->size();
     const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-    std::string text = isEmpty ? spelling.mostTelling(sortedTexts(table, absent)) : "";
-    if (isEmpty && !spelling.nearest(text).empty()) {
+    std::vector<LabelId> sorted = absent;
+    table.sortUnique(sorted);
+    LabelPath named = isEmpty ? table.path(spelling.mostTelling(sorted, table)) : LabelPath();
+    std::string text = dottedText(named);
+    if (isEmpty && !spelling.nearest(named).empty()) {
       if (warned.insert("progress " + test.name).second)
-        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range, message(text) + spelling.suggestion(text));
+        lowering.theDiagnostics().warning(Warning::AbsentAction, test.range,
+                                          message(text) + spelling.suggestion(named));
       continue;
     }
     if (!options.review || question.expectation == Expectation::Vacuous)

@@ -70,8 +70,9 @@ private:
       "is an index one too far? If the action is not to happen, another process has to block it with `+ {...}`";
 
   StringRef nameOf(const Use &use) const { return actions.nameOf(use.part->label); }
+  LabelPath pathOf(const Use &use) const { return actions.pathOf(use.part->label); }
   Family familyOf(const Use &use) const {
-    return {use.who->leaf.definition, withoutIndices(actions.nameOf(use.part->written))};
+    return {use.who->leaf.definition, dottedText(wordsOfPath(actions.pathOf(use.part->written)))};
   }
   static bool isCrash(const Participant &who, const Participant::Part &part) {
     return who.leaf.component && who.leaf.component->crash &&
@@ -103,8 +104,7 @@ private:
   bool isSpeltOut(const Use &use) const {
     SMRange place = placeOf(use);
     StringRef text(place.Start.getPointer(), place.End.getPointer() - place.Start.getPointer());
-    std::string names = familyOf(use).second;
-    size_t at = text.rfind(names.substr(names.rfind('.') + 1));
+    size_t at = text.rfind(lastWordOf(actions.pathOf(use.part->written)));
     return at != StringRef::npos && text.take_front(at).count('[') == text.take_front(at).count(']');
   }
 
@@ -140,7 +140,7 @@ private:
   }
 
   void misspelt(const Use &use) {
-    for (auto [likeness, label] : actions.respelt(nameOf(use)))
+    for (auto [likeness, label] : actions.respelt(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && (likeness == LabelSpelling::Likeness::Typo || lacksPartner(label, use)))
         return found(use, *other, SpellingAdvice);
@@ -152,10 +152,10 @@ private:
     auto &[spelling, parts] = known->second;
     if (isNew)
       for (const Participant::Part &part : use.who->parts) {
-        spelling.add(actions.nameOf(part.written));
+        spelling.add(actions.pathOf(part.written));
         parts[actions.nameOf(part.written)] = &part;
       }
-    for (auto [likeness, name] : spelling.respellings(actions.nameOf(use.part->written)))
+    for (auto [likeness, name] : spelling.respellings(actions.pathOf(use.part->written)))
       if (const Participant::Part *part = parts.lookup(name); part && likeness == LabelSpelling::Likeness::Typo)
         return found(use, {use.who, part}, SpellingAdvice);
   }
@@ -163,7 +163,7 @@ private:
   void misprefixed(const Use &use) {
     if (!use.part->isDone && !isSpeltOut(use))
       return; // A named set is judged as a whole, by blockingNobody().
-    for (LabelId label : actions.reprefixed(nameOf(use)))
+    for (LabelId label : actions.reprefixed(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other &&
           (lacksPartner(label, use) || (does(use.who, label) && !joined.contains(familyOf(use)) && isSpeltOut(*other))))
@@ -174,7 +174,7 @@ private:
   void misindexed(const Use &use) {
     if (!use.part->isDone)
       return;
-    for (LabelId label : actions.shifted(nameOf(use)))
+    for (LabelId label : actions.shifted(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && any_of(actions.usesOf(label), [&](const Use &own) { return familyOf(own) == familyOf(use); }))
         return found(use, *other, IndexAdvice);
@@ -186,7 +186,7 @@ private:
     if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
       return;
     if (use.part->isDone && !isSingle && isShared(use) &&
-        nameOf(use).ends_with(("." + actions.nameOf(use.part->written)).str()))
+        endsWith(pathOf(use).drop_front(), actions.pathOf(use.part->written)))
       found(use, {},
             "it is shared with `::`, but no user takes part; a user that never does an action has to block it with `+ "
             "{...}`");

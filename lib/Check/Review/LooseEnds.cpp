@@ -72,7 +72,7 @@ static bool isOnlyNamed(const OpenEnd &end, const SystemActions &actions, Loweri
   auto graph = lowering.graph(*model.findSystem(actions.system),
                               {.firstPart = FewStates, .isEnough = [](const SystemGraph &) { return true; }});
   return graph && none_of(graph->threads.byRule, [&](const auto &rule) {
-           return isLabelPrefix(actions.nameOf(end.use.part->label), nameOfRule(model.labels->text(rule.first)));
+           return startsWith(actions.pathOf(rule.first), actions.pathOf(end.use.part->label));
          });
 }
 

@@ -7,6 +7,7 @@
 
 #include "tenon/Check/Review/Review.h"
 
+#include "CoveredChannels.h"
 #include "LoneActions.h"
 #include "LooseEnds.h"
 #include "ShortNames.h"
@@ -61,6 +62,7 @@ Review::Subject &Review::subjectOf(StringRef system) {
   subject->lone = warnOfLoneActions(
       actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
   warnOfLooseEnds(actions, subject->lone, lowering);
+  remarkOnCoveredChannels(actions.participants, system, lowering);
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
@@ -150,7 +152,7 @@ void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &ac
   std::vector<LabelId> absent = watcher.allowed;
   // That a forbidden action never comes is what was wanted, unless it comes under a similar name.
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
-    StringRef name = actions.nameOf(label);
+    LabelPath name = actions.pathOf(label);
     return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
            !actions.respelt(name).empty() || !actions.reprefixed(name).empty();
   });
@@ -181,7 +183,7 @@ static LtsRef withoutErrors(const Lts &lts) {
 bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *result) {
   constexpr uint64_t FewStates = 10'000, FewSets = 100;
   const Model &model = lowering.theModel();
-  if (any_of(labels, [&](LabelId label) { return model.labels->text(label).contains('#'); }))
+  if (any_of(labels, [&](LabelId label) { return model.labels->isTagged(label); }))
     return false; // No search sees what is hidden.
   bool isAsked = result && expectsVacuous(model, name, result->property);
   auto forbidding = [&](ArrayRef<LabelId> forbidden) {
@@ -247,13 +249,11 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
 static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const SystemActions &actions) {
   if (!result.counterexample || result.counterexample->trace.empty())
     return false;
-  const Run::Step &last = result.counterexample->trace.back();
-  StringRef action = last.hiddenAction.empty() ? last.action : last.hiddenAction;
-  action = action.take_front(action.find_first_of("!?("));
+  LabelPath action = actions.pathOf(result.counterexample->trace.back().name);
   // Either of the two may name a channel, and the other one of its values.
   return any_of(labels, [&](LabelId label) {
-    StringRef name = actions.nameOf(label);
-    return actions.isDone(label) && (isLabelPrefix(name, action) || isLabelPrefix(action, name));
+    LabelPath name = actions.pathOf(label);
+    return actions.isDone(label) && (startsWith(name, action) || startsWith(action, name));
   });
 }
 
@@ -320,8 +320,7 @@ void Review::annotate(Answer &result, Subject &subject) {
         run->shortNames.emplace(leaf.name, known->second);
   for (Run *run : runs)
     for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle)) {
-      StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
-      step.isAlone = subject.lone.contains(action.take_front(action.find_first_of("!?(")));
+      step.isAlone = subject.lone.contains(subject.actions.nameOf(step.name));
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
           run->shortNames.emplace(mover, known->second);
@@ -342,6 +341,9 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
   if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
+    if (!lowering.channelsOf(question.system).empty() && lowering.theModel().findDefinition(watcher->name) &&
+        !lowering.theModel().hasData(watcher->name) && !isTarget(watcher->name))
+      remarkOnCoveredChannels(participantsOf(watcher->name, lowering), question.system, lowering);
     // An observer gets this warning when it is bound to the system.
     if (question.aim != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))

@@ -8,32 +8,14 @@ using namespace llvm;
 
 namespace tenon {
 
-static bool isIndex(StringRef part) {
-  return part.ltrim("-0123456789").empty();
-}
-
-std::string withoutIndices(StringRef label) {
-  SmallVector<StringRef, 8> parts;
-  label.split(parts, '.');
-  erase_if(parts, isIndex);
-  return join(parts, ".");
-}
-
 /// What is left of a label without some neighboring parts. The last name stays, because it says what is done.
-static std::vector<std::string> shorteningsOf(StringRef label) {
-  constexpr int MaxParts = 12; // The work is cubic in them.
-  SmallVector<StringRef, 8> parts;
-  label.split(parts, '.', MaxParts);
-  size_t verb = parts.size() - 1;
-  while (verb > 0 && isIndex(parts[verb]))
-    --verb;
-  std::vector<std::string> shorter;
-  for (size_t first = 0; first < parts.size(); ++first)
-    for (size_t last = first; last < parts.size() && last != verb; ++last) {
-      SmallVector<StringRef, 8> rest = parts;
-      rest.erase(rest.begin() + first, rest.begin() + last + 1);
-      shorter.push_back(join(rest, "."));
-    }
+static std::vector<PathBuffer> shorteningsOf(LabelPath label) {
+  constexpr size_t MaxParts = 12; // The work is cubic in them.
+  size_t verb = std::max<size_t>(upToLastWord(label).size(), 1) - 1, count = std::min(label.size(), MaxParts);
+  std::vector<PathBuffer> shorter;
+  for (size_t first = 0; first < count; ++first)
+    for (size_t last = first; last < count && last != verb; ++last)
+      shorter.push_back(joinedPath(label.take_front(first), label.drop_front(last + 1)));
   return shorter;
 }
 
@@ -55,10 +37,10 @@ SystemActions::SystemActions(StringRef system, Lowering &lowering)
   if (uses.size() > MaxCompared)
     return;
   for (LabelId label : make_first_range(uses)) {
-    spelling.add(nameOf(label));
+    spelling.add(pathOf(label));
     byName[nameOf(label)].push_back(label);
-    for (const std::string &shorter : shorteningsOf(nameOf(label)))
-      byShortening[shorter].push_back(label);
+    for (const PathBuffer &shorter : shorteningsOf(pathOf(label)))
+      byShortening[dottedText(shorter)].push_back(label);
   }
 }
 
@@ -73,45 +55,47 @@ bool SystemActions::isDone(LabelId label) const {
   return any_of(usesOf(label), [](const Use &use) { return use.part->isDone; });
 }
 
-ArrayRef<LabelId> SystemActions::named(StringRef name) const {
-  auto found = byName.find(name);
+ArrayRef<LabelId> SystemActions::named(LabelPath name) const {
+  auto found = byName.find(dottedText(name));
   return found == byName.end() ? ArrayRef<LabelId>() : found->second;
 }
 
-std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::respelt(StringRef name) const {
+std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::respelt(LabelPath name) const {
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> found;
   for (auto [likeness, text] : spelling.respellings(name))
-    for (LabelId label : named(text))
+    for (LabelId label : byName.lookup(text))
       found.emplace_back(likeness, label);
   return found;
 }
 
-std::vector<LabelId> SystemActions::reprefixed(StringRef name) const {
+std::vector<LabelId> SystemActions::reprefixed(LabelPath name) const {
   std::vector<LabelId> found;
-  append_range(found, byShortening.lookup(name));
+  append_range(found, byShortening.lookup(dottedText(name)));
   if (!byName.empty())
-    for (const std::string &shorter : shorteningsOf(name))
+    for (const PathBuffer &shorter : shorteningsOf(name))
       append_range(found, named(shorter));
   return found;
 }
 
 std::vector<LabelId> SystemActions::meantBy(LabelId absent) const {
-  std::vector<LabelId> found = reprefixed(nameOf(absent));
+  std::vector<LabelId> found = reprefixed(pathOf(absent));
   if (!found.empty())
     return found;
-  if (auto near = respelt(nameOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
+  if (auto near = respelt(pathOf(absent)); !near.empty() && near.front().first == LabelSpelling::Likeness::Typo)
     found.push_back(near.front().second);
   return found;
 }
 
-std::vector<LabelId> SystemActions::shifted(StringRef name) const {
+std::vector<LabelId> SystemActions::shifted(LabelPath name) const {
   std::vector<LabelId> found;
-  for (StringRef part : split(name, '.')) {
-    size_t at = part.begin() - name.begin();
-    if (int32_t index = 0; to_integer(part, index, 10))
-      for (int64_t step : {-1, 1})
-        append_range(found, named((name.take_front(at) + Twine(index + step) + name.substr(at + part.size())).str()));
-  }
+  for (auto [at, part] : enumerate(name))
+    if (std::optional<int64_t> index = part.number())
+      for (int64_t step : {-1, 1}) {
+        std::string next = std::to_string(*index + step);
+        PathBuffer other(name);
+        other[at] = PathPart(next);
+        append_range(found, named(other));
+      }
   return found;
 }
 
@@ -119,16 +103,12 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
   constexpr size_t MaxNamed = 3;
   std::vector<LabelId> hidden;
   MapVector<StringRef, std::vector<LabelId>> likely; // By the last name in the absent label.
-  StringSet<> verbs;
-  auto verbOf = [&](LabelId label) {
-    std::string names = withoutIndices(nameOf(label));
-    return verbs.insert(names.substr(names.rfind('.') + 1)).first->getKey();
-  };
+  auto verbOf = [&](LabelId label) { return lastWordOf(pathOf(label)); };
   for (LabelId label : absent) {
-    append_range(hidden, named(nameOf(label)));
+    append_range(hidden, named(pathOf(label)));
     std::vector<LabelId> &found = likely[verbOf(label)];
-    append_range(found, reprefixed(nameOf(label)));
-    if (auto near = respelt(nameOf(label)); !near.empty())
+    append_range(found, reprefixed(pathOf(label)));
+    if (auto near = respelt(pathOf(label)); !near.empty())
       found.push_back(near.front().second);
   }
   if (!hidden.empty())

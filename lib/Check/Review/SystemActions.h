@@ -31,21 +31,22 @@ public:
   /// Whether there is something beside properties.
   bool hasProcesses() const { return !uses.empty(); }
   /// The text of a label, hidden or not.
-  llvm::StringRef nameOf(LabelId label) const { return table.text(label).split('#').first; }
+  llvm::StringRef nameOf(LabelId label) const { return table.plainText(label); }
+  LabelPath pathOf(LabelId label) const { return table.path(label); }
   /// The processes and components that have a label, or the channel that it is a value of. Properties do not count.
   llvm::ArrayRef<Use> usesOf(LabelId label) const;
   bool isDone(LabelId label) const;
 
   // Each of these finds labels of processes that resemble a name. They find none if there are more than 50,000.
   bool isCompared() const { return !byName.empty(); }
-  llvm::ArrayRef<LabelId> named(llvm::StringRef name) const;
-  std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(llvm::StringRef name) const;
+  llvm::ArrayRef<LabelId> named(LabelPath name) const;
+  std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(LabelPath name) const;
   /// With a prefix or an index more, or less.
-  std::vector<LabelId> reprefixed(llvm::StringRef name) const;
+  std::vector<LabelId> reprefixed(LabelPath name) const;
   /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
   std::vector<LabelId> meantBy(LabelId absent) const;
   /// With one number that is larger or smaller by one.
-  std::vector<LabelId> shifted(llvm::StringRef name) const;
+  std::vector<LabelId> shifted(LabelPath name) const;
 
   /// `p[1..2].enter`, shortened if it would fill more than a line.
   std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
@@ -62,9 +63,6 @@ private:
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
   mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< By their last names. It is filled when it is first needed.
 };
-
-/// A label without its numbers: `p.enter` for `p.1.enter`.
-std::string withoutIndices(llvm::StringRef label);
 
 } // namespace tenon
 

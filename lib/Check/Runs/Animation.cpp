@@ -131,6 +131,7 @@ public:
     for (const Interpreter::Move &move : possibleMoves()) {
       Move &described = result.emplace_back();
       described.action = network.table->text(move.label).str();
+      described.label = move.label;
       described.hiddenAction = network.hiddenName(move.visibleLabel);
       for (uint32_t mover : move.movers)
         if (!providesShared(network.components[mover]))
@@ -201,8 +202,7 @@ private:
   std::vector<Interpreter::Move> possibleMoves() const {
     std::vector<Interpreter::Move> result = interpreter.moves(recorder.configuration());
     stable_sort(result, [&](const Interpreter::Move &a, const Interpreter::Move &b) {
-      return compareLabels(network.table->text(network.labelOf(a.visibleLabel)),
-                           network.table->text(network.labelOf(b.visibleLabel))) < 0;
+      return network.table->isBefore(network.labelOf(a.visibleLabel), network.labelOf(b.visibleLabel));
     });
     return result;
   }
@@ -433,7 +433,8 @@ private:
             isInput(step),
             is_contained(step.target, ErrorLocation),
             message,
-            written == action ? "" : written};
+            written == action ? "" : written,
+            system.visible(transitionAt(system, step.movers.front()).action.label)};
   }
 
   bool isPossible(const SystemStep &step) const {

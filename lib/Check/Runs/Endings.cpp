@@ -17,7 +17,7 @@ using Standing = Run::Leaf::Standing;
 static constexpr StringLiteral OwnCondition = "its condition";
 
 static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
-  llvm::sort(offers, [](StringRef a, StringRef b) { return compareLabels(a, b) < 0; });
+  llvm::sort(offers, [](StringRef a, StringRef b) { return comparePaths(readPath(a), readPath(b)) < 0; });
   offers.erase(llvm::unique(offers), offers.end());
   Standing standing = isEnd            ? Standing::Ended
                       : isIdle         ? Standing::Idle
@@ -32,7 +32,7 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
     const Lts &lts = *component.lts;
     std::vector<std::string> offers;
     for (const Transition &transition : lts.successors(state))
-      offers.push_back(nameOfRule(lts.alphabet().text(transition.action)));
+      offers.push_back(dottedText(lts.alphabet().path(transition.action)));
     Run::Leaf &leaf = leaves.emplace_back(processLeaf(component.name, lts.end() == state, lts.isIdle(state), offers));
     leaf.process = lts.name();
     leaf.stateCount = lts.stateCount();
@@ -138,7 +138,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       std::vector<std::string> offers;
       for (const ProgramTransition &t : transitions)
         if (!t.isBystander)
-          offers.push_back(t.text.empty() ? nameOfRule(system.labels->text(t.action.label)) : t.text);
+          offers.push_back(t.text.empty() ? system.labels->plainText(t.action.label).str() : t.text);
       leaf = processLeaf(nameOf(i), location.end, location.idle, offers);
       leaf.process = program.process;
       leaf.stateCount = program.locations.size();

@@ -56,7 +56,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
   // Values that cannot be computed are shown as they are written.
   MessageText passed =
       step.delivery == Delivery::Undefined ? MessageText{first.text, {}} : messageTextOf(first.action, message);
-  std::string name = nameOfRule(system.labels->text(first.action.label));
+  std::string name = system.labels->plainText(first.action.label).str();
   exchange.kind = first.action.isOperation() ? Exchange::Kind::Call : Exchange::Kind::Message;
   exchange.result = passed.result;
   if (first.action.isOperation()) {
@@ -89,7 +89,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
     exchange.text = writtenStep(system, step);
   } else {
     exchange.kind = Exchange::Kind::Action;
-    exchange.text = nameOfRule(system.labels->text(action.label));
+    exchange.text = system.labels->plainText(action.label).str();
     for (auto mover : step.movers)
       if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
         exchange.kind = Exchange::Kind::Crash;

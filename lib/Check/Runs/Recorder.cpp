@@ -132,7 +132,7 @@ std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;
   bool isHidden = action.label != LabelTable::Tau && !action.isAccess() && binary_search(system.hidden, action.label);
-  return isHidden ? nameOfRule(system.labels->text(action.label)) : "";
+  return isHidden ? system.labels->plainText(action.label).str() : "";
 }
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
@@ -181,8 +181,10 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
-  if (transitionAt(system, step.movers.front()).action.isAccess())
+  if (transitionAt(system, step.movers.front()).action.isAccess()) {
     described.hiddenAction.clear();
+    described.name = LabelTable::Tau;
+  }
   std::set<VariableId> set;
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
@@ -212,6 +214,7 @@ void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteS
   Run::Step &described = recorded.trace.emplace_back();
   described.action = describeStep(*recorded.programs, step);
   described.hiddenAction = hiddenNameOf(*recorded.programs, step);
+  described.name = recorded.programs->labels->plain(transitionAt(*recorded.programs, step.movers.front()).action.label);
   described.movers = moversOf(*recorded.programs, step, now.place);
   describe(step, inputs, std::move(after), described);
 }
@@ -219,7 +222,8 @@ void Recorder::add(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteS
 void Recorder::add(const Step &step) {
   const Network &network = *recorded.network;
   Run::Step &described = recorded.trace.emplace_back();
-  described.action = network.table->text(step.label).str();
+  described.action = network.table->plainText(step.label).str();
+  described.name = network.table->plain(step.label == LabelTable::Tau ? step.visibleLabel : step.label);
   described.hiddenAction = network.hiddenName(step.visibleLabel);
   Step &own = described.inNetwork = {step.label, step.visibleLabel, {}};
   assert(step.targets.size() >= step.movers.size() && "a search says where its movers go");
@@ -286,7 +290,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
   auto [known, isNew] = stepsAt.try_emplace(now.place);
   if (isNew)
     known->second = stepsFrom(system, now.place);
-  std::string wanted = nameOfRule(system.labels->text(step.visibleLabel));
+  LabelId wanted = system.labels->plain(step.visibleLabel);
   const auto &named = recorded.network->components[componentOf.front()].origin->moversOf;
   auto mayMove = [&](auto mover) {
     if (auto movers = named.find(step.visibleLabel); movers != named.end())
@@ -312,7 +316,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
         if (!after || !arrives(culprit, *after))
           return;
         LabelId label = valueLabel(*system.labels, action, messageOf(now, candidate, inputs), candidate.delivery);
-        isTaken = nameOfRule(system.labels->text(label)) == wanted ||
+        isTaken = system.labels->plain(label) == wanted ||
                   (step.visibleLabel == LabelTable::Tau && system.visible(action.label) == LabelTable::Tau);
         if (isTaken)
           describe(candidate, inputs, std::move(*after), described);

@@ -310,7 +310,7 @@ private:
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
     edge.action = seen ? seen : action.label;
-    edge.label = seen              ? labels->intern(nameOfRule(labels->text(valueLabel(*labels, action, message))))
+    edge.label = seen              ? labels->plain(valueLabel(*labels, action, message))
                  : message.empty() ? action.label
                                    : valueLabel(*labels, action, message);
     return edge;

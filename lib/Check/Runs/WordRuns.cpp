@@ -47,7 +47,7 @@ public:
     uint32_t position = nodes[expanded - 1].position;
     if (label == LabelTable::Tau)
       add({target(), position, expanded - 1, step});
-    else if (position < word.size() && nameOfRule(labels.text(label)) == word[position])
+    else if (position < word.size() && labels.plainText(label) == word[position])
       add({target(), position + 1, expanded - 1, step});
   }
 

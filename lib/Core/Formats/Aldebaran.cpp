@@ -34,7 +34,7 @@ static std::string autLabel(llvm::StringRef text) {
 void writeAut(const Lts &lts, llvm::raw_ostream &os, LabelStyle style) {
   std::vector<std::string> labels;
   for (Action a = 0; a <= lts.alphabet().size(); ++a)
-    labels.push_back(autLabel(styledLabel(lts.alphabet().text(a), style)));
+    labels.push_back(autLabel(styledLabel(lts.alphabet(), a, style)));
   if (style == LabelStyle::Cadp) {
     // To CADP, `i` is silent in quotes too, so an action of that name needs another.
     std::string visible = "_i";

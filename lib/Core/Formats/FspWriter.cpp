@@ -46,13 +46,11 @@ static bool isKeyword(llvm::StringRef text) {
 }
 
 /// How FSP can spell a label, if it can.
-static std::optional<WrittenLabel> splitLabel(llvm::StringRef label) {
-  if (label == "tau")
+static std::optional<WrittenLabel> writtenForm(const LabelParts &label) {
+  if (!label.tags.empty() || label.path.equals(PathPart("tau")))
     return std::nullopt;
   WrittenLabel parts;
-  llvm::SmallVector<llvm::StringRef, 4> texts;
-  label.split(texts, '.');
-  for (llvm::StringRef text : texts) {
+  for (llvm::StringRef text : llvm::map_range(label.path, std::mem_fn(&PathPart::text))) {
     LabelPart part;
     int32_t index;
     if (isIdentifier(text, false) && !isKeyword(text))
@@ -120,8 +118,8 @@ static std::string spell(const WrittenLabel &parts) {
   return text;
 }
 
-std::optional<std::string> spellLabel(llvm::StringRef label) {
-  std::optional<WrittenLabel> parts = splitLabel(label);
+std::optional<std::string> spellLabel(const LabelParts &label) {
+  std::optional<WrittenLabel> parts = writtenForm(label);
   return parts ? std::optional(spell(*parts)) : std::nullopt;
 }
 
@@ -198,7 +196,7 @@ llvm::Error FspWriter::spellAlphabet() {
     llvm::StringRef text = lts.alphabet().text(a);
     if (text.starts_with("@") && isIdentifier(text.drop_front(), true))
       continue;
-    std::optional<WrittenLabel> parts = splitLabel(text);
+    std::optional<WrittenLabel> parts = writtenForm(lts.alphabet().parts(a));
     if (!parts)
       return llvm::createStringError("the label '" + text.str() + "' cannot be written in FSP");
     spelling[a] = std::move(*parts);

@@ -27,7 +27,7 @@ static std::vector<std::string> idleLabels(const Lts &lts, LabelStyle style) {
   std::vector<std::string> idle;
   for (Action a = 1; a < isUsed.size(); ++a)
     if (!isUsed[a])
-      idle.push_back(styledLabel(lts.alphabet().text(a), style));
+      idle.push_back(styledLabel(lts.alphabet(), a, style));
   return idle;
 }
 
@@ -63,7 +63,7 @@ void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style, llvm::Arr
       os << " [label=\"";
       std::vector<std::string> labels;
       for (Action action : actions)
-        labels.push_back(styledLabel(lts.alphabet().text(action), style));
+        labels.push_back(styledLabel(lts.alphabet(), action, style));
       writeDotLines(labels, os);
       os << "\"];\n";
     }

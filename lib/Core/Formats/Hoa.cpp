@@ -34,7 +34,7 @@ static void writePropositions(const Lts &lts, bool hasTau, LabelStyle style, llv
   os << "AP: " << count;
   for (Action a = least; a <= lts.alphabet().size(); ++a) {
     os << ' ';
-    writeString(styledLabel(lts.alphabet().text(a), style), os);
+    writeString(styledLabel(lts.alphabet(), a, style), os);
   }
   os << "\nacc-name: all\nAcceptance: 0 t\nproperties: trans-labels explicit-labels state-acc\n";
   for (unsigned i = 0; i < count; ++i) {

@@ -20,7 +20,7 @@ using Texts = llvm::SmallVector<llvm::StringRef, 8>;
 //===----------------------------------------------------------------------===//
 
 static bool isPart(llvm::StringRef word) {
-  return word == "tau" || (!word.contains('.') && spellLabel(word));
+  return word == "tau" || spellLabel(LabelParts{PathPart(word)});
 }
 
 /// Whether `_` and this would read as an escaped character.
@@ -78,11 +78,11 @@ static std::optional<std::string> labelOfAction(llvm::StringRef action) {
   if (!texts || llvm::any_of(*texts, [](llvm::StringRef text) { return text.empty(); }))
     return std::nullopt;
   std::string label;
-  llvm::StringRef name = texts->front();
-  if (name.contains("..") || name.starts_with(".") || name.ends_with("."))
-    return std::nullopt;
-  for (auto [part, rest] = name.split('.'); !part.empty(); std::tie(part, rest) = rest.split('.'))
-    label += (label.empty() ? "" : ".") + encoded(part);
+  for (const PathPart &part : readPath(texts->front())) {
+    if (part.text().empty())
+      return std::nullopt;
+    label += (label.empty() ? "" : ".") + encoded(part.text());
+  }
   for (llvm::StringRef argument : llvm::drop_begin(*texts))
     label += "." + encoded(argument);
   return label;
@@ -109,16 +109,14 @@ std::string importedLabel(llvm::StringRef written) {
   return label == "tau" ? "_tau" : label;
 }
 
-std::string exportedLabel(llvm::StringRef label, LabelStyle style) {
-  Texts parts;
-  label.split(parts, '.');
+std::string exportedLabel(LabelPath path, LabelStyle style) {
   std::string text, arguments;
   bool isName = true;
   auto endAction = [&] {
     text += arguments.empty() ? "" : "(" + arguments + ")";
     arguments.clear();
   };
-  for (llvm::StringRef part : parts) {
+  for (llvm::StringRef part : llvm::map_range(path, std::mem_fn(&PathPart::text))) {
     if (part == And) {
       endAction();
       text += "|";
@@ -132,11 +130,13 @@ std::string exportedLabel(llvm::StringRef label, LabelStyle style) {
     isName = part == And;
   }
   endAction();
-  return label != "tau" && importedLabel(text) == label ? text : label.str();
+  std::string label = dottedText(path);
+  return label != "tau" && importedLabel(text) == label ? text : label;
 }
 
-std::string styledLabel(llvm::StringRef label, LabelStyle style) {
-  return style == LabelStyle::Plain ? label.str() : exportedLabel(label, style);
+std::string styledLabel(const Alphabet &alphabet, Action action, LabelStyle style) {
+  bool staysAsItIs = style == LabelStyle::Plain || !alphabet.parts(action).tags.empty();
+  return staysAsItIs ? alphabet.text(action).str() : exportedLabel(alphabet.path(action), style);
 }
 
 std::optional<LabelId> ImportedLabels::intern(llvm::StringRef text, llvm::SMRange range) {

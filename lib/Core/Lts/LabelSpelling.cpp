@@ -70,23 +70,24 @@ LabelSpelling::Likeness LabelSpelling::likenessOf(StringRef shorter, StringRef l
 
 void LabelSpelling::add(const Alphabet &alphabet) {
   for (LabelId label : alphabet.labels())
-    add(alphabet.table()->text(label));
+    add(alphabet.table()->path(label));
 }
 
-void LabelSpelling::add(StringRef label) {
+void LabelSpelling::add(LabelPath label) {
   namesLike.clear();
-  for (StringRef part : split(label, '.'))
-    if (prefixes.insert(label.take_front(part.end() - label.begin())).second && !part.ltrim("-0123456789").empty())
-      names.try_emplace(part, part);
+  for (auto [i, part] : enumerate(label))
+    if (prefixes.insert(dottedText(label.take_front(i + 1))).second && !part.isNumber())
+      names.try_emplace(part.text(), part.text());
 }
 
-std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respellings(StringRef text) const {
+std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respellings(LabelPath path) const {
   std::vector<std::pair<Likeness, StringRef>> found;
   if (names.size() > MaxNames)
     return found;
-  for (StringRef part : split(text, '.')) {
-    if (part.ltrim("-0123456789").empty())
+  for (size_t at = 0; at < path.size(); ++at) {
+    if (path[at].isNumber())
       continue;
+    StringRef part = path[at].text();
     auto [like, isNew] = namesLike.try_emplace(part);
     if (isNew && resembling < MaxResembling) {
       Traits own(part);
@@ -97,29 +98,30 @@ std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respel
             like->second.emplace_back(likeness, name);
       resembling += !like->second.empty();
     }
-    size_t at = part.begin() - text.begin();
-    for (auto [likeness, name] : like->second)
-      if (auto known = prefixes.find((text.take_front(at) + name + text.substr(at + part.size())).str());
-          known != prefixes.end())
+    PathBuffer other(path);
+    for (auto [likeness, name] : like->second) {
+      other[at] = PathPart(name);
+      if (auto known = prefixes.find(dottedText(other)); known != prefixes.end())
         found.emplace_back(likeness, known->getKey());
+    }
   }
   llvm::sort(found);
   return found;
 }
 
-StringRef LabelSpelling::nearest(StringRef text) const {
-  std::vector<std::pair<Likeness, StringRef>> found = respellings(text);
+StringRef LabelSpelling::nearest(LabelPath path) const {
+  std::vector<std::pair<Likeness, StringRef>> found = respellings(path);
   return found.empty() || found.front().first == Likeness::Faint ? StringRef() : found.front().second;
 }
 
-std::string LabelSpelling::suggestion(StringRef text) const {
-  StringRef meant = nearest(text);
+std::string LabelSpelling::suggestion(LabelPath path) const {
+  StringRef meant = nearest(path);
   return meant.empty() ? "" : ("; did you mean '" + meant + "'?").str();
 }
 
-std::string LabelSpelling::mostTelling(ArrayRef<std::string> texts) const {
-  const auto *found = find_if(texts, [&](const std::string &text) { return !nearest(text).empty(); });
-  return found == texts.end() ? texts.front() : *found;
+LabelId LabelSpelling::mostTelling(ArrayRef<LabelId> labels, const LabelTable &table) const {
+  const auto *found = find_if(labels, [&](LabelId label) { return !nearest(table.path(label)).empty(); });
+  return found == labels.end() ? labels.front() : *found;
 }
 
 std::vector<LabelSlip> labelSlips(ArrayRef<LabelId> written, const Alphabet &alphabet) {
@@ -131,10 +133,10 @@ std::vector<LabelSlip> labelSlips(ArrayRef<LabelId> written, const Alphabet &alp
   for (LabelId label : written)
     isWritten.insert(alphabet.table()->text(label));
   for (auto [index, label] : enumerate(written)) {
-    StringRef text = alphabet.table()->text(label);
-    if (spelling.matches(text))
+    LabelPath path = alphabet.table()->path(label);
+    if (spelling.matches(path))
       continue;
-    if (StringRef meant = spelling.nearest(text); !meant.empty() && !isWritten.contains(meant))
+    if (StringRef meant = spelling.nearest(path); !meant.empty() && !isWritten.contains(meant))
       slips.push_back({index, meant.str()});
   }
   return slips;

@@ -27,8 +27,7 @@ Alphabet Network::visibleAlphabet() const {
 std::string Network::hiddenName(LabelId rule) const {
   if (rule == LabelTable::Tau || visible(rule) != LabelTable::Tau)
     return {};
-  std::string text = seenAs.contains(rule) ? nameOfRule(table->text(rule)) : table->text(rule).str();
-  return text == table->text(LabelTable::Tau) ? "" : text;
+  return table->plain(rule) == LabelTable::Tau ? "" : table->plainText(rule).str();
 }
 
 RestRule Network::restRule() const {

@@ -19,8 +19,8 @@ Union disjointUnion(const Lts &left, const Lts &right) {
   MergedLabels labels(left.alphabet(), right.alphabet());
   auto table = std::make_shared<LabelTable>();
   std::vector<LabelId> ids;
-  for (const std::string &text : labels.texts)
-    ids.push_back(table->intern(text));
+  for (const LabelParts &parts : labels.parts)
+    ids.push_back(table->intern(parts));
   Alphabet alphabet(table, ids);
 
   StateId offset = left.stateCount();

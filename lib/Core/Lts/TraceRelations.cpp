@@ -14,12 +14,13 @@
 namespace tenon {
 
 MergedLabels::MergedLabels(const Alphabet &left, const Alphabet &right)
-    : texts{"tau"}, fromLeft(left.size() + 1, 0), fromRight(right.size() + 1, 0) {
+    : texts{"tau"}, parts{left.parts(TauAction)}, fromLeft(left.size() + 1, 0), fromRight(right.size() + 1, 0) {
   Action l = 1, r = 1;
   while (l <= left.size() || r <= right.size()) {
-    int order = l > left.size() ? 1 : r > right.size() ? -1 : compareLabels(left.text(l), right.text(r));
+    int order = l > left.size() ? 1 : r > right.size() ? -1 : compareLabels(left.parts(l), right.parts(r));
     auto place = static_cast<uint32_t>(texts.size());
     texts.push_back((order <= 0 ? left.text(l) : right.text(r)).str());
+    parts.push_back(order <= 0 ? left.parts(l) : right.parts(r));
     if (order <= 0)
       fromLeft[l++] = place;
     if (order >= 0)

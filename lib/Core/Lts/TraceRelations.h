@@ -12,6 +12,7 @@ struct MergedLabels {
   MergedLabels(const Alphabet &left, const Alphabet &right);
 
   std::vector<std::string> texts; ///< In label order; entry 0 is tau.
+  std::vector<LabelParts> parts;  ///< Of the same labels.
   /// The place in `texts` of each action of either side; ascends with the actions.
   std::vector<uint32_t> fromLeft, fromRight;
 };

@@ -48,7 +48,7 @@ Lts mapLabels(const Lts &lts, llvm::function_ref<void(LabelId, llvm::SmallVector
 Lts prefixed(const Lts &lts, llvm::StringRef prefix) {
   const std::shared_ptr<LabelTable> &table = lts.alphabet().table();
   return mapLabels(lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
-    images.push_back(table->intern((prefix + "." + table->text(label)).str()));
+    images.push_back(table->prefixed(readPath(prefix), label));
   });
 }
 
@@ -56,7 +56,7 @@ Lts shared(const Lts &lts, llvm::ArrayRef<std::string> prefixes) {
   const std::shared_ptr<LabelTable> &table = lts.alphabet().table();
   return mapLabels(lts, [&](LabelId label, llvm::SmallVectorImpl<LabelId> &images) {
     for (const std::string &prefix : prefixes)
-      images.push_back(table->intern((llvm::Twine(prefix) + "." + table->text(label)).str()));
+      images.push_back(table->prefixed(readPath(prefix), label));
   });
 }
 

@@ -107,8 +107,8 @@ public:
       names.unique(nameOf(id));
   }
 
-  std::string atomic(const std::string &label) {
-    names.unique(label.substr(0, label.find_first_of(".[")));
+  std::string atomic(const std::string &label, LabelPath path) {
+    names.unique(path.front().text().str());
     require(action.defined, action.guard);
     if (action.communicates())
       communicate(label);
@@ -333,8 +333,7 @@ private:
   }
 
   std::string labelText(LabelId label) const {
-    llvm::StringRef text = labels.text(label);
-    return spellLabel(text).value_or(text.str());
+    return spellLabel(labels.parts(label)).value_or(labels.text(label).str());
   }
 
   /// Nothing else ends a component that offers operations.
@@ -345,7 +344,7 @@ private:
   std::string actionText(const ProgramTransition &transition) const {
     const ProgramAction &action = transition.action;
     if (action.isCompound || action.message)
-      return StepPrinter(action, variables, nameOf).atomic(labelText(action.label));
+      return StepPrinter(action, variables, nameOf).atomic(labelText(action.label), labels.path(action.label));
     if (action.kind == ActionKind::Event && action.label == LabelTable::Tau)
       return "[true]";
     if (action.kind == ActionKind::Event) // The text of one that picks a value is the label with that value.

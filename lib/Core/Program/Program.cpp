@@ -92,6 +92,7 @@ ProgramAction ProgramAction::read(TermContext &terms, LabelId channel, const Pro
   action.label = channel;
   action.inputs.push_back({input, type.low, type.high});
   action.inputs.back().narrowTo(variables[target]);
+  action.storable = {input, variables[target].low, variables[target].high};
   return action;
 }
 

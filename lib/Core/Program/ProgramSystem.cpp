@@ -518,7 +518,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
   if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
   auto [values, result] = messageTextOf(action, message);
-  std::string text = nameOfRule(system.labels->text(action.label));
+  std::string text = system.labels->plainText(action.label).str();
   if (action.isOperation())
     text += "(" + values + ")" + (result.empty() ? "" : " = " + result);
   else if (!values.empty())

@@ -213,10 +213,27 @@ struct Scope {
   bool isPrefix = false;
 };
 
+/// What a permutation may change in a label: the parts of its path, and which of several rules of one name it is. A
+/// scope belongs to the part before it.
+std::vector<std::string> symbolsOf(const LabelParts &label) {
+  std::vector<std::string> symbols;
+  for (auto [i, part] : llvm::enumerate(label.path)) {
+    symbols.push_back(part.text().str());
+    for (const LabelTag &tag : label.tags)
+      if (tag.position == i + 1)
+        (tag.kind == LabelTag::Kind::Scope ? symbols.back() : symbols.emplace_back()) +=
+            ("#" + tag.purpose + llvm::Twine(tag.number)).str();
+  }
+  return symbols;
+}
+
 class SymmetrySearch {
 public:
   SymmetrySearch(const Product &source, bool verifyShared, const Budget &budget)
-      : product(source), verifier(source, verifyShared, budget) {}
+      : product(source), verifier(source, verifyShared, budget) {
+    for (Action a = 0; a <= product.alphabet().size(); ++a)
+      actionWith[symbols.emplace_back(symbolsOf(product.alphabet().parts(a)))] = a;
+  }
   std::vector<SymmetryGroup> run();
 
 private:
@@ -239,6 +256,8 @@ private:
 
   const Product &product;
   Verifier verifier;
+  std::vector<Values> symbols; ///< Of each action.
+  std::map<Values, Action> actionWith;
   std::vector<SymmetryGroup> groups;
   llvm::DenseSet<uint32_t> covered;
 };
@@ -251,11 +270,10 @@ std::vector<Scope> SymmetrySearch::scopes() const {
   everywhere.text = "all indices";
   const Alphabet &actions = product.alphabet();
   for (Action a = 1; a <= actions.size(); ++a) {
-    llvm::SmallVector<llvm::StringRef, 8> parts;
-    actions.text(a).split(parts, '.');
+    const Values &parts = symbols[a];
     for (unsigned k = 0; k < parts.size(); ++k) {
       std::string prefix = llvm::join(llvm::ArrayRef(parts).take_front(k), ".");
-      std::string value = parts[k].str();
+      const std::string &value = parts[k];
       Scope &scope = prefixes[{-static_cast<int>(k), prefix}];
       scope.text = prefix.empty() ? "first parts" : prefix + ".*";
       scope.isPrefix = true;
@@ -283,16 +301,15 @@ std::optional<ActionMap> SymmetrySearch::imagesOf(const Scope &scope,
       positions[action].push_back(position);
   ActionMap images;
   for (const auto &[action, places] : positions) {
-    llvm::SmallVector<llvm::StringRef, 8> parts;
-    product.alphabet().text(action).split(parts, '.');
+    Values parts = symbols[action];
     for (unsigned k : places)
-      parts[k] = permutation.at(parts[k].str());
-    std::optional<Action> image = product.alphabet().find(llvm::join(parts, "."));
+      parts[k] = permutation.at(parts[k]);
+    auto image = actionWith.find(parts);
     verifier.addWork(parts.size());
-    if (!image)
+    if (image == actionWith.end())
       return std::nullopt;
-    if (*image != action)
-      images[action] = *image;
+    if (image->second != action)
+      images[action] = image->second;
   }
   return images;
 }
@@ -315,7 +332,8 @@ void SymmetrySearch::searchIn(const Scope &scope) {
     values.push_back(value);
   if (values.size() < 2)
     return;
-  llvm::sort(values, [](const std::string &a, const std::string &b) { return compareLabels(a, b) < 0; });
+  llvm::sort(values,
+             [](const std::string &a, const std::string &b) { return comparePaths(PathPart(a), PathPart(b)) < 0; });
 
   struct Class {
     Values values;

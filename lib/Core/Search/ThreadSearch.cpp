@@ -32,7 +32,7 @@ ThreadRoles separateThreads(Network &network, function_ref<bool(const Component 
     watchers[thread] = onlyWatches(component);
     LabelId silent = LabelTable::Tau;
     if (component.lts->hasTau()) {
-      silent = network.table->intern("tau.#" + std::to_string(thread));
+      silent = network.table->variant(LabelTable::Tau, thread);
       network.seenAs[silent] = LabelTable::Tau;
       component.lts = withSilentRule(*component.lts, silent);
     }

@@ -26,7 +26,7 @@ public:
   bool isDeadlock() override;
   llvm::ArrayRef<uint32_t> partsOf(uint32_t rule) const override { return rules[rule].parts; }
   uint32_t ownerOf(uint32_t cell) const override { return cell; }
-  llvm::StringRef labelOf(uint32_t rule) const override { return network.table->text(rules[rule].label); }
+  LabelPath labelOf(uint32_t rule) const override { return network.table->path(rules[rule].label); }
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
   /// Says what is a fault. With a culprit, only its ERROR and that of the first component count.

@@ -57,9 +57,9 @@ int64_t Walker::scoreOf(uint32_t rule) {
   }
   // Without their numbers, the words of a label tell a family of components, such as the producers, and an operation.
   if (bias == Bias::Words) {
-    for (llvm::StringRef word : llvm::split(system.labelOf(rule), '.')) {
+    for (const PathPart &word : system.labelOf(rule)) {
       uint64_t hash = 0;
-      for (char letter : word)
+      for (char letter : word.text())
         hash = llvm::isDigit(letter) ? hash : hash * 131 + static_cast<unsigned char>(letter);
       info.score += hash == 0 ? 0 : weightOf(hash);
       system.count(20);

@@ -228,15 +228,14 @@ private:
   }
 
   /// Whether a component cannot have this plain action, because it belongs to a channel, an operation or a mutex.
-  bool isReserved(StringRef action) const {
+  bool isReserved(LabelPath action) const {
     auto isOfChannel = [&](const ChannelModel &channel) {
-      StringRef rest = action;
-      return rest.consume_front(model.labels->text(channel.label)) &&
-             (rest.empty() ||
-              ((channel.message || channel.buffer) && rest.consume_front(".") && channel.valuesNamed(rest)));
+      LabelPath name = model.labels->path(channel.label);
+      return action == name || (startsWith(action, name) && (channel.message || channel.buffer) &&
+                                channel.valuesNamed(action.drop_front(name.size())));
     };
     auto isOfMutex = [&](const ProgramVariable &variable) {
-      return variable.written && variable.written->isMutex && variable.written->root == action.split('.').first;
+      return variable.written && variable.written->isMutex && variable.written->root == action.front().text();
     };
     return any_of(model.channels, isOfChannel) || any_of(whole.variables, isOfMutex);
   }
@@ -248,12 +247,12 @@ private:
       return spellings;
     ArrayRef<LabelId> events = parts.programs[leaf].events;
     std::string prefix = "on";
-    auto hasPrefix = [&](LabelId event) { return model.labels->text(event).split('.').first == prefix; };
-    while (isReserved(prefix) || any_of(events, hasPrefix))
+    auto hasPrefix = [&](LabelId event) { return model.labels->path(event).front().text() == prefix; };
+    while (isReserved(PathPart(prefix)) || any_of(events, hasPrefix))
       prefix += '_';
     for (LabelId event : events)
-      if (StringRef text = model.labels->text(event); isReserved(text))
-        spellings[event] = model.labels->intern((prefix + "." + text).str());
+      if (isReserved(model.labels->path(event)))
+        spellings[event] = model.labels->prefixed(PathPart(prefix), event);
     return spellings;
   }
 

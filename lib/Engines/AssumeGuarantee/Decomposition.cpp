@@ -57,7 +57,9 @@ static std::vector<Piece *> named(StringRef name, MutableArrayRef<Piece> pieces)
   collect([](const Piece &piece) { return piece.operand; }) ||
       collect([](const Piece &piece) { return StringRef(piece.component->name); }) ||
       collect([](const Piece &piece) { return definitionOf(piece.component->name); }) ||
-      collect([&](const Piece &piece) { return isLabelPrefix(name, piece.component->name) ? name : StringRef(); }) ||
+      collect([&](const Piece &piece) {
+        return startsWith(readPath(piece.component->name), readPath(name)) ? name : StringRef();
+      }) ||
       collect([](const Piece &piece) { return definitionOf(piece.operand); }) ||
       collect([](const Piece &piece) { return definitionOf(withoutPath(piece.component->name)); });
   return found;

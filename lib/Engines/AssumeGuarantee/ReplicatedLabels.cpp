@@ -7,54 +7,49 @@
 
 namespace tenon {
 
-static bool isIndex(llvm::StringRef part) {
-  return !part.empty() && (llvm::isDigit(part.front()) || part.front() == '-');
-}
-
-ReplicatedLabels::ReplicatedLabels(llvm::ArrayRef<llvm::StringRef> seen, llvm::ArrayRef<llvm::StringRef> wanted,
-                                   bool carefully)
+ReplicatedLabels::ReplicatedLabels(llvm::ArrayRef<LabelPath> seen, llvm::ArrayRef<LabelPath> wanted, bool carefully)
     : careful(carefully) {
-  for (llvm::StringRef label : seen)
+  for (LabelPath label : seen)
     note(label);
-  for (llvm::StringRef label : wanted)
+  for (LabelPath label : wanted)
     note(label);
-  for (llvm::StringRef label : wanted)
+  for (LabelPath label : wanted)
     shapes.insert(shapeOf(label));
 }
 
-void ReplicatedLabels::note(llvm::StringRef label) {
+void ReplicatedLabels::note(LabelPath label) {
   std::string names;
-  for (llvm::StringRef part : llvm::split(label, '.')) {
-    if (isIndex(part) && firstValue.try_emplace(names, part.str()).first->second != part)
+  for (const PathPart &part : label) {
+    if (part.isNumber() && firstValue.try_emplace(names, part.text()).first->second != part.text())
       varying.insert(names);
-    names += (isIndex(part) ? "*" : part).str() + '.';
+    names += (part.isNumber() ? "*" : part.text()).str() + '.';
   }
 }
 
-std::string ReplicatedLabels::shapeOf(llvm::StringRef label) const {
+std::string ReplicatedLabels::shapeOf(LabelPath label) const {
   std::string shape, names;
-  for (llvm::StringRef part : llvm::split(label, '.')) {
-    bool varies = isIndex(part) && (!careful || varying.contains(names));
-    shape += (varies ? "*" : part).str() + '.';
-    names += (isIndex(part) ? "*" : part).str() + '.';
+  for (const PathPart &part : label) {
+    bool varies = part.isNumber() && (!careful || varying.contains(names));
+    shape += (varies ? "*" : part.text()).str() + '.';
+    names += (part.isNumber() ? "*" : part.text()).str() + '.';
   }
   return shape;
 }
 
 std::vector<Action> withReplicas(const Alphabet &interface, llvm::ArrayRef<Action> visible,
                                  llvm::ArrayRef<Action> wanted, bool carefully) {
-  std::vector<llvm::StringRef> seenLabels, wantedLabels;
+  std::vector<LabelPath> seenLabels, wantedLabels;
   for (Action action : visible)
-    seenLabels.push_back(interface.text(action));
+    seenLabels.push_back(interface.path(action));
   for (Action action : wanted)
-    wantedLabels.push_back(interface.text(action));
+    wantedLabels.push_back(interface.path(action));
   ReplicatedLabels replicas(seenLabels, wantedLabels, carefully);
   std::vector<Action> hidden, chosen;
   for (Action action = 1; action <= interface.size(); ++action) {
     if (llvm::is_contained(visible, action))
       continue;
     hidden.push_back(action);
-    if (replicas.contains(interface.text(action)))
+    if (replicas.contains(interface.path(action)))
       chosen.push_back(action);
   }
   bool areMost = (visible.size() + chosen.size()) * 4 >= interface.size() * 3;

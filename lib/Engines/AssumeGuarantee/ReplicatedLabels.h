@@ -19,14 +19,14 @@ namespace tenon {
 /// among the labels that are seen or wanted, after the same names; otherwise, unless `carefully`, any may.
 class ReplicatedLabels {
 public:
-  ReplicatedLabels(llvm::ArrayRef<llvm::StringRef> seen, llvm::ArrayRef<llvm::StringRef> wanted, bool carefully);
+  ReplicatedLabels(llvm::ArrayRef<LabelPath> seen, llvm::ArrayRef<LabelPath> wanted, bool carefully);
   /// Whether the label is a wanted one or like one.
-  bool contains(llvm::StringRef label) const { return shapes.contains(shapeOf(label)); }
+  bool contains(LabelPath label) const { return shapes.contains(shapeOf(label)); }
 
 private:
   /// The label with `*` for each index that may vary.
-  std::string shapeOf(llvm::StringRef label) const;
-  void note(llvm::StringRef label);
+  std::string shapeOf(LabelPath label) const;
+  void note(LabelPath label);
 
   bool careful;
   llvm::StringMap<std::string> firstValue; ///< Of an index, by what is before it.

@@ -83,8 +83,10 @@ static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   StringMap<SmallVector<LabelId, 1>> rules;
   Alphabet shown = network.alphabet();
   for (LabelId rule : network.rules().labels()) {
-    StringRef text = network.table->text(rule);
-    std::set<std::string> names{spellHidden(text), spellHidden(text.rsplit(".#").first), nameOfRule(text)};
+    const LabelTable &table = *network.table;
+    std::set<std::string> names{spellHidden(table.parts(rule)),
+                                spellHidden(table.parts(table.original(rule).value_or(rule))),
+                                table.plainText(rule).str()};
     for (const std::string &name : names)
       if (network.labelOf(rule) != LabelTable::Tau || !shown.find(name))
         rules[name].push_back(rule);
@@ -102,8 +104,7 @@ static LtsRef withRules(const Lts &assumption, const Network &network) {
 /// Undoes withRules() where the assumption treats all rules of a name alike.
 static Lts withNames(const Lts &assumption, const Network &network) {
   StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
-  return withLabels(assumption, [&](StringRef text) {
-    Action own = *assumption.alphabet().find(text);
+  return withLabels(assumption, [&](Action own, LabelTable &table) {
     auto isAlike = [&](LabelId rule) {
       std::optional<Action> other = assumption.alphabet().find(rule);
       return other && all_of(seq(assumption.stateCount()), [&](StateId s) {
@@ -111,9 +112,10 @@ static Lts withNames(const Lts &assumption, const Network &network) {
                                          &Transition::target, &Transition::target);
              });
     };
-    std::string name = nameOfRule(text);
-    return is_contained(rules[name], assumption.alphabet().label(own)) && all_of(rules[name], isAlike) ? name
-                                                                                                       : text.str();
+    LabelParts label = assumption.alphabet().parts(own);
+    ArrayRef<LabelId> namesakes = rules[dottedText(label.path)];
+    bool isPlain = is_contained(namesakes, assumption.alphabet().label(own)) && all_of(namesakes, isAlike);
+    return isPlain ? table.intern(label.path) : table.intern(label);
   });
 }
 
@@ -286,7 +288,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
 Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {
   std::vector<LabelId> labels;
   for (LabelId label : given.alphabet().labels())
-    labels.push_back(table->intern(given.alphabet().table()->text(label)));
+    labels.push_back(table->intern(given.alphabet().table()->parts(label)));
   Alphabet alphabet(table, std::move(labels));
   LtsBuilder builder(alphabet);
   builder.reserveStates(given.stateCount());

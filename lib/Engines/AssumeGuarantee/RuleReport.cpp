@@ -111,18 +111,24 @@ void RuleApplication::certifyPremises(std::vector<std::vector<LtsRef>> premises)
   }
 }
 
-std::string spellHidden(StringRef label) {
-  auto [name, scope] = label.split('#');
-  return scope.empty() ? label.str() : name.rtrim('.').str() + "._" + spellHidden(scope);
+std::string spellHidden(const LabelParts &label) {
+  std::vector<std::string> parts;
+  for (auto [i, part] : enumerate(label.path)) {
+    parts.push_back(part.text().str());
+    for (const LabelTag &tag : label.tags)
+      if (tag.position == i + 1)
+        parts.push_back(("_" + tag.purpose + Twine(tag.number)).str());
+  }
+  return join(parts, ".");
 }
 
-Lts withLabels(const Lts &assumption, function_ref<std::string(StringRef)> rename) {
+Lts withLabels(const Lts &assumption, function_ref<LabelId(Action, LabelTable &)> rename) {
   const Alphabet &alphabet = assumption.alphabet();
   auto table = std::make_shared<LabelTable>();
   LtsBuilder builder(table);
   std::vector<LabelId> labels{LabelTable::Tau};
   for (Action action = 1; action <= alphabet.size(); ++action)
-    builder.addLabel(labels.emplace_back(table->intern(rename(alphabet.text(action)))));
+    builder.addLabel(labels.emplace_back(rename(action, *table)));
   builder.reserveStates(assumption.stateCount());
   for (StateId s = 0; s < assumption.stateCount(); ++s)
     for (const Transition &t : assumption.successors(s))
@@ -139,10 +145,12 @@ AssumptionReport describe(Lts assumption, std::string about) {
   for (Action action = 1; action <= assumption.alphabet().size(); ++action)
     report.automaton.alphabet.push_back(assumption.alphabet().text(action).str());
   raw_string_ostream source(report.automaton.source);
-  bool hasHidden = any_of(report.automaton.alphabet, [](StringRef label) { return label.contains('#'); });
+  const Alphabet &alphabet = assumption.alphabet();
+  bool hasHidden = any_of(alphabet.labels(), [&](LabelId label) { return alphabet.table()->isTagged(label); });
+  auto spelled = [&](Action action, LabelTable &table) { return table.intern(spellHidden(alphabet.parts(action))); };
   // A label that FSP cannot spell leaves the source empty.
   consumeError(
-      writeFsp(hasHidden ? withLabels(assumption, spellHidden) : assumption, assumption.name(), source, {true, true}));
+      writeFsp(hasHidden ? withLabels(assumption, spelled) : assumption, assumption.name(), source, {true, true}));
   report.lts = std::make_shared<const Lts>(std::move(assumption));
   return report;
 }

@@ -8,11 +8,11 @@
 namespace tenon {
 
 /// A system with operations or buffers marks a hidden label with its scope, `lock#1`. FSP can spell `lock._1`.
-std::string spellHidden(llvm::StringRef label);
+std::string spellHidden(const LabelParts &label);
 
 /// The assumption with other labels, of which no two are the same. It has a table of its own, because other
 /// engines may be reading that of the system.
-Lts withLabels(const Lts &assumption, llvm::function_ref<std::string(llvm::StringRef)> rename);
+Lts withLabels(const Lts &assumption, llvm::function_ref<LabelId(Action, LabelTable &)> rename);
 
 /// Components beside each other, nothing hidden.
 Network networkOf(llvm::StringRef name, const std::shared_ptr<LabelTable> &table, std::vector<LtsRef> components);

@@ -44,15 +44,15 @@ std::vector<Action> SharedLetters::differences(ArrayRef<Action> run, ArrayRef<Ac
 }
 
 void SharedLetters::show(ArrayRef<Action> wanted) {
-  std::vector<StringRef> seen, texts;
+  std::vector<LabelPath> seen, paths;
   for (LabelId label : shown.labels())
-    seen.push_back(everything.table()->text(label));
+    seen.push_back(everything.table()->path(label));
   for (Action action : wanted)
-    texts.push_back(everything.text(action));
-  ReplicatedLabels replicas(seen, texts, true);
+    paths.push_back(everything.path(action));
+  ReplicatedLabels replicas(seen, paths, true);
   std::vector<LabelId> labels = shown.labels();
   for (Action action = 1; action <= everything.size(); ++action)
-    if (!shown.contains(everything.label(action)) && replicas.contains(everything.text(action)))
+    if (!shown.contains(everything.label(action)) && replicas.contains(everything.path(action)))
       labels.push_back(everything.label(action));
   assert(labels.size() > shown.size() && "something becomes visible");
   shown = Alphabet(everything.table(), std::move(labels));

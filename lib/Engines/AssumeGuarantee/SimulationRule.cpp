@@ -196,8 +196,8 @@ void SimulationRule::reportTreeViolation(const TreeAssumption &found) {
       checkedName + " and " + coveredName + " can do this tree, and " + decomposition.propertyName + " cannot";
   if (options.certify)
     result.certified = replays(checked, tree) && replays(covered, tree) && !replays(specification, tree);
-  for (std::string &letter : tree.letters)
-    letter = nameOfRule(letter);
+  for (auto [letter, label] : zip(tree.letters, letters))
+    letter = decomposition.whole.table->plainText(label);
   result.tree = unfoldTree(tree);
 }
 

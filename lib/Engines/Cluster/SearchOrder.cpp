@@ -24,10 +24,19 @@ struct OrderWriter {
     put(list.size());
     llvm::append_range(words, list);
   }
+  void putLabel(const LabelParts &label) {
+    put(label.path.size(), label.tags.size());
+    for (const PathPart &part : label.path)
+      putList(part.text());
+    for (const LabelTag &tag : label.tags) {
+      put(static_cast<uint64_t>(tag.kind), tag.number, tag.position);
+      putList(tag.purpose);
+    }
+  }
   void putHead(bool hasPrograms, const SafetyOptions &options, const LabelTable &table) {
     put(hasPrograms, options.wantError, options.wantDeadlock, options.stopAtFirst, options.maxStates, table.size());
     for (LabelId label = 0; label < table.size(); ++label)
-      putList(table.text(label));
+      putLabel(table.parts(label));
   }
   void putMatcher(const LabelMatcher &matcher, const LabelTable &table) {
     std::vector<LabelId> matched;
@@ -296,13 +305,28 @@ std::vector<uint64_t> encodeOrder(const ProgramSystem &system, const StepPasses 
   return std::move(head.words);
 }
 
+static void readLabel(OrderReader &in) {
+  std::vector<std::string> parts(in.get());
+  std::vector<std::string> purposes(in.get());
+  for (std::string &part : parts)
+    part = in.getList<std::string>();
+  std::vector<LabelTag> tags;
+  for (std::string &purpose : purposes) {
+    LabelTag tag{static_cast<LabelTag::Kind>(in.get()), static_cast<uint32_t>(in.get()),
+                 static_cast<uint32_t>(in.get())};
+    tag.purpose = purpose = in.getList<std::string>();
+    tags.push_back(tag);
+  }
+  in.table->intern(LabelParts{PathBuffer(parts.begin(), parts.end()), tags});
+}
+
 SearchOrder decodeOrder(llvm::ArrayRef<uint64_t> words) {
   OrderReader in{words.data()};
   bool hasPrograms = in.getFlag();
   SafetyOptions options{
       .wantError = in.getFlag(), .wantDeadlock = in.getFlag(), .stopAtFirst = in.getFlag(), .maxStates = in.get()};
   for (size_t left = in.get(); left > 0; --left)
-    in.table->intern(in.getList<std::string>());
+    readLabel(in);
   if (hasPrograms) {
     PassBytes passes;
     llvm::copy(in.getList<std::vector<uint8_t>>(), passes.begin());

@@ -152,7 +152,7 @@ static bool checkOwnActions(const Component &guarantee, SMRange place, const Cop
     lowering.theDiagnostics()
         .error(place, "the guarantee '" + guarantee.name + "' names " + describeActions(foreign, *labels) +
                           ", which '" + owner + "' does not have" +
-                          LabelSpelling(Alphabet(labels, own)).suggestion(labels->text(foreign.front())))
+                          LabelSpelling(Alphabet(labels, own)).suggestion(labels->path(foreign.front())))
         .note("a definition can only guarantee what it takes part in; `+ {…}` gives it an action that it never does");
   return false;
 }

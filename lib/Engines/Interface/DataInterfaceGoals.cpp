@@ -187,8 +187,7 @@ std::vector<LabelId> DataInterfaceTask::allLabels() const {
         labels.push_back(system->visible(rule));
   erase_if(labels,
            [&](LabelId label) { return label == LabelTable::Tau || system->labels->text(label).starts_with("@"); });
-  llvm::sort(labels,
-             [&](LabelId a, LabelId b) { return compareLabels(system->labels->text(a), system->labels->text(b)) < 0; });
+  llvm::sort(labels, [&](LabelId a, LabelId b) { return system->labels->isBefore(a, b); });
   labels.erase(llvm::unique(labels), labels.end());
   return labels;
 }
@@ -275,7 +274,7 @@ LoweredInPlace DataInterfaceTask::chooseLabels() {
   for (const std::string &prefix : options.alphabet) {
     size_t before = chosen.size();
     copy_if(all, std::back_inserter(chosen),
-            [&](LabelId label) { return isLabelPrefix(prefix, system->labels->text(label)); });
+            [&](LabelId label) { return startsWith(system->labels->path(label), readPath(prefix)); });
     if (chosen.size() == before)
       lowering.theDiagnostics().error(SMRange(), "no action of '" + Twine(componentName) + "' is '" + prefix +
                                                      "' or begins with '" + prefix + ".'");

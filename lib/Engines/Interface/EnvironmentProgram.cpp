@@ -40,7 +40,7 @@ void EnvironmentProgram::addGroups() {
     if (!group.hasValues || !use.isRead)
       continue;
     if (purpose != Purpose::Source) {
-      group.choice = labels.intern(("@any." + labels.text(use.label)).str());
+      group.choice = labels.prefixed(PathPart("@any"), use.label);
       continue;
     }
     std::string name = "any" + labels.text(use.label).str(), base;

@@ -49,7 +49,7 @@ std::optional<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> 
   for (LabelId label : all) {
     bool isChosen = false;
     for (auto [i, prefix] : enumerate(prefixes))
-      if (isLabelPrefix(prefix, model.labels->text(label)))
+      if (startsWith(model.labels->path(label), readPath(prefix)))
         isChosen = isUsed[i] = true;
     if (isChosen)
       chosen.push_back(label);

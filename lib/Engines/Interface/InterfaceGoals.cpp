@@ -115,7 +115,7 @@ void InterfaceTask::warnOfForeignProperty() const {
 
 void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *given) {
   for (Action action = 1; given && options.alphabet.empty() && action <= given->alphabet().size(); ++action)
-    visible.push_back(model.labels->intern(given->alphabet().text(action)));
+    visible.push_back(model.labels->intern(given->alphabet().parts(action)));
   alphabet = Alphabet(model.labels, std::move(visible));
   InterfaceReport &report = result.report.emplace();
   for (Action letter = 1; letter <= alphabet.size(); ++letter)
@@ -146,7 +146,7 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   std::vector<std::vector<LabelId>> images(given.alphabet().size() + size_t(1));
   images[TauAction].push_back(LabelTable::Tau);
   for (Action action = 1; action <= given.alphabet().size(); ++action) {
-    LabelId label = model.labels->intern(given.alphabet().text(action));
+    LabelId label = model.labels->intern(given.alphabet().parts(action));
     for (LabelId image : channels.overValues(label, system->alphabet()))
       if (image == label ? !isAbsentValue(label) : !given.alphabet().find(model.labels->text(image))) {
         images[action].push_back(image);

@@ -36,10 +36,9 @@ public:
 private:
   LoweredInPlace findUsers(Lowering &lowering);
   std::vector<LabelId> namesOf(LabelId label, const SystemLeaf &leaf) const;
-  std::optional<LabelId> channelOfValue(LabelId name) const;
 
   const Model &model;
-  DenseMap<LabelId, const ChannelModel *> channels;
+  ChannelNames channels{*model.labels};
   DenseMap<LabelId, std::vector<const SystemLeaf *>> users;
   DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfValues; ///< These name single values of the channel.
   bool hasUsers = false;
@@ -72,22 +71,9 @@ std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf)
   std::vector<LabelId> names = labelsInSystem(label, leaf, table);
   if (auto channel = model.findChannel(label))
     for (const LongerLabel &longer : longerLabels(label, leaf, table))
-      if (model.channels[*channel].valuesNamed(longer.rest))
-        append_range(names, labelsInSystem(table.intern((table.text(label) + "." + longer.rest).str()), leaf, table));
+      if (model.channels[*channel].valuesNamed(longer.parts))
+        append_range(names, labelsInSystem(table.extended(label, longer.parts), leaf, table));
   return names;
-}
-
-/// Returns `c` for a name such as `c.3`, or for one that stands for a failure on `c`.
-std::optional<LabelId> ActionUsers::channelOfValue(LabelId name) const {
-  StringRef text = model.labels->text(name).split('#').first, scope = model.labels->text(name).substr(text.size());
-  bool isFailure = text.ends_with(".failed") || text.ends_with(".undefined");
-  for (size_t dot = text.rfind('.'); dot != StringRef::npos; dot = text.take_front(dot).rfind('.')) {
-    LabelId channel = 0;
-    if (model.labels->lookup((text.take_front(dot) + scope).str(), channel) && channels.contains(channel) &&
-        (isFailure || channels.at(channel)->valuesNamed(text.substr(dot + 1))))
-      return channel;
-  }
-  return std::nullopt;
 }
 
 LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
@@ -109,12 +95,13 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
         users[name].push_back(&leaf);
       if (auto channel = model.findChannel(label))
         for (LabelId name : labelsInSystem(label, leaf, *model.labels))
-          channels[name] = &model.channels[*channel];
+          if (leaf.component || !channels.find(name))
+            channels.add(name, model.channels[*channel]);
     }
   }
   for (const auto &[name, leaves] : users)
-    if (std::optional<LabelId> channel = channelOfValue(name))
-      append_range(usersOfValues[*channel], leaves);
+    if (LabelId channel = channels.channelOf(name); channel != name)
+      append_range(usersOfValues[channel], leaves);
   hasUsers = true;
   return IsLowered;
 }
@@ -130,8 +117,7 @@ LoweredInPlace ActionUsers::addShared(const Occurrence &copy, ArrayRef<LabelId> 
   };
   for (LabelId label : labels)
     for (LabelId name : namesOf(label, copy.outside))
-      if (hasPartner(users, name) || hasPartner(usersOfValues, name) ||
-          hasPartner(users, channelOfValue(name).value_or(name)))
+      if (hasPartner(users, name) || hasPartner(usersOfValues, name) || hasPartner(users, channels.channelOf(name)))
         shared.insert(label);
   return IsLowered;
 }
@@ -303,7 +289,7 @@ static SetVector<LabelId> innerChannels(const SystemModel &system, const Model &
   for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
     if (auto ends = channelsOfLeaf(buffer, model); count_if(ends, [&](LabelId end) { return used.contains(end); }) > 1)
       inner.insert(ends.begin(), ends.end());
-  inner.remove_if([&](LabelId name) { return model.labels->text(name).contains('#'); });
+  inner.remove_if([&](LabelId name) { return model.labels->isTagged(name); });
   return inner;
 }
 

@@ -118,15 +118,16 @@ void EnvironmentView::Builder::addLabels() {
     undefinedness.push_back(false);
   }
   for (const VisibleLabel &next : visible) {
-    bool mayFail = any_of(system.components, [&](const Program &component) {
-      return any_of(component.transitions, [&](const ProgramTransition &t) {
-        return t.action.kind == ActionKind::Write && system.visible(t.action.label) == next.label && t.action.defined;
-      });
-    });
+    const ProgramAction *mayFail = nullptr;
+    for (const Program &component : system.components)
+      for (const ProgramTransition &t : component.transitions)
+        if (t.action.kind == ActionKind::Write && system.visible(t.action.label) == next.label && t.action.defined)
+          mayFail = &t.action;
     if (!mayFail)
       continue;
     OpenProgram::Label label;
-    label.name = (system.labels->text(next.label) + ".undefined").str();
+    label.name =
+        (system.labels->text(next.label) + "." + failureName(mayFail->message.get(), Delivery::Undefined)).str();
     program.labels.push_back(std::move(label));
     labelOf.push_back(next.label);
     undefinedness.push_back(true);

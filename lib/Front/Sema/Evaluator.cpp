@@ -169,40 +169,34 @@ std::optional<Value> Evaluator::evaluateBinary(const Expression &e, const Enviro
 //===----------------------------------------------------------------------===//
 
 bool Evaluator::expand(const LabelPattern &pattern, Environment &env, llvm::function_ref<bool(LabelId)> each) {
-  llvm::SmallString<64> text;
-  return expandFrom(pattern, 0, text, env, each);
+  PathBuffer path;
+  return expandFrom(pattern, 0, path, env, each);
 }
 
-bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, llvm::SmallVectorImpl<char> &text,
-                           Environment &env, llvm::function_ref<bool(LabelId)> each) {
+bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, PathBuffer &path, Environment &env,
+                           llvm::function_ref<bool(LabelId)> each) {
   if (part == pattern.parts.size())
-    return each(table.intern(llvm::StringRef(text.data(), text.size())));
+    return each(table.intern(path));
   const LabelPattern::Part &p = pattern.parts[part];
-  if (part > 0)
-    text.push_back('.');
-  size_t length = text.size();
-  auto withText = [&](llvm::StringRef suffix) {
-    text.append(suffix.begin(), suffix.end());
-    bool more = expandFrom(pattern, part + 1, text, env, each);
-    text.resize(length);
+  auto withParts = [&](LabelPath parts) {
+    llvm::append_range(path, parts);
+    bool more = expandFrom(pattern, part + 1, path, env, each);
+    path.pop_back_n(parts.size());
     return more;
   };
   auto withValue = [&](const Value &value) {
     if (p.index.slot != NoSlot)
       env[p.index.slot] = value;
-    appendValue(value, table, text);
-    bool more = expandFrom(pattern, part + 1, text, env, each);
-    text.resize(length);
-    return more;
+    return value.isLabel() ? withParts(table.path(value.label())) : withParts(PathPart(std::to_string(value.number())));
   };
   bool more = true;
   if (p.kind == LabelPattern::Part::Kind::Text) {
-    more = withText(p.text);
+    more = withParts(PathPart(p.text));
   } else if (p.kind == LabelPattern::Part::Kind::Set) {
     std::vector<LabelId> labels;
     more = expandSet(*p.set, env, labels);
     for (size_t i = 0; more && i < labels.size(); ++i)
-      more = withText(table.text(labels[i]));
+      more = withParts(table.path(labels[i]));
   } else if (p.index.kind == IndexPattern::Kind::Expression) {
     std::optional<Value> value = evaluate(*p.index.low, env);
     more = value && withValue(*value);
@@ -217,8 +211,6 @@ bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, llvm::Small
     for (size_t i = 0; more && i < values.size(); ++i)
       more = withValue(values[i]);
   }
-  if (part > 0)
-    text.pop_back();
   return more;
 }
 

@@ -54,4 +54,18 @@ std::optional<NamedMessage> ChannelModel::messageNamed(LabelPath suffix) const {
   return std::nullopt;
 }
 
+DynamicAPInt ChannelModel::messageCount() const {
+  DynamicAPInt count(1);
+  for (const DataType &scalar : message ? message->scalars : type.scalars())
+    count *= scalar.isFinite() ? valueCountOf(scalar) : DynamicAPInt(0);
+  return count;
+}
+
+bool ChannelModel::carries(ArrayRef<int64_t> values) const {
+  auto fits = [](int64_t value, const DataType &scalar) {
+    return scalar.isFinite() && scalar.low <= value && scalar.low + valueCountOf(scalar) > value;
+  };
+  return llvm::equal(values, message ? message->scalars : type.scalars(), fits);
+}
+
 } // namespace tenon

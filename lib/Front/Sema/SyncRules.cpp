@@ -74,30 +74,53 @@ private:
     return ways;
   }
 
-  /// Groups actions by their labels at a border. A value of a channel stays with that channel.
+  /// Groups actions by their labels at a border. A value stays with its channel, unless it is renamed by itself
+  /// outside, and could thus be taken for another one.
   Ways byLabel(const Together &actions, size_t depth) const {
-    SmallMapVector<LabelId, Together, 2> groups;
+    // The keys are the label at the border and the one in the system.
+    SmallMapVector<std::pair<LabelId, LabelId>, Together, 2> groups;
     for (const NamedAction *named : actions)
-      groups[named->borders[depth].second].push_back(named);
-    for (auto &[channel, users] : groups)
-      if (communicates(users))
+      groups[{named->borders[depth].second, named->image}].push_back(named);
+    for (auto &[names, users] : groups)
+      if (names.second == name && communicates(users))
         for (auto &[value, others] : groups)
-          if (value != channel && isLabelPrefix(labels.text(channel), labels.text(value)))
+          if (value.second != name && labels.covers(names.first, value.first) &&
+              labels.after(names.first, value.first) == labels.after(name, value.second))
             append_range(users, std::exchange(others, {}));
     Ways result;
-    copy_if(make_second_range(groups), std::back_inserter(result), [](const Together &g) { return !g.empty(); });
+    for (const Together &group : make_second_range(groups)) {
+      if (group.empty())
+        continue;
+      auto *host = group.front()->image == name
+                       ? result.end()
+                       : find_if(result, [&](const Together &other) { return areDistinctValues(group, other, depth); });
+      append_range(host == result.end() ? result.emplace_back() : *host, group);
+    }
     return result;
+  }
+
+  /// Values of one channel that still differ in the system need no rules of their own.
+  bool areDistinctValues(const Together &value, const Together &others, size_t depth) const {
+    auto channelInside = [&](const NamedAction *named) {
+      LabelPath path = labels.path(named->borders[depth].second);
+      return path.drop_back(std::min(labels.after(name, named->image).size(), path.size() - 1));
+    };
+    return communicates(value) && communicates(others) && all_of(others, [&](const NamedAction *other) {
+             return other->image != name && other->image != value.front()->image &&
+                    channelInside(other) == channelInside(value.front());
+           });
   }
 
   /// Labels are rivals if they play the same role. Others complement each other, as a channel that is only written
   /// and one that is only read do, and giving them one name connects them.
-  static SmallVector<Ways, 1> rivalsAmong(const Ways &groups) {
+  SmallVector<Ways, 1> rivalsAmong(const Ways &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
     for (auto [i, group] : enumerate(groups))
       for (bool isChannel = communicates(group); const NamedAction *named : group)
         if (!isChannel || named->action.role != LeafAction::Role::Joins)
-          classes.join(i, firstWith.try_emplace({named->action.role, named->image}, i).first->second);
+          classes.join(i,
+                       firstWith.try_emplace({named->action.role, isChannel ? name : named->image}, i).first->second);
     classes.compress();
     SmallVector<Ways, 1> rivals(classes.getNumClasses());
     for (auto [i, group] : enumerate(groups))
@@ -137,7 +160,7 @@ private:
 } // namespace
 
 static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
-                               const LabelTable &labels) {
+                               const Model &model) {
   NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
   bool isRelabelled = false;
   for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
@@ -146,15 +169,16 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
     // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.
-    if (leaf.component && leaf.component->isBuffer && labels.text(way[i]).ends_with(".clear"))
+    if (isClearing(way[i], leaf, model, i))
       break;
     named.borders.emplace_back(operation, way[i]);
   }
   return named;
 }
 
-std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, LabelTable &labels,
+std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, const Model &model,
                                       function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
+  LabelTable &labels = *model.labels;
   uint64_t work = 0;
   auto hasEnded = [&] { return ++work % 1024 == 0 && budget.exceeded() != Budget::Limit::None; };
   MapVector<LabelId, SmallVector<NamedAction, 2>> byName;
@@ -163,7 +187,7 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
       return std::nullopt;
     const SystemLeaf &leaf = system.leaves[action.leaf];
     followLabel(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, labels));
+      byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, model));
     });
   }
   SyncRules rules;
@@ -171,7 +195,7 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
   for (const auto &[name, members] : byName) {
     Ways ways = WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0);
     auto numbered = [&](LabelId label) {
-      return ways.size() == 1 ? label : labels.intern(nameOfRule(labels.text(label)) + "#" + std::to_string(number));
+      return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };
     for (const Together &way : ways) {
       if (hasEnded())

@@ -17,27 +17,17 @@ namespace tenon {
 static constexpr size_t MaxLeaves = 10000;
 
 std::string sourceName(StringRef label) {
-  std::string text;
-  for (bool first = true; first || !label.empty(); first = false) {
-    auto [part, rest] = label.split('.');
-    bool isNumber = !part.empty() && all_of(part, [](char c) { return isDigit(c) || c == '-'; });
-    if (isNumber)
-      text += ("[" + part + "]").str();
-    else
-      text += ((first ? "" : ".") + part).str();
-    label = rest;
-  }
-  return text;
+  return sourceName(readPath(label));
 }
 
 /// A label of a system as a message names it, without the number that a hiding has appended.
-static std::string quotedLabel(StringRef label) {
-  return "'" + sourceName(label.split('#').first) + "'" + (label.contains('#') ? " (hidden)" : "");
+static std::string quotedLabel(LabelId label, const LabelTable &labels) {
+  return "'" + sourceName(labels.path(label)) + "'" + (labels.isTagged(label) ? " (hidden)" : "");
 }
 
 /// The same for a buffer, one of whose ends has the label `end`.
-static std::string quotedBuffer(const SystemLeaf &buffer, StringRef end) {
-  return quotedLabel(buffer.prefix + end.substr(end.find('#')).str());
+static std::string quotedBuffer(const SystemLeaf &buffer, LabelId end, const LabelTable &labels) {
+  return "'" + sourceName(buffer.prefix) + "'" + (labels.isTagged(end) ? " (hidden)" : "");
 }
 
 bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> arguments) {
@@ -203,24 +193,18 @@ void SystemFlattener::hideWholeChannels() {
     std::vector<LongerLabel> listed = longerLabels(channel.label, leaf, labels);
     if (listed.empty())
       return;
-    std::vector<DataType> types = channel.message ? channel.message->scalars : channel.type.scalars();
-    DynamicAPInt count(1);
-    for (const DataType &type : types)
-      count *= type.isFinite() ? valueCountOf(type) : DynamicAPInt(0);
-    auto fits = [](int64_t value, const DataType &type) {
-      return type.low <= value && type.low + valueCountOf(type) > value;
-    };
-    std::map<std::pair<const LabelOperation *, StringRef>, std::set<LabelId>> named;
+    DynamicAPInt count = channel.messageCount();
+    std::map<std::pair<const LabelOperation *, LabelId>, std::set<LabelId>> named;
     for (const LongerLabel &longer : listed) {
-      std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.rest);
-      StringRef name = labels.text(longer.label).drop_back(longer.rest.size() + 1);
+      std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
+      LabelId name = labels.intern(labels.path(longer.label).drop_back(longer.parts.size()));
       std::set<LabelId> &all = named[{longer.operation, name}];
-      if (longer.operation->scope == 0 || !values || !std::ranges::equal(*values, types, fits) ||
-          !all.insert(longer.label).second || count != std::ssize(all))
+      if (longer.operation->scope == 0 || !values || !channel.carries(*values) || !all.insert(longer.label).second ||
+          count != std::ssize(all))
         continue;
       LabelOperation &hiding = *find_if(*store, [&](const LabelOperation &one) { return &one == longer.operation; });
       erase_if(hiding.labels, [&](LabelId label) { return all.contains(label); });
-      hiding.labels.push_back(labels.intern(name));
+      hiding.labels.push_back(name);
       hiding.listed = LabelMatcher(model.labels, hiding.labels);
     }
   };
@@ -230,17 +214,28 @@ void SystemFlattener::hideWholeChannels() {
         widen(leaf, model.channels[number]);
 }
 
-/// Takes the prefixes off the shared channels again.
-void SystemFlattener::keepSharedNames(size_t first, ArrayRef<LabelId> prefixes) {
-  if (model.unprefixed.empty())
-    return;
-  LabelTable &labels = *model.labels;
-  LabelOperation operation{LabelOperation::Kind::Relabel};
-  for (LabelId prefix : prefixes)
-    for (LabelId channel : model.unprefixed)
-      operation.oldToNew.emplace_back(labels.intern((labels.text(prefix) + "." + labels.text(channel)).str()), channel);
-  operation.relabelling = Relabelling(model.labels, operation.oldToNew);
-  apply(first, std::move(operation));
+/// Tells the shared channels and their messages from other labels, even from those that begin like one.
+static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
+  DenseSet<LabelId> isShared(model.unprefixed.begin(), model.unprefixed.end());
+  // A channel that is not shared has an entry without a value.
+  auto channels = std::make_shared<DenseMap<LabelId, std::optional<ChannelModel>>>();
+  for (const ChannelModel &channel : model.channels)
+    (*channels)[channel.label] = isShared.contains(channel.label) ? std::optional(channel) : std::nullopt;
+  return [channels, labels = model.labels](LabelId label) {
+    if (auto own = channels->find(label); own != channels->end())
+      return own->second.has_value();
+    return any_of(labels->prefixes(label), [&](LabelId name) {
+      auto entry = channels->find(name);
+      return entry != channels->end() && entry->second && entry->second->messageNamed(labels->after(name, label));
+    });
+  };
+}
+
+/// An operation of the kind Prefix or Share, which still lacks its labels.
+LabelOperation SystemFlattener::prefixing(LabelOperation::Kind kind) {
+  if (!takesNoPrefix && !model.unprefixed.empty())
+    takesNoPrefix = testOfSharedChannels(model);
+  return {.kind = kind, .takesNoPrefix = takesNoPrefix};
 }
 
 /// The leaf once for each prefix that a visible label is shared under.
@@ -251,7 +246,7 @@ std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelI
   for (const LabelOperation *operation : leaf.operations)
     for (const SystemLeaf &copy : std::exchange(copies, {})) {
       if (operation->kind != LabelOperation::Kind::Share ||
-          labels.text(labelsInSystem(label, copy, labels).front()).contains('#'))
+          labels.isTagged(labelsInSystem(label, copy, labels).front()))
         copies.emplace_back(copy).operations.push_back(operation);
       else
         for (LabelId prefix : operation->labels)
@@ -417,10 +412,9 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
       size_t begin = system.leaves.size();
       if (!operands(content, env))
         return false;
-      LabelOperation operation;
+      LabelOperation operation = prefixing(LabelOperation::Kind::Prefix);
       operation.labels.push_back(label);
       apply(begin, operation);
-      keepSharedNames(begin, label);
       for (size_t i = begin; i < system.leaves.size(); ++i) {
         std::string &prefix = system.leaves[i].prefix;
         prefix.insert(0, labels.text(label).str() + (prefix.empty() ? "" : "."));
@@ -433,12 +427,10 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
     return false;
   }
   if (content.share) {
-    LabelOperation operation;
-    operation.kind = LabelOperation::Kind::Share;
+    LabelOperation operation = prefixing(LabelOperation::Kind::Share);
     if (!evaluator.expandAll(*content.share, env, operation.labels))
       return false;
     apply(first, operation);
-    keepSharedNames(first, operation.labels);
   }
   if (!content.relabels.empty()) {
     LabelOperation operation;
@@ -532,9 +524,9 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
         continue;
       if (std::pair site(leaf.component, call.range.Start); std::exchange(lastReported, site) == site)
         continue;
-      Diagnostic &error = diagnostics.error(call.range, "in '" + system.name + "' nobody offers the operation " +
-                                                            quotedLabel(labels.text(names.front())) + ", which " +
-                                                            leaf.name + " calls");
+      Diagnostic &error =
+          diagnostics.error(call.range, "in '" + system.name + "' nobody offers the operation " +
+                                            quotedLabel(names.front(), labels) + ", which " + leaf.name + " calls");
       auto similar = find_if(offers, [&](const auto &offer) {
         return offer.second.declared->message == model.channels[call.channels.front()].message;
       });
@@ -542,7 +534,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
         error.note("a component cannot call itself; put what both need into a function");
       else if (similar != offers.end())
         error.note(similar->second.readers.front()->range,
-                   "this offers " + quotedLabel(labels.text(similar->first)) +
+                   "this offers " + quotedLabel(similar->first, labels) +
                        "; a prefix is part of the name, and `{a, b}::P` offers an operation under several");
       else
         error.note(system.range, "compose it with a component that has this operation");
@@ -566,11 +558,11 @@ static std::string kindOf(const ChannelModel &channel, bool withRanges) {
 static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, LabelTable &labels,
                           std::set<LabelId> &reported, DiagnosticEngine &diagnostics) {
   for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
-    if (StringRef text = labels.text(longer.label); channel.valuesNamed(longer.rest)) {
+    if (LabelPath path = labels.path(longer.label); channel.valuesNamed(longer.parts)) {
       if (reported.insert(longer.label).second)
         diagnostics.error(
             leaf.range,
-            "'" + sourceName(text) + "' is one value of '" + sourceName(text.drop_back(longer.rest.size() + 1)) +
+            "'" + sourceName(path) + "' is one value of '" + sourceName(path.drop_back(longer.parts.size())) +
                 "'; a system with operations, buffers or shared variables renames and hides only all of them");
       return;
     }
@@ -611,7 +603,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
             apart.insert(way.back());
       });
       for (LabelId label : labelsInSystem(channel.label, leaf, *model.labels)) {
-        if (!system.isFlat && model.labels->text(label).contains('#') && !channel.message)
+        if (!system.isFlat && model.labels->isTagged(label) && !channel.message)
           continue;
         ChannelUse &use = uses[label];
         if (use.declared && kindOf(*use.declared, false) != kindOf(channel, false))
@@ -638,9 +630,8 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
         diagnostics
             .warning(Warning::OpenChannel, input.declared->range,
                      "in '" + system.name + "' nobody writes to the buffer " +
-                         quotedBuffer(*input.readers.front(), model.labels->text(unwritten)) +
-                         ", and nobody reads from " +
-                         quotedBuffer(*output->second.writers.front(), model.labels->text(output->first)))
+                         quotedBuffer(*input.readers.front(), unwritten, *model.labels) + ", and nobody reads from " +
+                         quotedBuffer(*output->second.writers.front(), output->first, *model.labels))
             .note("a prefix is part of the name; the environment takes the other end of each");
         break;
       }
@@ -655,7 +646,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     StringRef verb = use.readers.empty() ? "write to" : "read from";
     diagnostics
         .warning(Warning::OneSidedChannel, use.declared->range,
-                 "in '" + system.name + "' channel " + quotedLabel(model.labels->text(label)) +
+                 "in '" + system.name + "' channel " + quotedLabel(label, *model.labels) +
                      " can never be used: " + all[0]->name + " and " + all[1]->name + " both " + verb +
                      " it, and nobody " + (use.readers.empty() ? "reads from it" : "writes to it"))
         .note(all[0]->range, "'" + all[0]->name + "' is composed here");

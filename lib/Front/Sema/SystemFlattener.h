@@ -34,7 +34,7 @@ private:
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
   std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label);
-  void keepSharedNames(size_t first, llvm::ArrayRef<LabelId> prefixes);
+  LabelOperation prefixing(LabelOperation::Kind kind);
   void hideWholeChannels();
   void addBuffers();
   bool isCalled(const ComponentModel &provider) const;
@@ -47,6 +47,7 @@ private:
   FlatteningOptions options;
   llvm::StringSet<> around; ///< The instances of composites that are being taken apart.
   std::shared_ptr<std::deque<LabelOperation>> store = std::make_shared<std::deque<LabelOperation>>();
+  std::function<bool(LabelId)> takesNoPrefix;
   const CompositeModel *current = nullptr;
   bool isRepeated = false;
   uint32_t operandCount = 0;

@@ -62,13 +62,15 @@ static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, Labe
   SmallVector<LabelId, 2> images;
   if (operation.kind == Kind::Relabel)
     operation.relabelling.apply(label, images);
+  else if (operation.takesNoPrefix && operation.takesNoPrefix(label))
+    return {label};
   else if (operation.scope == 0)
     for (LabelId prefix : operation.labels)
-      images.push_back(labels.intern((labels.text(prefix) + "." + labels.text(label)).str()));
+      images.push_back(labels.prefixed(labels.path(prefix), label));
   else if (operation.listed.matches(label) == (operation.kind == Kind::Expose))
     images.push_back(label);
   else
-    images.push_back(labels.intern((labels.text(label) + "#" + Twine(operation.scope)).str()));
+    images.push_back(labels.scoped(label, operation.scope));
   return images;
 }
 
@@ -99,6 +101,19 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
   return {images.begin(), images.end()};
 }
 
+bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels) {
+  if (!leaf.component || !leaf.component->isBuffer)
+    return false;
+  LabelTable &labels = *model.labels;
+  LabelId input = model.channels[leaf.component->reads.front()].label;
+  LabelPath verb = labels.after(input, leaf.component->alphabet.front());
+  bool isFound = false;
+  followLabel(input, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
+    isFound |= labels.path(label).equals(joinedPath(labels.path(way[std::min(levels, way.size() - 1)]), verb));
+  });
+  return isFound;
+}
+
 std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
   std::vector<LongerLabel> found;
   followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
@@ -106,8 +121,9 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
       std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)
-        if (StringRef rest = labels.text(label); rest.consume_front(labels.text(name)) && rest.consume_front("."))
-          found.push_back({operation, label, rest, labels.after(name, label)});
+        if (label != name && labels.covers(name, label))
+          found.push_back(
+              {operation, label, labels.text(label).substr(labels.text(name).size() + 1), labels.after(name, label)});
     }
   });
   return found;

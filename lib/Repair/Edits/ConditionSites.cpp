@@ -89,9 +89,9 @@ private:
   //===--------------------------------------------------------------------===//
 
   std::string probeAction(StringRef choice) const {
-    std::string label = cat(SiteProbe, "[", choice, "]", SiteProbeGap, "[!(", written(), ")]");
+    std::string label = cat(SiteProbe, "[", choice, "].", SiteProbeGap, "[!(", written(), ")]");
     for (const ConditionTerm &term : sites.back().terms)
-      label += cat(SiteProbeGap, "[", term.text, "]");
+      label += cat(".", SiteProbeGap, "[", term.text, "]");
     return label;
   }
 

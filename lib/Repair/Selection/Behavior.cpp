@@ -213,7 +213,7 @@ private:
     for (LabelId action : make_first_range(result.possible))
       if (!space.calls.contains(action) && !space.hidden.contains(action) && words.size() < 64)
         bitOf[action] =
-            words.try_emplace(wordOfLabel(space.labels->text(action)), uint64_t(1) << words.size()).first->second;
+            words.try_emplace(lastWordOf(space.labels->path(action)), uint64_t(1) << words.size()).first->second;
     std::vector<std::optional<uint64_t>> done(states.size());
     done[0] = 0;
     for (std::deque<StateId> pending{0}; !pending.empty(); pending.pop_front())
@@ -257,13 +257,6 @@ private:
 };
 
 } // namespace
-
-StringRef wordOfLabel(StringRef label) {
-  StringRef name = label.split('#').first;
-  if (name.rtrim("-0123456789").ends_with("."))
-    name = name.rtrim(".-0123456789");
-  return name.substr(name.rfind('.') + 1);
-}
 
 Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget, const DenseSet<LabelId> &avoided) {
   return BehaviorSearch(space, avoided).run(maxWork, budget);
@@ -366,7 +359,7 @@ std::string describeRun(const BadRun &run, const LabelTable &labels) {
   constexpr ptrdiff_t AtEachEnd = 6;
   std::vector<StringRef> steps;
   for (LabelId label : run.steps)
-    steps.push_back(labels.text(label).split('#').first);
+    steps.push_back(labels.plainText(label));
   if (std::ssize(steps) > 2 * AtEachEnd + 1)
     *steps.erase(steps.begin() + AtEachEnd, steps.end() - AtEachEnd - 1) = "...";
   return steps.empty() ? "no action" : join(steps, ", ");

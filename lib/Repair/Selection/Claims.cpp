@@ -50,19 +50,18 @@ bool ClaimProver::hasGoodRuns() const {
 RunInclusion ClaimProver::compare(const Explored &repaired, Demand demand) {
   LabelTable &labels = *repaired.space->labels;
   // Each rule of synchronization has its own label, whose number an edit may change.
-  auto plainText = [&](LabelId label) { return labels.text(label).split('#').first; };
-  StringSet<> known;
+  DenseSet<LabelId> known;
   for (LabelId action : make_first_range(watched->front().space->partners))
-    known.insert(plainText(action));
+    known.insert(labels.plain(action));
   DenseMap<LabelId, LabelId> seenAs;
   auto view = [&](const StateSpace::Edge &edge) {
     if (edge.label == LabelTable::Tau || (demand.isAboutWaiting && edge.isQuiet))
       return LabelTable::Tau;
     auto [entry, isNew] = seenAs.try_emplace(edge.label, LabelTable::Tau);
     // Stores are no actions of the faulty model, and neither is taking a message out of a new buffer.
-    if (isNew && !is_contained(demand.exempt, wordOfLabel(labels.text(edge.action))) &&
-        (!(demand.isAboutWaiting || demand.ignoresStores) || known.contains(plainText(edge.action))))
-      entry->second = labels.intern(plainText(edge.label).str());
+    if (isNew && !is_contained(demand.exempt, lastWordOf(labels.path(edge.action))) &&
+        (!(demand.isAboutWaiting || demand.ignoresStores) || known.contains(labels.plain(edge.action))))
+      entry->second = labels.plain(labels.scope(edge.action) != 0 ? edge.action : edge.label);
     return entry->second;
   };
   std::vector<Lts> before;

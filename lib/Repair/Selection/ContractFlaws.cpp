@@ -25,24 +25,22 @@ ContractFlaws::ContractFlaws(StringRef system, const StateSpace &faulty, const D
 }
 
 bool ContractFlaws::isGuaranteed(LabelId action) const {
-  return any_of(guaranteed,
-                [&](LabelId label) { return isLabelPrefix(faulty.labels->text(action), faulty.labels->text(label)); });
+  return any_of(guaranteed, [&](LabelId label) { return faulty.labels->covers(action, label); });
 }
 
 bool ContractFlaws::isOutOfRange(LabelId action) const {
   auto withoutValue = [&](LabelId label) {
-    auto [name, last] = faulty.labels->text(label).rsplit('.');
-    int64_t value = 0;
-    return last.getAsInteger(10, value) ? StringRef() : name;
+    LabelPath path = faulty.labels->path(label);
+    return path.back().isNumber() && !faulty.labels->isTagged(label) ? path.drop_back() : LabelPath();
   };
-  StringRef own = withoutValue(action);
+  LabelPath own = withoutValue(action);
   return !own.empty() && !isGuaranteed(action) &&
          count_if(guaranteed, [&](LabelId label) { return withoutValue(label) == own; }) > 1;
 }
 
 unsigned ContractFlaws::count(const Revision &revision, const Behavior &after) const {
   bool invents = any_of(make_first_range(after.partners), [&](LabelId action) {
-    return !faulty.partners.contains(action) && !faulty.labels->text(action).contains('#') && !isGuaranteed(action);
+    return !faulty.partners.contains(action) && !faulty.labels->isTagged(action) && !isGuaranteed(action);
   });
   bool drops = any_of(make_first_range(faulty.partners), [&](LabelId action) {
     return after.partners.lookup(action) < faulty.partners.lookup(action) && isGuaranteed(action);

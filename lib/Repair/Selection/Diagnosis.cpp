@@ -162,7 +162,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   static std::string wordsOf(const Run::Step &step) {
-    return !step.text.empty() ? step.text : step.hiddenAction.empty() ? nameOfRule(step.action) : step.hiddenAction;
+    return !step.text.empty() ? step.text : step.hiddenAction.empty() ? step.action : step.hiddenAction;
   }
 
   /// The processes of FSP that take the last step of a run, each at the state that it leaves.

@@ -16,7 +16,7 @@ namespace tenon {
 /// it back. Returns whether it is one.
 static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockWords &locks) {
   auto wordOf = [&](const Transition &step) {
-    return wordOfLabel(lts.alphabet().table()->text(lts.alphabet().label(step.action)));
+    return lastWordOf(lts.alphabet().table()->path(lts.alphabet().label(step.action)));
   };
   if (lts.hasTau() || lts.hasError() || lts.deadlockCount() > 0 || lts.end())
     return false;

@@ -123,14 +123,15 @@ void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
   flaws.faults += flaws.sentences.size() - told;
 
   // Values do not tell actions apart.
-  std::map<StringRef, bool> canHappen;
+  std::map<std::string, bool> canHappen;
   std::set<StringRef> words;
   for (LabelId action : make_first_range(space.partners)) {
-    StringRef label = space.labels->text(action), word = wordOfLabel(label);
+    LabelPath label = space.labels->path(action);
+    StringRef word = lastWordOf(label);
     if (space.calls.contains(action) || space.hidden.contains(action))
       continue;
     bool isPossible = behavior.possible.contains(action);
-    canHappen[label.take_front(word.end() - label.begin())] |= isPossible;
+    canHappen[dottedText(upToLastWord(label))] |= isPossible;
     if (isPossible)
       words.insert(word);
   }

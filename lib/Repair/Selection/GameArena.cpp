@@ -116,7 +116,7 @@ bool GameArena::findProbes() {
        system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
     for (VariableId id : t.action.variablesRead())
       noticed.insert(id);
-  auto isProbe = [&](LabelId label) { return system.labels->text(label).contains(SiteProbeGap); };
+  auto isProbe = [&](LabelId label) { return is_contained(system.labels->path(label), PathPart(SiteProbeGap)); };
   bool isShown = !choices.empty();
   for (const Program &program : system.components) {
     isShown |= any_of(program.events, isProbe);
@@ -132,7 +132,7 @@ bool GameArena::findProbes() {
         station.isPrivate &= step.action.label == LabelTable::Tau && !isDeciding &&
                              none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
         if (isProbe(step.action.label))
-          station.probe.emplace_back(decisionIn(system.labels->text(step.action.label)), step.to);
+          station.probe.emplace_back(decisionIn(system.labels->path(step.action.label)), step.to);
       }
       if (!station.probe.empty() && any_of(steps, [&](const ProgramTransition &step) {
             return !isProbe(step.action.label) && !step.isBystander;
@@ -153,13 +153,19 @@ GameArena::Decision GameArena::decisionFor(const Valuation &valuation, bool hold
   return 2 * entry->second + Decision(holds);
 }
 
-GameArena::Decision GameArena::decisionIn(StringRef label) {
-  SmallVector<StringRef> parts(split(label.split('#').first, SiteProbeGap));
-  Valuation valuation{parts[1] == ".0"};
-  for (auto [term, part] : zip(site.terms, drop_begin(parts, 2)))
-    if (part.drop_front().getAsInteger(10, valuation.emplace_back()))
-      valuation.back() = find(term.members, "'" + part.drop_front().str()) - term.members.begin();
-  return decisionFor(valuation, parts[0].ends_with("1"));
+GameArena::Decision GameArena::decisionIn(LabelPath label) {
+  SmallVector<PathBuffer> values(1);
+  for (const PathPart &part : label)
+    if (part.text() == SiteProbeGap)
+      values.emplace_back();
+    else
+      values.back().push_back(part);
+  Valuation valuation{values[1].front().number() == 0};
+  for (auto [term, value] : zip(site.terms, drop_begin(values, 2)))
+    valuation.push_back(value.size() == 1 && value.front().isNumber()
+                            ? *value.front().number()
+                            : find(term.members, "'" + dottedText(value)) - term.members.begin());
+  return decisionFor(valuation, values[0].back().number() == 1);
 }
 
 //===----------------------------------------------------------------------===//

@@ -63,7 +63,7 @@ private:
 
   bool findProbes();
   Decision decisionFor(const Valuation &valuation, bool holds);
-  Decision decisionIn(llvm::StringRef label);
+  Decision decisionIn(LabelPath label);
   bool decides(std::pair<uint32_t, uint32_t> mover) const { return deciding.contains(&transitionAt(system, mover)); }
   Extent expand(StateId state, std::vector<GameMove> &moves) override;
   bool isAtRest(StateId state) override;

@@ -23,13 +23,13 @@ std::map<StringRef, Neighborhood> neighborhoodsOf(ArrayRef<Participant> particip
     for (const Participant::Part &part : who.isProperty ? ArrayRef<Participant::Part>() : ArrayRef(who.parts)) {
       doers[part.label].insert(who.leaf.definition);
       for (LabelId label : {part.written, part.label})
-        all[who.leaf.definition].words.insert(wordOfLabel(labels.text(label)));
+        all[who.leaf.definition].words.insert(lastWordOf(labels.path(label)));
     }
   for (const auto &[label, copies] : doers) {
     std::set<StringRef> definitions(copies.begin(), copies.end());
     for (StringRef definition : definitions)
       if (copies.size() == 1)
-        all[definition].alone.insert(wordOfLabel(labels.text(label)));
+        all[definition].alone.insert(lastWordOf(labels.path(label)));
       else
         all[definition].neighbors.insert(definitions.begin(), definitions.end());
   }

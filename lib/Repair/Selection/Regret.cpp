@@ -48,8 +48,9 @@ static double stepsOf(const Behavior &behavior) {
 }
 
 StringRef Regret::nameOf(LabelId label) const {
-  StringRef text = settings.sema.labels->text(label);
-  return text.take_front(static_cast<size_t>(wordOfLabel(text).end() - text.begin()));
+  LabelTable &labels = *settings.sema.labels;
+  LabelPath name = upToLastWord(labels.path(label));
+  return name.empty() ? StringRef() : labels.text(labels.intern(name));
 }
 
 LtsRef Regret::processOf(StringRef formula) const {
@@ -134,8 +135,8 @@ void Regret::findRace(const RepairQuestion &violated) {
 StringSet<> Regret::forbiddenWords() const {
   StringSet<> words;
   auto add = [&](LabelId label) {
-    if (StringRef word = wordOf(label); settings.sema.labels->text(label).ends_with(word))
-      words.insert(word);
+    if (!settings.sema.labels->isTagged(label) && !settings.sema.labels->path(label).back().isNumber())
+      words.insert(wordOf(label));
   };
   for (const auto &[system, allowed] : allowances) {
     if (allowed.forbidden.empty())
@@ -223,7 +224,7 @@ Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all,
   for (LabelId action : make_first_range(before.space->partners))
     if (!before.space->calls.contains(action) && !before.space->blocked.contains(action) &&
         all.possible.contains(action) == allowed.possible.contains(action) &&
-        !before.allowed.forbidden.contains(action) && !settings.sema.labels->text(action).contains('#'))
+        !before.allowed.forbidden.contains(action) && !settings.sema.labels->isTagged(action))
       dead.insert(nameOf(action).str());
   for (LabelId action : make_first_range(after.possible))
     dead.erase(nameOf(action).str());

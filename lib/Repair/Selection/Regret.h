@@ -79,7 +79,7 @@ private:
                        uint64_t &work);
   /// A label without the values at its end.
   llvm::StringRef nameOf(LabelId label) const;
-  llvm::StringRef wordOf(LabelId label) const { return wordOfLabel(settings.sema.labels->text(label)); }
+  llvm::StringRef wordOf(LabelId label) const { return lastWordOf(settings.sema.labels->path(label)); }
 
   LoadedModel &faulty;
   const RepairSettings &settings;

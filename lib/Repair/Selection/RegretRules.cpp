@@ -101,7 +101,7 @@ Breach keptLock(const BeforeAndAfter &change) {
 Breach skippedWork(const BeforeAndAfter &change) {
   Behavior::Names skipped;
   for (LabelId label : change.concessions.limited)
-    if (std::string word = wordOfLabel(change.faulty.labels->text(label)).str();
+    if (std::string word = lastWordOf(change.faulty.labels->path(label)).str();
         change.owed.inevitable.contains(word) && !change.after.inevitable.contains(word))
       skipped.insert(word);
   return change.isWhole && change.after.canEnd ? breachBy(skipped, "a run can now end without this: ") : std::nullopt;
@@ -172,7 +172,7 @@ Behavior::Names operationsCalledIn(const Behavior &behavior, const StateSpace &s
   Behavior::Names words;
   for (LabelId action : make_first_range(behavior.possible))
     if (space.calls.contains(action))
-      words.insert(wordOfLabel(space.labels->text(action)).str());
+      words.insert(lastWordOf(space.labels->path(action)).str());
   return words;
 }
 

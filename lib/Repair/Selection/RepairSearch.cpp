@@ -354,7 +354,7 @@ private:
     ActionFacts facts = regret.factsAbout(question.system);
     facts.areValuesWatched = looksAtValues();
     for (LabelId step : failure ? ArrayRef(failure->steps) : ArrayRef<LabelId>())
-      facts.failing.insert(wordOfLabel(settings.sema.labels->text(step)));
+      facts.failing.insert(lastWordOf(settings.sema.labels->path(step)));
     assignClaims(edits, *words, facts, question.system, loaded.lowering());
     weighByNeighbors(edits, participantsOf(question.system, loaded.lowering()), facts, *settings.sema.labels);
     filterEdits(edits, words->text, "it would switch a test off",
@@ -414,11 +414,10 @@ private:
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
     BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
     for (const Run::Step &step : run.trace) {
-      if (hasNoAction(run, step))
-        continue;
-      StringRef action = step.hiddenAction.empty() ? step.action : step.hiddenAction;
-      if (LabelId label = 0; settings.sema.labels->lookup(action.take_front(action.find_first_of("!?(")), label) &&
-                             label != LabelTable::Tau)
+      LabelId label = step.name;
+      if (!run.network && !run.programs) // A mere word has only the texts of its labels.
+        settings.sema.labels->lookup(step.action, label);
+      if (label != LabelTable::Tau && !hasNoAction(run, step))
         bad.steps.push_back(label);
     }
     return bad;

@@ -150,39 +150,36 @@ std::string ModelVersion::firstError() const {
 }
 
 /// Sorts labels by where their words first stand in the text, and by their numbers.
-static std::vector<std::string> inOrderOfText(const std::set<std::string> &labels, const Mentions &mentions) {
-  std::multimap<std::vector<std::pair<size_t, int64_t>>, std::string> sorted;
-  for (const std::string &label : labels) {
+static std::vector<std::string> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
+                                              const Mentions &mentions) {
+  std::set<std::pair<std::vector<std::pair<size_t, int64_t>>, std::string>> sorted;
+  for (LabelId label : actions) {
     std::vector<std::pair<size_t, int64_t>> key;
-    for (StringRef part : split(label, '.')) {
-      int64_t number = 0;
-      bool isWord = part.getAsInteger(10, number);
-      key.emplace_back(isWord ? mentions.positionOf(part) + 1 : 0, number);
-    }
-    sorted.emplace(std::move(key), label);
+    for (const PathPart &part : labels.path(label))
+      key.emplace_back(part.isNumber() ? 0 : mentions.positionOf(part.text()) + 1, part.number().value_or(0));
+    sorted.emplace(std::move(key), labels.text(label));
   }
   auto texts = make_second_range(sorted);
   return {texts.begin(), texts.end()};
 }
 
 /// The labels that a leaf could write to take part in one of these, or that it has already.
-static std::set<std::string> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
-  std::set<std::string> names;
+static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
+  std::set<LabelId> names;
   for (LabelId action : actions)
-    names.insert(labels.text(action).split('#').first.str());
+    names.insert(labels.plain(action));
   // What each renaming may have made them of, from the outside in.
   for (const LabelOperation &operation : make_pointee_range(reverse(leaf.operations)))
-    for (StringRef name : std::set(names)) {
+    for (LabelId name : std::set(names)) {
       for (auto [old, renamed] : operation.oldToNew)
-        if (isLabelPrefix(labels.text(renamed), name))
-          names.insert((labels.text(old) + name.substr(labels.text(renamed).size())).str());
+        if (labels.covers(renamed, name))
+          names.insert(labels.extended(old, labels.after(renamed, name)));
       for (LabelId prefix : operation.labels)
-        if (isLabelPrefix(labels.text(prefix), name) && name != labels.text(prefix))
-          names.insert(name.substr(labels.text(prefix).size() + 1).str());
+        if (labels.covers(prefix, name) && name != prefix)
+          names.insert(labels.intern(labels.after(prefix, name)));
     }
-  std::erase_if(names, [&](StringRef name) {
-    return none_of(labelsInSystem(labels.intern(name), leaf, labels),
-                   [&](LabelId label) { return actions.contains(label); });
+  std::erase_if(names, [&](LabelId name) {
+    return none_of(labelsInSystem(name, leaf, labels), [&](LabelId label) { return actions.contains(label); });
   });
   return names;
 }
@@ -193,8 +190,7 @@ static void dropMessages(std::set<LabelId> &actions, ArrayRef<Participant> parti
     for (const Participant::Part &part : who.parts)
       if (part.isChannel && who.leaf.component)
         for (LabelId channel : labelsInSystem(part.written, who.leaf, labels))
-          std::erase_if(actions,
-                        [&](LabelId action) { return isLabelPrefix(labels.text(channel), labels.text(action)); });
+          std::erase_if(actions, [&](LabelId action) { return labels.covers(channel, action); });
 }
 
 /// The properties and formulas that contracts list.
@@ -287,7 +283,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     auto who = find_if(participants,
                        [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
     if (who != participants.end())
-      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, *model.labels), mentions);
+      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, *model.labels), *model.labels, mentions);
   }
   if (named.empty() || !words.editable.empty())
     return words;

@@ -181,7 +181,7 @@ std::optional<Program> withOwnLabels(const Program &program, const Program &lowe
     auto chosen = find(candidates, label);
     if (chosen == candidates.end())
       chosen = find_if(candidates, [&](LabelId candidate) {
-        return labels.text(label).ends_with(("." + labels.text(candidate)).str());
+        return endsWith(labels.path(label).drop_front(), labels.path(candidate));
       });
     if (chosen == candidates.end() && (candidates.size() == 1 || places.empty()))
       chosen = candidates.begin();

@@ -28,10 +28,8 @@ struct DriverChannels::Member {
 static std::set<LabelId> messagesAmong(const auto &all, const GradedChannel &channel, const LabelTable &labels) {
   std::set<LabelId> messages;
   for (LabelId label : all)
-    if (StringRef rest = labels.text(label);
-        rest.consume_front(labels.text(channel.label)) &&
-        (rest.empty() ||
-         (rest.consume_front(".") && (rest == "undefined" || (channel.model && channel.model->valuesNamed(rest))))))
+    if (label == channel.label || (labels.covers(channel.label, label) && channel.model &&
+                                   channel.model->messageNamed(labels.after(channel.label, label))))
       messages.insert(label);
   return messages;
 }
@@ -72,10 +70,6 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
   }
 }
 
-LabelId DriverChannels::extended(LabelId label, const Twine &rest) const {
-  return labels.intern((labels.text(label) + rest).str());
-}
-
 /// An action that names the channel stands for those of its messages that the member does not name one by one.
 void DriverChannels::noteValues(const Member &member, LabelId action, const GradedChannel &channel,
                                 const std::set<LabelId> &messages) {
@@ -85,7 +79,7 @@ void DriverChannels::noteValues(const Member &member, LabelId action, const Grad
   driver.leaf = member.leaf;
   std::set<LabelId> &values = driver.values[action];
   for (LabelId message : messages)
-    if (LabelId value = extended(action, labels.text(message).substr(labels.text(channel.label).size()));
+    if (LabelId value = labels.extended(action, labels.after(channel.label, message));
         value == action || !member.actions.contains(value))
       values.insert(value);
 }
@@ -95,10 +89,9 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
   // A submission may leave out a channel that is not graded, as it may any such action.
   if (own.empty() && messagesAmong(owner.system->reference.shown.labels(), channel, labels).empty())
     return;
-  auto nameOf = [&](LabelId label) { return labels.text(label).split('#').first; };
   std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;
   for (const LongerLabel &longer : longerLabels(channel.label, owner.leaf, labels))
-    candidates.push_back(extended(channel.label, "." + longer.rest));
+    candidates.push_back(labels.extended(channel.label, longer.parts));
   DenseSet<LabelId> named;
   for (LabelId action : other.actions)
     for (LabelId image : labelsInSystem(action, other.leaf, labels)) {
@@ -106,8 +99,8 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
       for (LabelId name : names)
         if (image == name && !own.empty())
           noteValues(other, action, channel, own);
-        else if (StringRef rest = nameOf(image); rest.consume_front(nameOf(name)))
-          candidates.push_back(extended(channel.label, rest));
+        else if (startsWith(labels.path(image), labels.path(name)))
+          candidates.push_back(labels.extended(channel.label, labels.after(name, image)));
     }
   for (LabelId message : messagesAmong(candidates, channel, labels))
     if (!own.contains(message) &&

@@ -27,7 +27,6 @@ public:
 
 private:
   struct Member;
-  LabelId extended(LabelId label, const llvm::Twine &rest) const;
   void noteValues(const Member &member, LabelId action, const GradedChannel &channel,
                   const std::set<LabelId> &messages);
   void connect(const Member &owner, const GradedChannel &channel, const Member &other);

@@ -21,31 +21,8 @@ using namespace llvm;
 
 namespace tenon {
 
-bool isIndex(StringRef part) {
-  return all_of(part.ltrim('-'), isDigit);
-}
-
-static SmallVector<StringRef> wordsOfLabel(StringRef label) {
-  SmallVector<StringRef> parts;
-  label.split(parts, '.');
-  erase_if(parts, isIndex);
-  return parts;
-}
-
-StringRef lastWordOf(StringRef label) {
-  SmallVector<StringRef> words = wordsOfLabel(label);
-  return words.empty() ? label : words.back();
-}
-
-std::string sourceOf(StringRef label) {
-  std::string text;
-  for (StringRef part : split(label, "."))
-    text += part == "#" ? "[i]" : isIndex(part) ? "[" + part.str() + "]" : (text.empty() ? "" : ".") + part.str();
-  return text;
-}
-
-static std::string familyOf(StringRef label) {
-  return join(wordsOfLabel(label), ".") + "/" + std::to_string(label.count('.'));
+static std::string familyOf(LabelPath label) {
+  return dottedText(wordsOfPath(label)) + "/" + std::to_string(label.size());
 }
 
 //===----------------------------------------------------------------------===//
@@ -245,12 +222,12 @@ static void takeReference(GradedSystem &system, const SystemVersion &version, co
   if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
     system.listed = LabelMatcher(system.labels, all);
   for (LabelId label : all)
-    system.families.insert(familyOf(system.labels->text(label)));
+    system.families.insert(familyOf(system.labels->path(label)));
   for (LabelId label : all)
     if (system.listed.matches(label))
       system.watched.insert(label);
     else
-      system.families.erase(familyOf(system.labels->text(label)));
+      system.families.erase(familyOf(system.labels->path(label)));
   system.reference = version;
   system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
 }
@@ -261,8 +238,7 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
   std::map<LabelId, GradedChannel> channels;
   for (const Participant &who : participantsOf(system.name, lowering))
     for (const Participant::Part &part : who.parts)
-      if (part.isChannel && part.role == Participant::Part::Role::Plain &&
-          !system.labels->text(part.label).contains('#')) {
+      if (part.isChannel && part.role == Participant::Part::Role::Plain && !system.labels->isTagged(part.label)) {
         GradedChannel &channel = channels[part.label];
         channel.label = part.label;
         if (std::optional<uint32_t> number = lowering.theModel().findChannel(part.written)) {
@@ -295,7 +271,7 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
     findVisible(system, system.reference, seesChoices(), lowering);
   }
   for (LabelId name : named)
-    if (none_of(all, [&](LabelId label) { return isLabelPrefix(labels.text(name), labels.text(label)); }))
+    if (none_of(all, [&](LabelId label) { return labels.covers(name, label); }))
       return refuse(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
                                       labels.text(name) + "'");
   return Error::success();
@@ -431,7 +407,7 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
 }
 
 bool GradedSystem::counts(LabelId label) const {
-  return listed.matches(label) || families.contains(familyOf(labels->text(label)));
+  return listed.matches(label) || families.contains(familyOf(labels->path(label)));
 }
 
 Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
@@ -643,14 +619,14 @@ static std::string lackingActionsOf(const GradedSystem &system, const SystemVers
   LabelMatcher channels(system.labels, names);
   std::vector<std::string> lacking;
   for (LabelId label : labelsBlockedBy(system, meetsComponents)) {
-    StringRef text = system.labels->text(label);
-    auto isValue = [&](LabelId other) { return isLabelPrefix(text, system.labels->text(other)); };
+    auto isValue = [&](LabelId other) { return system.labels->covers(label, other); };
     bool isChannel = is_contained(names, label), goesWithChannel = meetsComponents && channels.matches(label);
-    if (isChannel ? none_of(own.labels(), isValue) : !goesWithChannel && !own.contains(label) && !text.contains('#'))
-      lacking.push_back(sourceOf(text));
+    if (isChannel ? none_of(own.labels(), isValue)
+                  : !goesWithChannel && !own.contains(label) && !system.labels->isTagged(label))
+      lacking.push_back(sourceName(system.labels->path(label)));
   }
   for (LabelId label : drivers.blockedBy(system))
-    lacking.push_back(sourceOf(system.labels->text(label)));
+    lacking.push_back(sourceName(system.labels->path(label)));
   return join(lacking, ", ");
 }
 

@@ -114,13 +114,6 @@ private:
 /// Returns what a check examines, and what that is measured against.
 std::pair<llvm::StringRef, llvm::StringRef> sidesOf(const Goal &goal);
 
-/// Whether a part of a label is a number.
-bool isIndex(llvm::StringRef part);
-/// The last part of a label that is no number: `enter` for `car.enter.3`.
-llvm::StringRef lastWordOf(llvm::StringRef label);
-/// A label or a pattern as a model writes it.
-std::string sourceOf(llvm::StringRef label);
-
 } // namespace tenon
 
 #endif // TENON_LIB_SERVICES_GRADE_EXERCISE_H

@@ -64,7 +64,7 @@ private:
     };
     std::set<StringRef> wanted;
     for (LabelId label : reference.alphabet().labels())
-      wanted.insert(lastWordOf(exercise.settings.sema.labels->text(label)));
+      wanted.insert(lastWordOf(exercise.settings.sema.labels->path(label)));
     std::erase_if(wanted, [&](StringRef word) { return isRenamed(word); });
     std::map<StringRef, std::vector<StringRef>> names, numbers;
     for (const ast::Definition *definition : words.system)
@@ -107,8 +107,8 @@ private:
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
       for (LabelId label : reference.alphabet().labels())
-        if (StringRef word = lastWordOf(loaded.theModel().labels->text(label));
-            none_of(entry.second, [&](StringRef own) { return lastWordOf(own) == word; }) && !isRenamed(word))
+        if (StringRef word = lastWordOf(loaded.theModel().labels->path(label));
+            none_of(entry.second, [&](StringRef own) { return lastWordOf(readPath(own)) == word; }) && !isRenamed(word))
           entry.second.push_back(word.str());
     std::vector<ModelEdit> edits = editsOf(words), more = editsTowardReference(words);
     edits.insert(find_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Operator; }), more.begin(),

@@ -224,10 +224,9 @@ private:
       erase_if(leaf.operations, [](const auto &operation) { return operation->kind >= LabelOperation::Kind::Hide; });
       for (LabelId own : written)
         for (LabelId label : labelsInSystem(own, leaf, *model.labels))
-          if (StringRef name = model.labels->text(label); system.watched.contains(label) && !visible.contains(label) &&
-                                                          none_of(visible.labels(), [&](LabelId shown) {
-                                                            return isLabelPrefix(name, model.labels->text(shown));
-                                                          })) {
+          if (StringRef name = model.labels->text(label);
+              system.watched.contains(label) && !visible.contains(label) &&
+              none_of(visible.labels(), [&](LabelId shown) { return model.labels->covers(label, shown); })) {
             diagnostics().error(placeOfAction(who, own, model),
                                 "'" + name + "' counts in this exercise, and must not be hidden by `\\` or `@`");
             return;
@@ -237,13 +236,15 @@ private:
 
   void findLines(const std::string &action, ArrayRef<Participant> participants) {
     const LabelTable &labels = *loaded->theModel().labels;
+    LabelId done = LabelTable::Tau;
+    labels.lookup(action, done);
     std::set<int> lines;
     for (const Participant &who : participants)
       for (const Participant::Part &part : who.parts)
-        if (StringRef name = labels.text(part.label); part.isChannel ? isLabelPrefix(name, action) : name == action)
+        if (part.isChannel ? labels.covers(part.label, done) : part.label == done)
           if (const ast::Definition *definition = loaded->definitionOf(who.leaf.definition))
             for (const TextToken &token : tokenize(spellingOf(definition->range)))
-              if (token.text == lastWordOf(labels.text(part.written)))
+              if (token.text == lastWordOf(labels.path(part.written)))
                 lines.insert(int(std::count(loaded->text().begin(), token.text.begin(), '\n') + 1));
     result.lines[action].assign(lines.begin(), lines.end());
   }

@@ -116,18 +116,20 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
   if (name != system.name)
     reading.assumed.push_back(formatv("{0} stands for {1}", name, system.name));
   for (const auto &[from, to] : renaming.patterns)
-    reading.assumed.push_back(sourceOf(from) + " stands for " + sourceOf(to));
+    reading.assumed.push_back(from + " stands for " + to);
   if (renaming.patterns.empty())
     return;
   std::set<std::string> pairs;
-  for (std::pair<StringRef, StringRef> pair : renaming.labels) {
-    auto &[from, to] = pair;
+  for (auto [own, wanted] : renaming.labels) {
+    LabelPath from = system.labels->path(own), to = system.labels->path(wanted);
     // A channel is renamed as a whole. Elsewhere each label is named, so that it does not follow a shorter one.
     bool hasData = model.findSystem(name) != nullptr;
-    while (hasData && from.contains('.') && to.contains('.') && from.rsplit('.').second == to.rsplit('.').second)
-      pair = {from.rsplit('.').first, to.rsplit('.').first};
+    while (hasData && from.size() > 1 && to.size() > 1 && from.back() == to.back()) {
+      from = from.drop_back();
+      to = to.drop_back();
+    }
     if (!hasData || from != to)
-      pairs.insert(sourceOf(to) + "/" + sourceOf(from));
+      pairs.insert(sourceName(to) + "/" + sourceName(from));
   }
   reading.names.back().second = system.name + "_renamed";
   reading.renamings += formatv("\n||{0} = ({1})/{{{2}}.", reading.names.back().second, name, join(pairs, ", "));

@@ -8,8 +8,8 @@
 namespace tenon {
 
 struct Renaming {
-  std::map<std::string, std::string> labels = {};   ///< What each label of the student becomes, also if it stays.
-  std::map<std::string, std::string> patterns = {}; ///< The same for those that change, with `#` for each index.
+  std::map<LabelId, LabelId> labels = {};           ///< What each label of the student becomes, also if it stays.
+  std::map<std::string, std::string> patterns = {}; ///< Those that change, as in `car[i].enter`.
   double closeness = 0;
   bool fits = false; ///< Under it the system matches the reference.
 };

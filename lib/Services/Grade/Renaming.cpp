@@ -83,23 +83,37 @@ static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
   return orders;
 }
 
-static SmallVector<StringRef> partsOfLabel(StringRef label) {
-  return to_vector(split(label, "."));
-}
+/// The parts of a label, in which an empty one stands for any index.
+using NamePattern = std::vector<StringRef>;
 
-static std::string patternOf(StringRef label) {
-  SmallVector<StringRef> parts = partsOfLabel(label);
-  std::ranges::replace_if(parts, isIndex, "#");
-  return join(parts, ".");
+static NamePattern patternOf(LabelPath label, bool keepsIndices = false) {
+  NamePattern pattern;
+  for (const PathPart &part : label)
+    pattern.push_back(part.isNumber() && !keepsIndices ? "" : part.text());
+  return pattern;
 }
 
 /// Puts the indices of a label into a pattern that has room for as many.
-static std::string withIndicesOf(StringRef label, StringRef pattern) {
-  SmallVector<StringRef> parts = partsOfLabel(pattern);
-  for (StringRef part : partsOfLabel(label))
-    if (isIndex(part))
-      *find(parts, "#") = part;
-  return join(parts, ".");
+static PathBuffer withIndicesOf(LabelPath label, NamePattern pattern) {
+  for (const PathPart &part : label)
+    if (part.isNumber())
+      *find(pattern, "") = part.text();
+  return {pattern.begin(), pattern.end()};
+}
+
+static std::string describePattern(const NamePattern &pattern) {
+  std::string text;
+  for (StringRef part : pattern)
+    text += part.empty() ? "[i]" : (text.empty() || PathPart(part).isNumber() ? "" : ".") + sourceName(PathPart(part));
+  return text;
+}
+
+static unsigned distanceBetween(const NamePattern &one, const NamePattern &other) {
+  auto textOf = [](NamePattern pattern) {
+    std::ranges::replace(pattern, StringRef(), StringRef("#"));
+    return join(pattern, ".");
+  };
+  return StringRef(textOf(one)).edit_distance_insensitive(textOf(other));
 }
 
 namespace {
@@ -110,18 +124,18 @@ public:
   RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, const Lts &wanted)
       : exercise(exercise), system(system), own(own), runs(runsOf(wanted)), ownOrders(ordersOf(runsOf(own))),
         wantedOrders(ordersOf(runs)), wantedLabels(labelsDoneBy(runs, false)) {
-    StringSet<> knownPatterns;
+    std::set<NamePattern> knownPatterns;
     for (const GradedSystem &one : exercise.systems)
       for (const auto &labels :
            {one.reference.network.visibleAlphabet().labels(), std::vector(one.watched.begin(), one.watched.end())})
         for (LabelId label : labels) {
-          knownPatterns.insert(patternOf(system.labels->text(label)));
-          for (StringRef word : partsOfLabel(system.labels->text(label)))
-            knownWords.insert(word);
+          knownPatterns.insert(patternOf(system.labels->path(label)));
+          for (const PathPart &word : system.labels->path(label))
+            knownWords.insert(word.text());
         }
     DenseSet<LabelId> done = labelsDoneBy(own, false);
     for (Action action : own.alphabet().actions())
-      if (StringRef label = own.alphabet().text(action); knownPatterns.contains(patternOf(label)))
+      if (LabelPath label = own.alphabet().path(action); knownPatterns.contains(patternOf(label)))
         knownLoss += match(action, label);
       else if (done.contains(own.alphabet().label(action)))
         unknown[patternOf(label)].push_back(action);
@@ -150,7 +164,7 @@ public:
 
 private:
   /// The student's actions that need a name, by their patterns.
-  using Families = std::map<std::string, std::vector<Action>>;
+  using Families = std::map<NamePattern, std::vector<Action>>;
 
   /// A pair costs 2 if its order differs or an action of it is missing, and 1 if only the student has it adjacent. It
   /// costs 3 if it differs from the start, because that tells most where a slip spoils all that follows.
@@ -161,8 +175,8 @@ private:
   static size_t lossOfAll(size_t actions) { return actions * (actions + 1); }
 
   /// Takes an action of the student for one of the reference, and returns what its pairs with the earlier ones cost.
-  size_t match(Action action, StringRef name) {
-    std::optional<Action> image = runs.alphabet().find(name);
+  size_t match(Action action, LabelPath name) {
+    std::optional<Action> image = runs.alphabet().find(dottedText(name));
     if (!image || !wantedLabels.contains(runs.alphabet().label(*image)))
       return 0;
     matches.emplace_back(action, *image);
@@ -176,31 +190,27 @@ private:
 
   /// The free names that a pattern may take, the most similar first. A label without indices may also stand for one
   /// with them, as `floor1` does for `floor[1]`.
-  SmallVector<std::string> namesFor(StringRef pattern) const {
-    std::set<std::pair<unsigned, std::string>> names, taken;
+  SmallVector<NamePattern> namesFor(const NamePattern &pattern) const {
+    std::set<std::pair<unsigned, NamePattern>> names, taken;
     for (Action image : runs.alphabet().actions()) {
-      StringRef label = runs.alphabet().text(image);
-      std::string name = pattern.contains('#') ? patternOf(label) : label.str();
-      auto isLost = [&](StringRef word) {
-        return !isIndex(word) && knownWords.contains(word) && !is_contained(partsOfLabel(name), word);
-      };
-      std::pair entry(pattern.edit_distance_insensitive(name), name);
+      NamePattern name = patternOf(runs.alphabet().path(image), /*keepsIndices=*/!is_contained(pattern, ""));
+      auto isLost = [&](StringRef word) { return knownWords.contains(word) && !is_contained(name, word); };
+      std::pair entry(distanceBetween(pattern, name), name);
       if (is_contained(make_second_range(matches), image))
         taken.insert(entry);
-      else if (StringRef(name).count('#') == pattern.count('#') && none_of(partsOfLabel(pattern), isLost))
+      else if (count(name, "") == count(pattern, "") && none_of(pattern, isLost))
         names.insert(entry);
     }
     set_subtract(names, taken);
-    return SmallVector<std::string>(make_second_range(names));
+    return SmallVector<NamePattern>(make_second_range(names));
   }
 
   /// Notes what each word means where two patterns have the same form. Returns false if one has meant something else.
-  bool learnWords(StringRef pattern, StringRef name) {
-    SmallVector<StringRef> from = partsOfLabel(pattern), to = partsOfLabel(name);
+  bool learnWords(const NamePattern &from, const NamePattern &to) {
     auto isAlike = [&](StringRef a, StringRef b) {
-      return a == b || (a != "#" && b != "#" && !knownWords.contains(a));
+      return a == b || (!a.empty() && !b.empty() && !knownWords.contains(a));
     };
-    return !equal(from, to, isAlike) || all_of(zip(from, to), [&](const auto &pair) {
+    return !llvm::equal(from, to, isAlike) || all_of(zip(from, to), [&](const auto &pair) {
       return meanings.try_emplace(std::get<0>(pair), std::get<1>(pair)).first->second == std::get<1>(pair);
     });
   }
@@ -217,10 +227,10 @@ private:
       return weigh(least);
     const auto &[pattern, actions] = *family;
     work -= int64_t(20 * runs.alphabet().size());
-    for (StringMap<std::string> before = meanings; const std::string &name : namesFor(pattern)) {
+    for (StringMap<std::string> before = meanings; const NamePattern &name : namesFor(pattern)) {
       size_t more = 0;
       for (Action action : actions)
-        more += match(action, withIndicesOf(own.alphabet().text(action), name));
+        more += match(action, withIndicesOf(own.alphabet().path(action), name));
       chosen[pattern] = name;
       if (learnWords(pattern, name))
         search(std::next(family), loss + more);
@@ -232,25 +242,25 @@ private:
   }
 
   /// A label that has no partner still counts if its words make it count, so that no wrong step can hide behind it.
-  std::string nameOf(StringRef label) const {
-    if (auto name = chosen.find(patternOf(label)); name != chosen.end())
-      return withIndicesOf(label, name->second);
-    SmallVector<StringRef> parts = partsOfLabel(label);
-    for (StringRef &part : parts)
-      if (auto meaning = meanings.find(part); meaning != meanings.end())
-        part = meaning->second;
-    LabelId id = system.labels->intern(join(parts, "."));
-    return system.counts(id) || system.watched.contains(id) ? join(parts, ".") : label.str();
+  LabelId nameOf(LabelId label) const {
+    PathBuffer path(system.labels->path(label));
+    if (auto name = chosen.find(patternOf(path)); name != chosen.end())
+      return system.labels->intern(withIndicesOf(path, name->second));
+    for (PathPart &part : path)
+      if (auto meaning = meanings.find(part.text()); meaning != meanings.end())
+        part = PathPart(meaning->second);
+    LabelId id = system.labels->intern(path);
+    return system.counts(id) || system.watched.contains(id) ? id : label;
   }
 
   void weigh(size_t loss) {
     work -= int64_t(2000 + 20 * own.transitionCount());
     Renaming renaming;
-    Lts renamed = mapLabels(own, [&](LabelId id, SmallVectorImpl<LabelId> &result) {
-      std::string label = system.labels->text(id).str(), name = renaming.labels[label] = nameOf(label);
-      if (std::string pattern = patternOf(label); name != label)
-        renaming.patterns[pattern] = chosen.contains(pattern) ? chosen[pattern] : patternOf(name);
-      id = system.labels->intern(name);
+    Lts renamed = mapLabels(own, [&](LabelId label, SmallVectorImpl<LabelId> &result) {
+      LabelId id = renaming.labels[label] = nameOf(label);
+      if (NamePattern pattern = patternOf(system.labels->path(label)); id != label)
+        renaming.patterns[describePattern(pattern)] =
+            describePattern(chosen.contains(pattern) ? chosen[pattern] : patternOf(system.labels->path(id)));
       result.push_back(system.counts(id) || runs.alphabet().contains(id) ? id : LabelTable::Tau);
     });
     auto graded = [&](const Lts &lts) {
@@ -273,7 +283,7 @@ private:
   StringSet<> knownWords;
   Families unknown;
   std::vector<std::pair<Action, Action>> matches; ///< Actions of the student, with those of `runs`.
-  std::map<std::string, std::string> chosen;      ///< Patterns of the student, with those of the reference.
+  std::map<NamePattern, NamePattern> chosen;      ///< Patterns of the student, with those of the reference.
   StringMap<std::string> meanings;                ///< The same for words.
   std::vector<Renaming> found;                    ///< They all have the loss `bound`.
   int64_t work = 0;

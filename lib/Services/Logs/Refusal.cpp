@@ -242,8 +242,8 @@ static bool lacksCaller(const EventKind &kind, Subject &subject) {
   if (subject.isOpen || !kind.leaders.empty())
     return false;
   auto offersIt = [&](const Participant::Part &part) {
-    return part.role == Participant::Part::Role::Offer &&
-           partsOf(subject.programs.labels->text(part.label)) == kind.readings.front().action->parts;
+    return part.role == Participant::Part::Role::Offer && !subject.programs.labels->isTagged(part.label) &&
+           partsOfPath(subject.programs.labels->path(part.label)) == kind.readings.front().action->parts;
   };
   return any_of(participantsOf(subject.options.system, subject.lowering),
                 [&](const Participant &who) { return any_of(who.parts, offersIt); });

@@ -16,6 +16,13 @@ NameParts partsOf(StringRef name) {
   return {parts.begin(), parts.end()};
 }
 
+NameParts partsOfPath(LabelPath path) {
+  NameParts parts;
+  for (const PathPart &part : path)
+    parts.push_back(part.text().str());
+  return parts;
+}
+
 std::string writtenName(ArrayRef<std::string> parts) {
   std::string name;
   for (const std::string &part : parts)
@@ -106,8 +113,8 @@ NamedAction *Rules::actionOf(LabelId label, const ProgramAction &action) {
   LabelId seen = system.visible(label);
   if (seen == LabelTable::Tau)
     return nullptr;
-  std::string name = nameOfRule(system.labels->text(seen));
-  NamedAction named{partsOf(name), messageTypeOf(action)};
+  std::string name = system.labels->plainText(seen).str();
+  NamedAction named{partsOfPath(system.labels->path(seen)), messageTypeOf(action)};
   for (const DataType &scalar : named.type->scalars) // Relabelling can give one name to several types.
     name += " " + toString(scalar);
   return &actions.try_emplace(name, std::move(named)).first->second;

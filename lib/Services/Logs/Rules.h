@@ -11,6 +11,7 @@ namespace tenon::logs {
 /// The parts of a label, or of a name such as `c[3].put`.
 using NameParts = std::vector<std::string>;
 NameParts partsOf(llvm::StringRef name);
+NameParts partsOfPath(LabelPath path);
 /// As the source writes a label: `c[3].put`.
 std::string writtenName(llvm::ArrayRef<std::string> parts);
 /// Whether the parts of `name` follow each other somewhere in the label.

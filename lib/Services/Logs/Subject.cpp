@@ -80,7 +80,7 @@ static std::string useOfReals(const ProgramSystem &system) {
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
       if (const ProgramAction &action = transition.action; !action.isAccess() && passesReals(action))
-        return "'" + nameOfRule(system.labels->text(action.label)) + "' passes a real";
+        return "'" + system.labels->plainText(action.label).str() + "' passes a real";
   for (const ProgramVariable &variable : system.variables)
     if (hasReals(variable.sort))
       return "'" + system.components[variable.component].name + "' computes a real";

@@ -132,7 +132,7 @@ static bool isAskedFor(const json::Object *context, StringRef kind) {
   const json::Array *only = context ? context->getArray("only") : nullptr;
   return !only || only->empty() || any_of(*only, [&](const json::Value &item) {
     std::optional<StringRef> wanted = item.getAsString();
-    return wanted && (wanted->empty() || isLabelPrefix(*wanted, kind));
+    return wanted && (wanted->empty() || kind == *wanted || kind.starts_with((*wanted + ".").str()));
   });
 }
 

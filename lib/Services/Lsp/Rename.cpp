@@ -200,7 +200,7 @@ static std::string newError(ParsedText &original, ParsedText &changed, StringRef
 
 static bool hasPart(const LabelTable &labels, StringRef part) {
   for (LabelId label = 0; label < labels.size(); ++label)
-    if (is_contained(split(labels.text(label), '.'), part))
+    if (is_contained(labels.path(label), PathPart(part)))
       return true;
   return false;
 }

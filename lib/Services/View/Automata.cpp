@@ -170,7 +170,7 @@ std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<WrittenState> writt
   std::vector<SMRange> ranges;
   for (StateId s = 0; s < written.size(); ++s)
     for (const Transition &t : lts.successors(s))
-      ranges.push_back(rangeOfAction(written[s], lts.alphabet().text(t.action), *lowering.theModel().labels));
+      ranges.push_back(rangeOfAction(written[s], lts.alphabet().path(t.action), *lowering.theModel().labels));
   std::string text = object([&](json::OStream &json) {
     writeLts(lts, json);
     if (written.empty())
@@ -218,7 +218,7 @@ static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<WrittenSta
     if (!transition.isBystander)
       ranges.push_back(written.empty()
                            ? transition.range
-                           : rangeOfAction(written[transition.from], labels.text(transition.action.label), labels));
+                           : rangeOfAction(written[transition.from], labels.path(transition.action.label), labels));
   return ranges;
 }
 

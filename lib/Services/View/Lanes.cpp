@@ -173,16 +173,16 @@ static void markOwners(const DataExpr &expression, std::vector<bool> &owners) {
 }
 
 /// For each name of an action, the lanes that have it. The name of a channel stands for all its values.
-static StringMap<std::vector<size_t>> lanesOfActions(const Run &run) {
-  StringMap<std::vector<size_t>> lanes;
+static DenseMap<LabelId, std::vector<size_t>> lanesOfActions(const Run &run) {
+  DenseMap<LabelId, std::vector<size_t>> lanes;
   if (run.programs)
     for (auto [lane, program] : enumerate(run.programs->components))
       for (LabelId rule : concat<const LabelId>(program.events, program.channels))
-        lanes[nameOfRule(run.programs->labels->text(run.programs->visible(rule)))].push_back(lane);
+        lanes[run.programs->labels->plain(run.programs->visible(rule))].push_back(lane);
   else
     for (auto [lane, component] : enumerate(run.network->components))
       for (LabelId rule : component.lts->alphabet().labels())
-        lanes[nameOfRule(run.network->table->text(run.network->visible(rule)))].push_back(lane);
+        lanes[run.network->table->plain(run.network->visible(rule))].push_back(lane);
   return lanes;
 }
 
@@ -193,25 +193,26 @@ std::vector<std::vector<std::string>> starvedIn(const Run &run, ArrayRef<std::st
                                                              : run.network->components.size());
   if (missing.empty())
     return starved;
-  StringMap<std::vector<size_t>> lanes = lanesOfActions(run);
+  DenseMap<LabelId, std::vector<size_t>> lanes = lanesOfActions(run);
   for (const std::string &name : missing) {
     std::vector<bool> isConcerned(starved.size());
-    auto markAction = [&](StringRef action) {
-      while (run.programs && !lanes.contains(action) && action.contains('.'))
-        action = action.rsplit('.').first;
+    auto markAction = [&](LabelId action) {
+      if (run.programs && !lanes.contains(action))
+        action = lowering.channelsOf(system).channelOf(action);
       for (size_t lane : lanes.lookup(action))
         isConcerned[lane] = true;
     };
     auto fluent = find_if(model.fluents, [&](const Fluent &one) { return one.name == name; });
     if (fluent == model.fluents.end()) {
-      markAction(name);
+      if (LabelId action = LabelTable::Tau; model.labels->lookup(name, action))
+        markAction(action);
     } else if (const SystemModel *data = fluent->condition && run.programs ? model.findSystem(system) : nullptr) {
       DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
       if (DataExprRef condition = bindCondition(*fluent->condition, *data, unheard))
         markOwners(*condition, isConcerned);
     } else {
       for (LabelId label : fluent->starting)
-        markAction(model.labels->text(label));
+        markAction(label);
     }
     for (size_t lane = 0; lane < starved.size(); ++lane)
       if (isConcerned[lane])

@@ -11,14 +11,11 @@ using namespace llvm;
 
 namespace tenon {
 
-SMRange rangeOfAction(const WrittenState &state, StringRef label, const LabelTable &labels) {
+SMRange rangeOfAction(const WrittenState &state, LabelPath label, const LabelTable &labels) {
   if (all_of(state.offers, [&](const WrittenState::Offer &offer) { return offer.range.Start == state.range.Start; }))
     return state.range;
-  std::string name = nameOfRule(label);
-  for (StringRef rest = name; !rest.empty(); rest = rest.split('.').second) {
-    LabelId own = LabelTable::Tau;
-    if (!labels.lookup(rest, own))
-      continue;
+  for (LabelPath rest = label; !rest.empty(); rest = rest.drop_front()) {
+    std::optional<LabelId> own = labels.find(rest);
     for (const WrittenState::Offer &offer : state.offers)
       if (offer.label == own)
         return offer.range;

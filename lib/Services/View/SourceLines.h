@@ -12,7 +12,7 @@ namespace tenon {
 
 /// Finds the action of a state that has become `label` in a system. If it has got more than prefixes there, the result
 /// is the first action of the state.
-llvm::SMRange rangeOfAction(const WrittenState &state, llvm::StringRef label, const LabelTable &labels);
+llvm::SMRange rangeOfAction(const WrittenState &state, LabelPath label, const LabelTable &labels);
 
 /// Writes the members `files` and `lines`, both packed, with the id of a source and a line for each range. Both are 0
 /// for a range that is in no source.

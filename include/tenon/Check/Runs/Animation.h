@@ -22,6 +22,7 @@ public:
     bool leadsToError = false;       ///< The move leads to ERROR whatever the value is.
     std::string text;                ///< A message or call with its values. Saved runs name the move by it.
     std::string statement;           ///< The source's words, where they differ from `action`.
+    LabelId label = LabelTable::Tau; ///< The action or channel that the world sees.
   };
 
   virtual ~Animation() = default;

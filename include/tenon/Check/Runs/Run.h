@@ -86,6 +86,8 @@ struct Run {
     std::string text = {}; ///< What people are shown for `action`, where that says more: `swap(0, 3) = true`.
     std::vector<Statement> statements = {}; ///< Processes of FSP have none.
 
+    /// The action or channel in the model's table, hidden or not. A step of a network has its values in it.
+    LabelId name = LabelTable::Tau;
     tenon::Step inNetwork = {};   ///< The step in Run::network, with the states that its movers go to.
     ConcreteMove inPrograms = {}; ///< The transitions in Run::programs, and what the environment sends.
     llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {}; ///< The programs that go elsewhere, and where.

@@ -52,7 +52,11 @@ struct FspOptions {
 llvm::Error writeFsp(const Lts &lts, llvm::StringRef name, llvm::raw_ostream &os, const FspOptions &options = {});
 
 /// A label as FSP spells it: `a[1].b` for `a.1.b`. Nothing if it cannot: tau, keywords, labels with blanks.
-std::optional<std::string> spellLabel(llvm::StringRef label);
+std::optional<std::string> spellLabel(const LabelParts &label);
+/// The same for a text that readPath() reads.
+inline std::optional<std::string> spellLabel(llvm::StringRef text) {
+  return spellLabel(LabelParts{readPath(text)});
+}
 
 /// Writes a Graphviz graph. It has one edge for each pair of states, with all its labels; ERROR is a node of its own,
 /// END is doubly circled. Labels without transitions are in the graph's attribute `tenon_labels`, which Graphviz

@@ -8,6 +8,7 @@
 #ifndef TENON_CORE_FORMATS_LABELNAMES_H
 #define TENON_CORE_FORMATS_LABELNAMES_H
 
+#include "tenon/Core/Lts/Alphabet.h"
 #include "tenon/Support/Diagnostics.h"
 #include "tenon/Support/LabelTable.h"
 
@@ -43,8 +44,8 @@ enum class LabelStyle {
 
 /// A text in the notation of mCRL2 or CADP that importedLabel() takes to this label: `snd(1,true)` for `snd.1.true`.
 /// The label itself if there is none.
-std::string exportedLabel(llvm::StringRef label, LabelStyle style = LabelStyle::Mcrl2);
-std::string styledLabel(llvm::StringRef label, LabelStyle style);
+std::string exportedLabel(LabelPath path, LabelStyle style = LabelStyle::Mcrl2);
+std::string styledLabel(const Alphabet &alphabet, Action action, LabelStyle style);
 
 /// The actions of one file as labels; two actions never become the same label unnoticed.
 class ImportedLabels {

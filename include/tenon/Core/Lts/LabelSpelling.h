@@ -19,10 +19,10 @@ public:
   LabelSpelling() = default;
   explicit LabelSpelling(const Alphabet &alphabet) { add(alphabet); }
   void add(const Alphabet &alphabet);
-  void add(llvm::StringRef label);
+  void add(LabelPath label);
 
-  /// Whether a label of the alphabet is `text` or begins with it.
-  bool matches(llvm::StringRef text) const { return prefixes.contains(text); }
+  /// Whether a label of the alphabet starts with this path.
+  bool matches(LabelPath path) const { return prefixes.contains(dottedText(path)); }
 
   /// How likely it is that one name is a slip for another, the most likely first.
   enum class Likeness {
@@ -31,17 +31,17 @@ public:
     Faint,   ///< `pot` and `put`: names so short that many are that near.
     None,
   };
-  /// The labels and prefixes that differ from `text` by a letter or two in one part between dots, the most likely
+  /// The labels and prefixes that differ from `path` by a letter or two in one part, the most likely
   /// first. Each new part is compared with all names in the alphabet; there is no answer if these are more than 2,000,
   /// or after 100 parts have resembled some.
-  std::vector<std::pair<Likeness, llvm::StringRef>> respellings(llvm::StringRef text) const;
+  std::vector<std::pair<Likeness, llvm::StringRef>> respellings(LabelPath path) const;
   /// The first of these, unless it is faint; otherwise empty.
-  llvm::StringRef nearest(llvm::StringRef text) const;
+  llvm::StringRef nearest(LabelPath path) const;
 
   /// "; did you mean 'X'?", or nothing.
-  std::string suggestion(llvm::StringRef text) const;
+  std::string suggestion(LabelPath path) const;
   /// Chooses which unmatched label a message should name: the first that has a suggestion, or else the first of all.
-  std::string mostTelling(llvm::ArrayRef<std::string> texts) const;
+  LabelId mostTelling(llvm::ArrayRef<LabelId> labels, const LabelTable &table) const;
 
 private:
   /// What rules out most pairs of names at once.

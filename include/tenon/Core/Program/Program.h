@@ -111,6 +111,8 @@ struct ProgramAction {
   bool isChoosy = false;      ///< Read: a value beyond the bounds of the inputs has to wait, and does not fail.
   std::shared_ptr<const MessageType> message; ///< Null for a channel of numbers, which pass as one term.
   FailureCauses causes = {};
+  /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
+  std::optional<StepInput> storable = {};
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,

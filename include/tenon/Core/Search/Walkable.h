@@ -51,7 +51,7 @@ public:
   virtual bool isDeadlock() = 0;
   virtual llvm::ArrayRef<uint32_t> partsOf(uint32_t rule) const = 0;
   virtual uint32_t ownerOf(uint32_t cell) const = 0;
-  virtual llvm::StringRef labelOf(uint32_t rule) const = 0;
+  virtual LabelPath labelOf(uint32_t rule) const = 0;
   /// Estimates the steps that it takes to get a cell from one value to another.
   virtual uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) = 0;
 

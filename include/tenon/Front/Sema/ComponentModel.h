@@ -55,6 +55,10 @@ struct ChannelModel {
   }
   /// The same, but it also reads the ends of communications that fail: `undefined` and `3.failed`.
   std::optional<NamedMessage> messageNamed(LabelPath suffix) const;
+  /// How many different messages it carries, or 0 if they are infinitely many.
+  llvm::DynamicAPInt messageCount() const;
+  /// Whether it carries finitely many messages, of which one has these single values.
+  bool carries(llvm::ArrayRef<int64_t> values) const;
 };
 
 /// A variable of a component: a single value or a row of them. A record `p` is a variable for each member, `p.id`; an

@@ -65,7 +65,7 @@ public:
 
 private:
   class IndexCursor;
-  bool expandFrom(const LabelPattern &pattern, size_t part, llvm::SmallVectorImpl<char> &text, Environment &env,
+  bool expandFrom(const LabelPattern &pattern, size_t part, PathBuffer &path, Environment &env,
                   llvm::function_ref<bool(LabelId)> each);
   std::optional<Value> evaluateBinary(const Expression &e, const Environment &env);
   std::optional<Value> evaluateSetElement(const Expression &e, const Environment &env);

@@ -28,7 +28,7 @@ struct LeafAction {
 };
 
 struct SyncRule {
-  LabelId label = 0;  ///< No other rule has it. It ends in `#` and a number if the rule is hidden or shares its name.
+  LabelId label = 0;  ///< No other rule has it. It has a scope if the rule is hidden or shares its name.
   LabelId name = 0;   ///< What labelsInSystem() calls it. The world sees this unless the rule is hidden.
   uint32_t scope = 0; ///< The hiding that hides it, or 0.
   struct Part {
@@ -55,7 +55,7 @@ struct SyncRules {
 
 /// Finds the rules of a system. `channelOf` maps a label such as `c.3` to its channel, and others to themselves. The
 /// time is O(actions × depth) plus the size of the result. There is nothing if the budget ends.
-std::optional<SyncRules> resolveRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, LabelTable &labels,
+std::optional<SyncRules> resolveRules(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, const Model &model,
                                       llvm::function_ref<LabelId(LabelId)> channelOf, const Budget &budget);
 
 } // namespace tenon

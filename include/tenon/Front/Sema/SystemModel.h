@@ -24,7 +24,7 @@ struct CompositeBodyModel;
 enum class DefinitionKind;
 
 /// What one level around a leaf does to its labels, names of channels included. A name also stands for the labels that
-/// it is a dot-prefix of (isLabelPrefix), as in FSP.
+/// it covers (LabelTable::covers), as in FSP.
 struct LabelOperation {
   enum class Kind {
     Enclose, ///< The border of a nested composite. Labels that differ here stay apart if they get one name later.
@@ -41,6 +41,8 @@ struct LabelOperation {
   uint32_t scope = 0;
   Relabelling relabelling = {}; ///< It applies `oldToNew`.
   LabelMatcher listed = {};     ///< For Hide and Expose, it matches `labels`.
+  /// For Prefix and Share, this tells the shared channels and their messages. It is null if there are none.
+  std::function<bool(LabelId)> takesNoPrefix = {};
 
   // Where the operation is written, for names and warnings.
   const CompositeModel *composite = nullptr;
@@ -128,14 +130,18 @@ std::optional<SystemModel> flattenAlone(llvm::StringRef name, llvm::ArrayRef<Val
 /// Whether the leaves write to and read from the buffer, under one of the names that it has in their system.
 bool haveBothEnds(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);
 
-/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, then `#`
-/// and LabelOperation::scope.
+/// The labels that `label` of a leaf becomes in the system. A hidden one has the name that it was hidden by, in the
+/// scope LabelOperation::scope.
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels);
 
 /// Follows a label of a leaf to each of its labelsInSystem(). `way[i]` is its name before the leaf's operation i, and
 /// the last is that in the system. `hiddenAt` is the operation that hides it, or else the number of operations.
 void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
                  llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
+
+/// Whether a label is the action that clears a buffer, as it is called after the first `levels` operations on that
+/// leaf. If a relabelling has parted it from the name of the channel, it is an action like any other.
+bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
 
 /// A label that a relabelling or hiding lists and that is longer than an action, as `c.1` is for `c`.
 struct LongerLabel {

@@ -9,8 +9,8 @@ namespace tenon {
 
 /// The names that a probe adds to a model begin with this.
 constexpr llvm::StringLiteral SiteProbe = "probe_";
-/// In the label of a probe, this stands before each value.
-constexpr llvm::StringLiteral SiteProbeGap = ".probe_v";
+/// In the label of a probe, this part stands before each value.
+constexpr llvm::StringLiteral SiteProbeGap = "probe_v";
 
 /// Something that a condition may look at.
 struct ConditionTerm {

@@ -36,9 +36,6 @@ struct Behavior {
   size_t unvisited = 0; ///< So many places in the threads were not reached.
 };
 
-/// The last word of a label: `enter` for `p[1].enter[2]`.
-llvm::StringRef wordOfLabel(llvm::StringRef label);
-
 /// Summarizes a system's behavior by visiting all states, in linear time. If that takes more than `maxWork`
 /// (StateSpace::work) or the budget, it looks at the nearest ones and at a repeatable sample of long runs. Actions and
 /// labels that are `avoided` are not done.

@@ -39,7 +39,7 @@ void NaiveThreads::expand(size_t from) {
       after.values[update.variable] = valueAt(state, update.value);
     const ProgramAction &first = transitionAt(system, step.movers.front()).action;
     Edge edge{static_cast<size_t>(find(states, after) - states.begin()),
-              nameOfRule(system.labels->text(first.label)),
+              system.labels->plainText(first.label).str(),
               {},
               {},
               false};

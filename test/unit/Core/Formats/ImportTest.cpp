@@ -73,7 +73,7 @@ TEST(LabelNamesTest, ExportsForMcrl2) {
                              std::pair("_Send", "Send"), std::pair("_when._01", "when(01)"), std::pair("tau", "tau"),
                              std::pair("@P", "@P"), std::pair("phil.0.eat", "phil(0,eat)"), std::pair("_and", "_and"),
                              std::pair("_x", "_x"), std::pair("f._g_x281_x29", "f(g(1))")})
-    EXPECT_EQ(exportedLabel(label), text);
+    EXPECT_EQ(exportedLabel(readPath(label)), text);
 }
 
 /// Random texts of the characters that matter: what is exported reads back, and labels are told apart.
@@ -87,7 +87,7 @@ TEST(LabelNamesTest, LabelsReadBackAndDiffer) {
       text += characters[random() % characters.size()];
     std::string label = importedLabel(text);
     ASSERT_TRUE(spellLabel(label)) << text << " " << label;
-    ASSERT_EQ(importedLabel(exportedLabel(label)), label) << text;
+    ASSERT_EQ(importedLabel(exportedLabel(readPath(label))), label) << text;
     ASSERT_EQ(importedLabel(label), label) << text;
     // What may fall together: dots, blanks, the notation of arguments, and words that look like escapes.
     if (llvm::StringRef(text).find_first_of(". !") != llvm::StringRef::npos || llvm::StringRef(text).contains('_'))

@@ -148,7 +148,8 @@ TEST(Relations, TraceEquivalenceAgreesWithSubsets) {
       std::set<std::string> labels = both.labels(l);
       labels.merge(both.labels(r));
       std::vector<std::string> ordered(labels.begin(), labels.end());
-      std::sort(ordered.begin(), ordered.end(), [](auto &a, auto &b) { return compareLabels(a, b) < 0; });
+      std::sort(ordered.begin(), ordered.end(),
+                [](auto &a, auto &b) { return comparePaths(readPath(a), readPath(b)) < 0; });
       for (const std::string &label : ordered) {
         auto extended = trace;
         extended.push_back(label);

@@ -130,7 +130,7 @@ private:
     for (size_t i = 0; i < watchers.size() && !state.isBroken; ++i)
       next.standings.push_back(watchers[i].follow(state.standings[i], state.own, taken, next.own));
     const ProgramAction &action = transitionAt(system, step.movers.front()).action;
-    Line line{nameOfRule(system.labels->text(system.visible(action.label))), {}, {}, step.movers.front().first % 3};
+    Line line{system.labels->plainText(system.visible(action.label)).str(), {}, {}, step.movers.front().first % 3};
     std::vector<Rational> message;
     for (Term part : step.message)
       append_range(message, evaluate(part, valueOf).elements);
