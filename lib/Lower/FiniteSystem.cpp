@@ -4,6 +4,7 @@
 
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ViewedSteps.h"
+#include "tenon/Lower/WholeSystem.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -24,6 +25,7 @@ struct ExploredSystem {
     return graph.limit == Budget::Limit::None && steps->isIncomplete() ? Budget::Limit::States : graph.limit;
   }
   Lts takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart);
+  Lts withEnd(const Lts &whole) const;
   const uint64_t *vector(StateId s) const { return graph.vector(s + skipped); }
   bool isStart(StateId s) const { return s + skipped == 0; }
   StateMeaning meaningOf(StateId s) const;
@@ -67,14 +69,32 @@ StateMeaning ExploredSystem::meaningOf(StateId s) const {
   return meaning;
 }
 
-/// The plain actions that the world may see, whether or not they happen.
-static std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
-  std::vector<LabelId> labels;
-  for (const Program &component : system.components)
-    for (LabelId event : component.events)
-      if (none_of(system.components, [&](const Program &other) { return binary_search(other.channels, event); }))
-        labels.push_back(system.visible(event));
-  return labels;
+/// Gives the states the marks that the product of a network has. An LTS has one END, which stands for all such states.
+Lts ExploredSystem::withEnd(const Lts &whole) const {
+  std::vector<RestProfile> profiles;
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    profiles.push_back(restProfileOf(system, component));
+  RestRule rule(profiles);
+  LtsBuilder builder(whole.alphabet());
+  builder.reserveStates(whole.stateCount());
+  BitVector isEnd(whole.stateCount());
+  for (StateId s = 0; s < whole.stateCount(); ++s) {
+    auto standingOf = [&](size_t component) {
+      Location location = steps->locationIn(vector(s), component);
+      const ProgramLocation &at = system.components[component].locations[location];
+      return rule.standing(component, location, at.end, at.idle);
+    };
+    if (whole.isIdle(s) && whole.successors(s).empty() && rule.isEnd(standingOf))
+      isEnd.set(s);
+    else if (whole.isIdle(s) && rule.hasIdle())
+      builder.setIdle(s);
+  }
+  auto end = static_cast<StateId>(isEnd.find_first());
+  builder.copy(
+      whole, [&](StateId, const Transition &t) { return t.target != ErrorState && isEnd[t.target] ? end : t.target; });
+  if (isEnd.any())
+    builder.setEnd(end);
+  return builder.build("system", LtsBuilder::Keep::All);
 }
 
 Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings) {
@@ -88,20 +108,10 @@ Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, Stat
   std::vector<LabelId> labels;
   for (const NamedStep &named : explored->steps->namedSteps())
     labels.push_back(seenAs(system, named).label);
-  Lts whole = explored->takeLts(visibleEvents(system), labels, /*keepsStart=*/false);
-
-  // An LTS has one END, which stands for all states of rest without steps.
-  auto isEnd = [&](StateId s) { return s != ErrorState && whole.isIdle(s) && whole.successors(s).empty(); };
-  StateId end = 0;
-  while (end < whole.stateCount() && !isEnd(end))
-    ++end;
-  LtsBuilder builder(whole.alphabet());
-  builder.copy(whole, [&](StateId, const Transition &t) { return isEnd(t.target) ? end : t.target; });
-  builder.copyMarks(whole);
-  if (end < whole.stateCount())
-    builder.setEnd(end);
+  Lts whole = explored->withEnd(explored->takeLts(visibleEvents(system), labels, /*keepsStart=*/false));
+  std::optional<StateId> end = whole.end();
   std::vector<StateId> order;
-  Lts lts = builder.build("system", LtsBuilder::Keep::All).reachableFrom(Lts::initial(), order);
+  Lts lts = std::move(whole).reachableFrom(Lts::initial(), order);
   if (meanings)
     *meanings = [explored, order = std::move(order), end](StateId s) {
       return order[s] == end ? StateMeaning() : explored->meaningOf(order[s]);

@@ -1,0 +1,54 @@
+//===- WholeSystem.cpp - A system with data, from outside -----------------===//
+
+#include "tenon/Lower/WholeSystem.h"
+
+#include "tenon/Lower/FiniteProgram.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
+  std::vector<LabelId> labels;
+  for (const Program &component : system.components)
+    for (LabelId event : component.events)
+      if (none_of(system.components, [&](const Program &other) { return binary_search(other.channels, event); }))
+        labels.push_back(system.visible(event));
+  return labels;
+}
+
+bool choosesValues(const Component &component) {
+  return component.origin && component.origin->meaningOf(Lts::initial()).isChoosing;
+}
+
+static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
+  LtsBuilder builder(lts.alphabet().table());
+  builder.copy(
+      lts, [](StateId s, const Transition &t) { return s == Lts::initial() ? std::nullopt : std::optional(t.target); });
+  builder.copyMarks(lts);
+  for (const Transition &choice : lts.successors(Lts::initial()))
+    builder.add(Lts::initial(), name, choice.target);
+  return builder.build(lts.name(), LtsBuilder::Keep::All);
+}
+
+Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget) {
+  // A search makes all successors of a state before it asks the budget again.
+  constexpr uint64_t DefaultMaxChoices = 20'000'000;
+  if (!network || network->components.size() == 1 || none_of(network->components, choosesValues))
+    return network;
+  assert(!network->priority && !network->hiding && "a system with data hides by its rules, and has no priority");
+  LabelId choice = network->table->intern("(initial values)");
+  uint64_t choices = 1;
+  for (Component &component : make_filter_range(network->components, choosesValues)) {
+    choices = SaturatingMultiply<uint64_t>(choices, component.lts->successors(Lts::initial()).size());
+    component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
+  }
+  if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxChoices : budget.stateLimit()))
+    return LoweringFailure{Budget::Limit::States,
+                           "'" + network->name + "' has too many initial states; --max-states raises the limit"};
+  network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
+  network->hiding = Hiding{LabelMatcher(network->table, {choice})};
+  return network;
+}
+
+} // namespace tenon
