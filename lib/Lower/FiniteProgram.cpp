@@ -175,7 +175,7 @@ private:
     std::vector<int64_t> row;
     for (VariableId id = 0; id < program.variables.size(); ++id)
       for (size_t i = 0; i < layout.size(id); ++i) {
-        if (!program.variables[id].initial && live[program.initial][id])
+        if (!program.variables[id].initial && live[program.initial][id] && domains[id].size() > 1)
           open.emplace_back(row.size(), id);
         row.push_back(program.variables[id].initial ? static_cast<int64_t>(initial[id].elements[i].numerator)
                                                     : domains[id].low);

@@ -9,6 +9,7 @@
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/WholeSystem.h"
 
 #include "llvm/Support/Path.h"
 
@@ -123,7 +124,8 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 // Definitions
 //===----------------------------------------------------------------------===//
 
-static LoweredLts composedWhole(const Lowered<Network> &network, Lowering &lowering) {
+static LoweredLts composedWhole(Lowered<Network> network, Lowering &lowering) {
+  network = withChoiceAtStart(std::move(network), lowering.theBudget());
   if (!network)
     return network.failure();
   Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
@@ -330,6 +332,7 @@ LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> 
     return bystander(name);
   Lowered<Network> network =
       isPlain ? compositeNetwork(composite, arguments) : undivided(bodyNetwork(&composite, arguments, values));
+  network = withChoiceAtStart(std::move(network), budget);
   if (!network)
     return network.failure();
   if (network->components.empty()) {

@@ -4,13 +4,15 @@
 
 #include "FormulaOverSteps.h"
 
+#include "tenon/Lower/WholeSystem.h"
+
 using namespace llvm;
 
 namespace tenon {
 
 bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering) {
-  auto chooses = [](const Component &part) { return part.origin && part.origin->meaningOf(Lts::initial()).isChoosing; };
-  return any_of(network.components, chooses) && !ignoresOtherSteps(lowering.theModel(), formula, lowering.theBudget());
+  return any_of(network.components, choosesValues) &&
+         !ignoresOtherSteps(lowering.theModel(), formula, lowering.theBudget());
 }
 
 TemporalFormula afterInitialChoice(const TemporalFormula &formula) {

@@ -7,6 +7,7 @@
 #include "tenon/Check/Certify/CertifySimulation.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Lower/WholeSystem.h"
 
 using namespace llvm;
 
@@ -70,7 +71,7 @@ static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOp
       definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
                      composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
   if (!isComposed)
-    return lowering.networkNamed(side.name);
+    return withChoiceAtStart(lowering.networkNamed(side.name), lowering.theBudget());
   LoweredLts whole = lowering.lts(*definition);
   if (!whole)
     return whole.failure();

@@ -9,6 +9,7 @@
 
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
+#include "tenon/Lower/WholeSystem.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -213,6 +214,10 @@ Expected<RuleEvidence> SimulationRule::run() {
   TreeAssumption found = learnTreeAssumption({first, second, third, static_cast<uint32_t>(letters.size())}, budget);
   result.iterations = result.equivalenceQueries = found.statistics.equivalenceQueries;
   result.membershipQueries = found.statistics.membershipQueries;
+  // A side may choose late, and so fork where the system does not. Only a specification with choices notices that.
+  if (found.violation && !specification->isDeterministic() && any_of(decomposition.whole.components, choosesValues))
+    return problem("the rule finds no proof, perhaps because the sides do not choose their initial values together; a "
+                   "goal with `simulates` decides it");
   if (found.assumption)
     reportProof(found);
   else if (found.violation)
