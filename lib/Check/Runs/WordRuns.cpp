@@ -150,4 +150,24 @@ std::optional<Run> runDoing(ArrayRef<std::string> word, bool fails, StringRef sy
   return network ? searchWordIn(*network, search) : std::nullopt;
 }
 
+std::vector<LabelId> visibleLabelsOf(const Run &run) {
+  std::vector<LabelId> word;
+  if (run.network) {
+    append_range(word, map_range(run.trace, [](const Run::Step &step) { return step.inNetwork.label; }));
+  } else {
+    const ProgramSystem &system = *run.programs;
+    ConcreteState state{initialPlace(system), {}};
+    append_range(state.values, map_range(run.initialValues, std::mem_fn(&Valuation::value)));
+    for (const ConcreteMove &move : map_range(run.trace, std::mem_fn(&Run::Step::inPrograms)))
+      for (const SystemStep &step : stepsFrom(system, state.place))
+        if (auto after = step.movers == move.movers ? successorOf(state, step, move.inputs) : std::nullopt) {
+          word.push_back(system.labels->plain(visibleLabelOf(system, state, {&step, move.inputs})));
+          state = std::move(*after);
+          break;
+        }
+  }
+  llvm::erase(word, LabelTable::Tau);
+  return word;
+}
+
 } // namespace tenon

@@ -12,6 +12,10 @@ namespace tenon {
 /// than a few seconds' worth of work, or if the budget ends.
 std::optional<Run> runDoing(llvm::ArrayRef<std::string> word, bool fails, llvm::StringRef system, Lowering &lowering);
 
+/// The labels of the visible steps in the trace of a run of a network or of programs, with the values of messages. It
+/// takes as long as listing the steps of each state on the way.
+std::vector<LabelId> visibleLabelsOf(const Run &run);
+
 } // namespace tenon
 
 #endif // TENON_CHECK_RUNS_WORDRUNS_H
