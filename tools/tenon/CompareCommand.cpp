@@ -171,6 +171,14 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
   return costs;
 }
 
+/// Components may do all their work in variables, which are no actions.
+static void remarkIfNothingCompared(const Session &session, const Answer &result, const Side &left, const Side &right) {
+  SimulationSide one{left.file->workspace->lowering(), left.name}, other{right.file->workspace->lowering(), right.name};
+  if (result.verdict == Verdict::Holds && left.file->model().hasData(left.name) && !allowsSomeAction(one) &&
+      !areVariablesCompared(one, other, /*isSymmetric=*/!session.options().simulation))
+    session.remark(Warning::AbsentAction, left.title + " does no visible action, and no variable was compared");
+}
+
 /// The left is not composed where it need not be. Null: what is wrong was printed.
 static std::optional<Answer> simulate(const Session &session, std::deque<LoadedFile> &files, const Side &left,
                                       const Side &right) {
@@ -180,6 +188,7 @@ static std::optional<Answer> simulate(const Session &session, std::deque<LoadedF
                       {right.file->workspace->lowering(), right.name, right.title}, simulation, /*certify=*/false);
   if (printDiagnostics(session, files) || !result)
     return std::nullopt;
+  remarkIfNothingCompared(session, *result, left, right);
   result->method = simulation.weak ? "weak-simulation" : "simulation";
   return result;
 }
@@ -229,9 +238,7 @@ ExitCode runCompare(Session &session) {
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = side->file->workspace->lowering();
-    // Refusals depend on the alphabet.
-    bool needsParts = options.failures;
-    LoweredLts lts = needsParts ? lowering.ltsNamed(side->name) : behaviorOfSide({lowering, side->name});
+    LoweredLts lts = behaviorOfSide({lowering, side->name});
     if (!lts)
       return printDiagnostics(session, files) ? ExitCode::BadInput
                                               : session.undecided(lts.failure().reason, side->title);
@@ -251,6 +258,7 @@ ExitCode runCompare(Session &session) {
     return session.fail(std::move(error), ExitCode::Undecided);
   compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
                      {right.file->workspace->lowering(), right.name}, compare, /*isSymmetric=*/true);
+  remarkIfNothingCompared(session, result, left, right);
   // Systems with the same traces may still differ in their deadlocks.
   if (result.verdict == Verdict::Violated || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());

@@ -3,11 +3,10 @@
 #include "tenon/Check/Goals/LargeSides.h"
 
 #include "tenon/Check/Goals/Engine.h"
+#include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/StateSpace.h"
-#include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -16,21 +15,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether the transition system of a side is just the product of its network.
-static bool isPlainProduct(const SimulationSide &side) {
-  const Model &model = side.lowering.theModel();
-  std::optional<DefinitionRef> definition = model.findDefinition(side.name);
-  if (!definition || definition->kind != DefinitionKind::Composite)
-    return definition && definition->kind == DefinitionKind::Component;
-  const CompositeModel &composite = model.composites[definition->index];
-  return composite.control == ControlKind::None && !composite.modifiers.property &&
-         !composite.modifiers.deterministic && !composite.modifiers.minimal;
-}
-
 bool isLargeSide(const SimulationSide &side, uint64_t few) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
-  if (!isPlainProduct(side) || (data && !whyNotExplicit(*data).empty()))
+  if (!isPlainProduct(side.name, lowering.theModel()) || (data && !whyNotExplicit(*data).empty()))
     return false;
   if (data && !lowering.hasSmallParts(*data, few))
     return true;
@@ -48,7 +36,25 @@ bool isLargeSide(const SimulationSide &side, uint64_t few) {
     if (progress.states > few)
       glance.cancel();
   };
-  return errorToBool(compose(*network, glance).takeError());
+  std::optional<Lts> whole = expectedToStdOptional(compose(*network, glance));
+  return !whole || whole->stateCount() > few;
+}
+
+bool allowsSomeAction(const SimulationSide &side) {
+  constexpr uint64_t MaxWork = 5'000'000;
+  std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
+  if (!space)
+    return true;
+  space->maxWork = MaxWork;
+  DenseSet<StateId> seen{Lts::initial()};
+  for (SmallVector<StateId> open{Lts::initial()}; !open.empty();)
+    for (const StateSpace::Edge &edge : space->edges(open.pop_back_val())) {
+      if (edge.target != ErrorState && edge.label != LabelTable::Tau)
+        return true;
+      if (edge.target != ErrorState && seen.insert(edge.target).second)
+        open.push_back(edge.target);
+    }
+  return !space->isExact();
 }
 
 namespace {
@@ -151,46 +157,43 @@ std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Bud
   return GuidedSearch(alphabet, expand, guide, budget).run(network.name);
 }
 
-std::optional<ComparisonResult> refinesPrograms(const Lts &system, const SimulationSide &specification) {
-  Lowering &lowering = specification.lowering;
-  std::unique_ptr<StateSpace> space = spaceOf(specification.name, lowering, {});
+/// partAlong() on the steps of programs. There is no result if a step has too many values.
+static std::optional<Lts> partOfPrograms(const SimulationSide &side, const Alphabet &alphabet, const Lts &guide) {
+  std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
   if (!space)
     return std::nullopt;
-  const LabelTable &table = *space->labels;
-  std::vector<LabelId> labels;
-  copy_if(system.alphabet().labels(), std::back_inserter(labels), [&](LabelId label) {
-    return any_of(make_first_range(space->partners),
-                  [&](LabelId action) { return isLabelPrefix(table.text(action), table.text(label)); });
-  });
-  Alphabet alphabet(space->labels, labels);
-  StringSet<> seen;
   auto expand = [&](StateId state, std::vector<Transition> &row) {
     for (const StateSpace::Edge &edge : space->edges(state))
-      if (std::optional<Action> action = alphabet.find(edge.label)) {
+      if (std::optional<Action> action = alphabet.find(edge.label))
         row.push_back({*action, edge.target});
-        if (*action != TauAction)
-          seen.insert(table.text(edge.label));
-      }
     return space->isExact();
   };
-  std::optional<Lts> part = GuidedSearch(alphabet, expand, system, lowering.theBudget()).run(specification.name.str());
-  if (!part || seen.empty())
+  return GuidedSearch(alphabet, expand, guide, side.lowering.theBudget()).run(side.name.str());
+}
+
+std::optional<Lts> specificationAlong(const SimulationSide &specification, const Lts &system,
+                                      const ChannelNames &channels, uint64_t few) {
+  Lowering &lowering = specification.lowering;
+  std::optional<Alphabet> watched = watchedLabels(specification.name, system.alphabet(), lowering);
+  // A label that stands for all values of a channel is replaced by these only in the whole specification.
+  if (!watched || channels.overValues(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
-  std::optional<ComparisonResult> result = expectedToStdOptional(refinesTraces(system, *part, lowering.theBudget()));
-  // A process of the specification watches only the values that it names, so it may not refuse one that was not seen.
-  bool isCertain = result && (result->equivalent || (!result->trace.empty() && seen.contains(result->trace.back())));
-  return isCertain ? result : std::nullopt;
+  if (const SystemModel *data = lowering.theModel().findSystem(specification.name);
+      data && !lowering.hasSmallParts(*data, few))
+    if (std::optional<Lts> part = partOfPrograms(specification, *watched, system))
+      return part;
+  std::optional<Network> network = lowering.networkNamed(specification.name);
+  std::optional<Lts> part = network ? partAlong(*network, system, lowering.theBudget()) : std::nullopt;
+  return part ? std::optional(blocking(*part, watched->labels())) : std::nullopt;
 }
 
 LoweredLts behaviorOfSide(const SimulationSide &side) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   uint64_t few = Schedule().openingStates;
-  if (data && isPlainProduct(side) && whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few))
+  if (data && isPlainProduct(side.name, lowering.theModel()) && whyNotExplicit(*data).empty() &&
+      !lowering.hasSmallParts(*data, few))
     if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering)) {
-      // Components choose their initial values one after the other, which a bisimulation would notice.
-      if (CompiledSteps(*programs, planSteps(*programs, {}), /*stopsAtViolation=*/true).initialCount() != 1)
-        return lowering.ltsNamed(side.name);
       Budget limited;
       limited.inherit(lowering.theBudget());
       limited.setMaxStates(std::min(DefaultMaxStates, lowering.theBudget().stateLimit()));

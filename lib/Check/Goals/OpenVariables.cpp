@@ -8,6 +8,7 @@
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -78,11 +79,14 @@ static SharedUses sharedUsesOf(ArrayRef<const SystemLeaf *> threads, const Model
   return uses;
 }
 
-static bool isPartOf(const SystemLeaf &leaf, StringRef definition) {
-  return !leaf.isProperty &&
-         (leaf.definition == definition || any_of(leaf.operations, [&](const LabelOperation *level) {
-            return level->kind == LabelOperation::Kind::Enclose && level->composite->name.text == definition;
-          }));
+/// Identifies the outermost copy of a definition that a leaf is part of. It is null if there is none.
+static const void *copyAround(const SystemLeaf &leaf, StringRef definition) {
+  if (leaf.isProperty)
+    return nullptr;
+  for (const LabelOperation *level : reverse(leaf.operations))
+    if (level->kind == LabelOperation::Kind::Enclose && level->composite->name.text == definition)
+      return level;
+  return leaf.definition == definition ? &leaf : nullptr;
 }
 
 /// The threads that some composite of the model puts beside a definition, further copies of it included. One copy of
@@ -92,7 +96,7 @@ static std::vector<const SystemLeaf *> neighborsOf(const SimulationSide &side, A
   std::vector<const SystemLeaf *> neighbors;
   for (const CompositeModel &composite : model.composites) {
     const SystemModel *system = model.systemOf(composite);
-    if (!system || none_of(system->leaves, [&](const SystemLeaf &leaf) { return isPartOf(leaf, side.name); }))
+    if (!system || none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name); }))
       continue;
     StringMap<int> copies;
     for (const SystemLeaf *leaf : own)
@@ -111,6 +115,26 @@ static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, 
       if (none_of(compared, [&](const SystemLeaf *leaf) { return leaf->definition == component.declaredName; }))
         addSharedUses(component, side->lowering.theModel(), uses);
   return uses;
+}
+
+std::vector<const ComponentModel *> componentsBeside(StringRef definition, const SystemModel &alone,
+                                                     const Model &model) {
+  SetVector<const ComponentModel *> others;
+  for (const CompositeModel &composite : model.composites) {
+    std::vector<const SystemLeaf *> threads = threadsOf(model.systemOf(composite));
+    SmallPtrSet<const void *, 4> copies;
+    for (const SystemLeaf *leaf : threads)
+      if (const void *copy = copyAround(*leaf, definition))
+        copies.insert(copy);
+    for (const SystemLeaf *leaf : threads)
+      if (copies.size() > (copyAround(*leaf, definition) ? 1 : 0))
+        others.insert(leaf->component);
+  }
+  if (std::vector<const SystemLeaf *> own = threadsOf(&alone); own.size() == 1)
+    for (const ComponentModel &component : model.components)
+      if (component.declaredName != own.front()->definition)
+        others.insert(&component);
+  return {others.begin(), others.end()};
 }
 
 static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, const SimulationSide &right,
@@ -271,7 +295,7 @@ static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open,
     for (const auto &[variable, value] : step.after)
       parts[system.variables[ids[variable]].component].stores.push_back(
           {ids[variable], nullptr, constantOf(terms, value)});
-    LabelId label = system.labels->intern(describeOutsideStep(step));
+    LabelId label = system.labels->intern(PathPart(describeOutsideStep(step)));
     for (auto &[number, action] : parts) {
       action.label = label;
       action.isCompound = true;
@@ -284,14 +308,15 @@ static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open,
   return Error::success();
 }
 
-static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open,
-                                  ArrayRef<OutsideStep> steps) {
+static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
+                                  const ChannelNames &channels) {
   Lowering &lowering = side.lowering;
+  std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(side.name);
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   Lowered<ProgramSystem> system;
   if (data) {
     system = lowerSystem(*data, lowering);
-  } else if (LoweredLts alone = lowering.ltsNamed(side.name)) {
+  } else if (LoweredLts alone = definition ? lowering.lts(*definition, channels) : lowering.ltsNamed(side.name)) {
     system.emplace();
     system->terms = std::make_shared<TermContext>();
     system->labels = lowering.theModel().labels;
@@ -312,20 +337,22 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
   if (!steps)
     return problem("there are too many values to try what those can do");
-  Expected<Lts> one = besideOthers(left, open, *steps);
+  const ChannelNames &channels = left.lowering.channelsOf(left.name);
+  Expected<Lts> one = besideOthers(left, open, *steps, channels);
   if (!one)
     return one.takeError();
-  Expected<Lts> other = besideOthers(right, open, *steps);
+  Expected<Lts> other = besideOthers(right, open, *steps, channels);
   if (!other)
     return other.takeError();
-  // The right side watches all values of its channels, also those that it never sends.
-  Lts watcher = left.lowering.channelsOf(left.name).overValues(*other, one->alphabet());
-  std::vector<LabelId> watched = watcher.alphabet().labels();
-  append_range(watched, watchedMessages(right.name, one->alphabet(), right.lowering));
-  if (LtsRef alone = right.lowering.ltsNamed(right.name))
-    append_range(watched, alone->alphabet().labels());
-  return compare(std::make_shared<const Lts>(std::move(*one)),
-                 std::make_shared<const Lts>(blocking(watcher, watched).renamed(right.name.str())));
+  LoweredLts watcher =
+      asSpecification(other->renamed(right.name.str()), right.name, channels, one->alphabet(), right.lowering);
+  if (!watcher)
+    return problem(watcher.failure().reason);
+  return compare(std::make_shared<const Lts>(std::move(*one)), watcher);
+}
+
+bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric) {
+  return any_of(openVariablesOf(left, right, isSymmetric), std::mem_fn(&OpenVariable::isSeen));
 }
 
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {

@@ -96,21 +96,53 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
   return programs;
 }
 
-static Answer refinementAnswer(const Finding &finding, const Question &question, const Lowering &lowering) {
-  ComparisonResult comparison;
-  comparison.equivalent = finding.verdict() != Verdict::Violated;
-  if (const auto *search = std::get_if<SafetySearch>(&finding.found); search && search->error) {
-    for (const Step &step : search->error->trace.steps)
-      if (step.label != LabelTable::Tau)
-        comparison.trace.push_back(lowering.theModel().labels->text(step.label).str());
+/// The run of a violation, without the property that has stood for the specification.
+static Run runOfSystem(const Finding &finding, const Network *watched) {
+  if (const Claim *claim = finding.claim()) {
+    auto programs = std::make_shared<ProgramSystem>(*claim->counterexample->programs);
+    programs->monitor.reset();
+    return unwatchedRun(*claim->counterexample, std::move(programs));
   }
-  Answer result = refinementAnswer(comparison, question);
+  Network system = *watched;
+  system.components.erase(system.components.begin());
+  return unwatchedRun(runOf(*watched, std::get<SafetySearch>(finding.found).error->trace.steps), std::move(system));
+}
+
+/// Compares a run that an engine has found as if it were the whole system, so that the reason is that of a small one.
+static Answer answerAboutRun(Run run, const Question &question, Lowering &lowering) {
+  LtsBuilder builder(lowering.theModel().labels);
+  StateId last = builder.addState();
+  for (LabelId label : visibleLabelsOf(run)) {
+    builder.add(last, label, last + 1);
+    last = builder.addState();
+  }
+  if (run.ending == Run::Ending::Error)
+    builder.add(last, LabelTable::Tau, ErrorState);
+  Lts line = builder.build(question.system);
+  LoweredLts specification = lowerSpecification(*lowering.theModel().findDefinition(question.property),
+                                                lowering.channelsOf(question.system), line.alphabet(), lowering);
+  Answer result;
+  if (!specification) {
+    result.reason = specification.failure().reason;
+    return result;
+  }
+  // The specification has been determinized before, so this is short.
+  result = refinementAnswer(cantFail(refinesTraces(line, *specification, Budget())), question);
+  assert(result.verdict == Verdict::Violated && "the property allows just the traces of the specification");
+  replaceWord(*result.counterexample, std::move(run));
+  return result;
+}
+
+static Answer refinementAnswer(const Finding &finding, const Network *watched, const Question &question,
+                               Lowering &lowering) {
+  Answer result;
   result.verdict = finding.verdict();
-  if (const Claim *claim = finding.claim())
-    result.counterexample = claim->counterexample;
+  if (result.verdict == Verdict::Violated)
+    result = answerAboutRun(runOfSystem(finding, watched), question, lowering);
+  result.kind = CheckKind::Refinement;
   result.engine = finding.engine->title();
   result.work = finding.work;
-  if (result.verdict == Verdict::Unknown) {
+  if (finding.verdict() == Verdict::Unknown) {
     result.reason = finding.reason.empty() ? lowering.theBudget().describe(finding.limit) : finding.reason;
     result.attempts = finding.attempts;
   }
@@ -127,7 +159,7 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
         {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
         (finding.verdict() == Verdict::Unknown && lowering.theBudget().exceeded() != Budget::Limit::None))
-      return refinementAnswer(finding, question, lowering);
+      return refinementAnswer(finding, nullptr, question, lowering);
   }
   std::optional<DefinitionRef> specification = lowering.theModel().findDefinition(question.property);
   std::optional<Network> network = lowering.networkNamed(question.system);
@@ -141,13 +173,7 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   network->components.insert(network->components.begin(),
                              {question.property, network->seenPartOf(*network->overRules(property))});
   Finding finding = decide({.aim = SafetyAim(), .network = &*network, .jobs = options.jobs}, nullptr);
-  Answer result = refinementAnswer(finding, question, lowering);
-  if (const auto *search = std::get_if<SafetySearch>(&finding.found); search && search->error) {
-    Run watched = runOf(*network, search->error->trace.steps);
-    network->components.erase(network->components.begin());
-    replaceWord(*result.counterexample, unwatchedRun(watched, std::move(*network)));
-  }
-  return result;
+  return refinementAnswer(finding, &*network, question, lowering);
 }
 
 std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
@@ -158,23 +184,13 @@ std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
   if (isSystemLarge)
     return refinesAsSafety(question);
   LtsRef system = lowering.ltsNamed(question.system);
-  if (const SystemModel *data = lowering.theModel().findSystem(question.property);
-      system && data && !lowering.hasSmallParts(*data, few))
-    if (std::optional<ComparisonResult> comparison = refinesPrograms(*system, {lowering, question.property}))
-      return refinementAnswer(*comparison, question);
-  std::optional<Network> network = lowering.networkNamed(question.property);
-  if (!system || !network)
-    return std::nullopt;
-  // A label that stands for all values of a channel is replaced by these only in the whole specification.
-  std::vector<LabelId> labels = network->visibleAlphabet().labels();
-  if (lowering.channelsOf(question.system).overValues(labels, system->alphabet()) != labels)
-    return std::nullopt;
-  std::optional<Lts> part = partAlong(*network, *system, lowering.theBudget());
+  std::optional<Lts> part =
+      system ? specificationAlong({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
+             : std::nullopt;
   if (!part)
     return std::nullopt;
-  Lts watcher = blocking(*part, watchedMessages(question.property, system->alphabet(), lowering));
   std::optional<ComparisonResult> comparison =
-      expectedToStdOptional(refinesTraces(*system, watcher, lowering.theBudget()));
+      expectedToStdOptional(refinesTraces(*system, *part, lowering.theBudget()));
   if (!comparison)
     return std::nullopt;
   return refinementAnswer(*comparison, question);

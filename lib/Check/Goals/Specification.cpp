@@ -2,6 +2,9 @@
 
 #include "tenon/Check/Goals/Specification.h"
 
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/WholeSystem.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -20,27 +23,59 @@ Lts blocking(const Lts &lts, ArrayRef<LabelId> labels) {
   return builder.build(lts.name());
 }
 
-std::vector<LabelId> watchedMessages(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
-  const ChannelNames &channels = lowering.channelsOf(specification);
-  std::vector<LabelId> messages;
-  copy_if(occurring.labels(), std::back_inserter(messages), [&](LabelId label) {
-    std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-    return suffix && suffix->isWhole();
-  });
-  return messages;
+bool isPlainProduct(StringRef name, const Model &model) {
+  std::optional<DefinitionRef> definition = model.findDefinition(name);
+  if (!definition || definition->kind != DefinitionKind::Composite)
+    return definition && definition->kind == DefinitionKind::Component;
+  const CompositeModel &composite = model.composites[definition->index];
+  return composite.control == ControlKind::None && !composite.modifiers.property &&
+         !composite.modifiers.deterministic && !composite.modifiers.minimal;
+}
+
+static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNames &channels,
+                                 const Alphabet &occurring) {
+  std::vector<LabelId> labels = visibleEvents(programs);
+  // A call without arguments or result has just its name.
+  for (const Program &program : programs.components)
+    for (LabelId rule : program.channels)
+      if (const ChannelModel *channel = channels.find(programs.visible(rule));
+          !channel || (channel->message && channel->message->scalars.empty()))
+        labels.push_back(programs.visible(rule));
+  copy_if(occurring.labels(), std::back_inserter(labels),
+          [&](LabelId label) { return channels.channelOf(label) != label; });
+  return {programs.labels, std::move(labels)};
+}
+
+Lowered<Alphabet> watchedLabels(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
+  if (const SystemModel *data = lowering.theModel().findSystem(specification)) {
+    Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
+    if (!programs)
+      return programs.failure();
+    return labelsOfPrograms(*programs, lowering.channelsOf(specification), occurring);
+  }
+  Lowered<Network> network = lowering.networkNamed(specification);
+  if (!network)
+    return network.failure();
+  return network->visibleAlphabet();
+}
+
+LoweredLts asSpecification(const Lts &behavior, StringRef specification, const ChannelNames &channels,
+                           const Alphabet &occurring, Lowering &lowering) {
+  Lowered<Alphabet> watched = watchedLabels(specification, occurring, lowering);
+  if (!watched)
+    return watched.failure();
+  std::vector<LabelId> missing = watched->labels();
+  erase_if(missing, [&](LabelId label) { return behavior.alphabet().contains(label); });
+  Lts watcher = missing.empty() ? behavior : blocking(behavior, missing);
+  return std::make_shared<const Lts>(channels.empty() ? std::move(watcher) : channels.overValues(watcher, occurring));
 }
 
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
-  LoweredLts own = lowering.property(specification, channels, occurring);
-  if (!own)
-    return own;
-  std::vector<LabelId> missing =
-      watchedMessages(lowering.theModel().definitionName(specification), occurring, lowering);
-  erase_if(missing, [&](LabelId label) { return own->alphabet().contains(label); });
-  if (missing.empty())
-    return own;
-  return std::make_shared<const Lts>(blocking(*own, missing));
+  LoweredLts whole = lowering.lts(specification, channels);
+  if (!whole)
+    return whole;
+  return asSpecification(*whole, lowering.theModel().definitionName(specification), channels, occurring, lowering);
 }
 
 } // namespace tenon

@@ -17,6 +17,10 @@ namespace tenon {
 /// It takes the time to visit that many. Errors in the model go to the diagnostics.
 bool isLargeSide(const SimulationSide &side, uint64_t few);
 
+/// Whether a plain product can do a visible action that does not lead to ERROR. It follows silent steps depth first,
+/// and also says yes if there are millions of these.
+bool allowsSomeAction(const SimulationSide &side);
+
 /// The states of a network that traces of `guide` lead to, with all their transitions and the whole visible alphabet.
 /// Other targets have no transitions, and no state is END or idle. Labels that the network lacks move the guide alone.
 /// Both must have the same table of labels.
@@ -25,12 +29,13 @@ bool isLargeSide(const SimulationSide &side, uint64_t few);
 /// if there are so many pairs for each state that it is cheaper to compose the network.
 std::optional<Lts> partAlong(const Network &network, const Lts &guide, const Budget &budget);
 
-/// Decides refinesTraces() in the same way for a specification with finite data, on the steps of its programs. There is
-/// no result if that would depend on states that the system does not lead to, or if a step has too many values.
-std::optional<ComparisonResult> refinesPrograms(const Lts &system, const SimulationSide &specification);
+/// That part of lowerSpecification() which the traces of a system with these channels lead to. It comes from the steps
+/// of the programs if a component has more than `few` transitions. Without a result, the whole has to be composed.
+std::optional<Lts> specificationAlong(const SimulationSide &specification, const Lts &system,
+                                      const ChannelNames &channels, uint64_t few);
 
-/// Lowering::ltsNamed(), unless a component is large by itself. The compiled steps of the whole are then tried first,
-/// and the alphabet lacks the values that never occur.
+/// Lowering::ltsNamed(), unless a component is large by itself. The compiled steps of the whole are then tried first.
+/// The result is strongly bisimilar, but its alphabet lacks the values that never occur.
 LoweredLts behaviorOfSide(const SimulationSide &side);
 
 /// A shortest trace that only one side has, if just one of them is large and partAlong() shows such a trace. It refutes

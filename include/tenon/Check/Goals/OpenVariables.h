@@ -14,6 +14,14 @@
 
 namespace tenon {
 
+/// The components that may run beside a definition, whose leaves are those of `alone`: those that a composition puts
+/// there, further copies of it included, and all others if it has just one. It is linear in the systems of the model.
+std::vector<const ComponentModel *> componentsBeside(llvm::StringRef definition, const SystemModel &alone,
+                                                     const Model &model);
+
+/// Whether compareAmongOthers() compares the values of some variable.
+bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric = false);
+
 /// Whether the two are compared beside others that store values in their shared variables.
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
 

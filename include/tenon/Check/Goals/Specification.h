@@ -15,11 +15,19 @@ namespace tenon {
 /// Returns the same LTS with more labels in its alphabet, which it never does. It takes linear time.
 Lts blocking(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 
-/// Returns the labels in `occurring` that are messages or calls on the visible channels and operations of a
-/// specification's components.
-std::vector<LabelId> watchedMessages(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
+/// Whether the transition system of a component or composition is just the product of its network.
+bool isPlainProduct(llvm::StringRef name, const Model &model);
 
-/// Lowers a specification as Lowering::property() does, with all of its watchedMessages() in the alphabet.
+/// The alphabet of a specification, whatever form an algorithm gives it: its visible actions, and those of `occurring`
+/// that are messages or calls on its visible channels, also if they fail. No state of a plain product is visited.
+Lowered<Alphabet> watchedLabels(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
+
+/// Makes the `behavior` of a specification watch a system with these channels and labels. The result has all of its
+/// watchedLabels(), and a plain `c` is replaced by the values of `c`. It takes linear time.
+LoweredLts asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
+                           const Alphabet &occurring, Lowering &lowering);
+
+/// Composes a specification, and applies asSpecification().
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering);
 
