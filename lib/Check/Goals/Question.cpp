@@ -40,7 +40,8 @@ std::optional<Goal::Kind> goalKindNamed(StringRef word) {
 
 bool expectsVacuous(const Model &model, StringRef system, StringRef property) {
   return any_of(model.goalsAbout(system, property.split('.').first), [&](const Goal *goal) {
-    return goal->expectation == Goal::Expectation::Vacuous && systemOf(*goal) == system;
+    return goal->expectation == Goal::Expectation::Vacuous &&
+           (goal->kind == Goal::Kind::Repair ? goal->system : goal->subject).text == system;
   });
 }
 

@@ -82,11 +82,14 @@ void Analyzer::checkModifiers(const ast::GoalDefinition &definition) {
   using Kind = ast::GoalDefinition::GoalKind;
   StringRef property = definition.property.name;
   if (definition.expectation == ast::GoalDefinition::Expectation::Vacuous &&
-      (!is_contained({Kind::Satisfies, Kind::Refines, Kind::Repair}, definition.goal) || invariants.contains(property)))
+      (!is_contained({Kind::Satisfies, Kind::Refines, Kind::Simulates, Kind::Contract, Kind::Repair},
+                     definition.goal) ||
+       invariants.contains(property)))
     diagnostics.error(definition.range, "this kind of goal is never vacuous")
         .note(definition.goal == Kind::Reaches ? "`expect violated` says that no run gets there"
-              : invariants.contains(property)  ? "an invariant is about every state, so something is always checked"
-                                               : "`expect vacuous` is for `satisfies`, `refines` and `repair`");
+              : invariants.contains(property)
+                  ? "an invariant is about every state, so something is always checked"
+                  : "`expect vacuous` is for `satisfies`, `refines`, `simulates`, `contract` and `repair`");
   SMRange where;
   bool isSafety = invariants.contains(property) || isDefinedProcess(property, where) || composites.contains(property);
   if (definition.fairness && isSafety && !formulas.contains(property))
