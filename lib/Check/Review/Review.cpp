@@ -16,6 +16,7 @@
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
+#include "tenon/Check/Goals/Specification.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -126,14 +127,6 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
         if (!state.rejecting && transition.target != ErrorTarget && !observer->states[transition.target].rejecting)
           allowed.insert(transition.labels.begin(), transition.labels.end());
       }
-  } else if (question.aim == Goal::Kind::Refines &&
-             isLargeSide({lowering, watcher.name}, options.engines->schedule().openingStates)) {
-    if (hasLargeParts(watcher.name, lowering))
-      return std::nullopt;
-    // The check has not composed it, so all its actions count as allowed.
-    if (std::optional<Network> network = lowering.networkNamed(watcher.name))
-      alphabet = network->visibleAlphabet().labels();
-    allowed.insert(alphabet.begin(), alphabet.end());
   } else if (std::optional<DefinitionRef> definition = model.findDefinition(watcher.name)) {
     LtsRef property = lowering.lts(*definition);
     if (!property)
@@ -183,7 +176,8 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   const Model &model = lowering.theModel();
   if (any_of(labels, [&](LabelId label) { return model.labels->text(label).contains('#'); }))
     return false; // No search sees what is hidden.
-  bool isAsked = result && expectsVacuous(model, name, result->property);
+  bool isAsked =
+      result && (result->expectation == Expectation::Vacuous || expectsVacuous(model, name, result->property));
   auto forbidding = [&](ArrayRef<LabelId> forbidden) {
     LtsBuilder builder(model.labels);
     StateId start = builder.addState();
@@ -264,10 +258,49 @@ void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemA
   std::vector<LabelId> done;
   copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
   // An action that the system never reaches by itself may wait for a value that others store.
-  bool isClosed = result.kind != CheckKind::Refinement ||
-                  !areChangedByOthers({lowering, result.system}, {lowering, result.property});
+  bool isClosed = (result.kind != CheckKind::Refinement && result.kind != CheckKind::Simulation) ||
+                  !areChangedByOthers({lowering, actions.system}, {lowering, watcher.name});
   if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
     result.setVacuous(actions.describeUnseen(watcher.name, watcher.allowed));
+}
+
+/// The watchedLabels() of a specification, where the name of a channel stands for the messages of a system's
+/// components.
+static std::optional<Alphabet> comparedLabels(StringRef specification, const SystemActions &actions,
+                                              Lowering &lowering) {
+  const std::shared_ptr<LabelTable> &table = lowering.theModel().labels;
+  std::vector<LabelId> labels;
+  for (const Participant &who : actions.participants)
+    append_range(labels, map_range(who.parts, std::mem_fn(&Participant::Part::label)));
+  std::optional<Alphabet> watched = watchedLabels(specification, {table, labels}, lowering);
+  if (!watched)
+    return std::nullopt;
+  labels = watched->labels();
+  for (LabelId channel : make_first_range(lowering.channelsOf(specification).all()))
+    if (actions.usesOf(channel).empty() || lowering.channelsOf(actions.system).find(channel))
+      labels.push_back(channel);
+  erase_if(labels, [&](LabelId label) { return table->isTagged(label); });
+  return Alphabet(table, std::move(labels));
+}
+
+void Review::markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions) {
+  std::optional<Alphabet> watched = comparedLabels(specification, actions, lowering);
+  if (!watched || all_of(actions.participants, std::mem_fn(&Participant::isProperty)))
+    return;
+  if ((result.kind == CheckKind::Simulation || watched->empty()) &&
+      (result.verdict != Verdict::Holds || areVariablesCompared({lowering, actions.system}, {lowering, specification})))
+    return;
+  if (watched->empty())
+    return result.setVacuous(specification + " watches no action of " + actions.system +
+                             (lowering.theModel().hasData(actions.system) ? ", and no variable is compared" : ""));
+  // A product may be too large to be composed. So, whatever its size, all its actions count as allowed if one is.
+  std::optional<Watcher> watcher;
+  if (!isPlainProduct(specification, lowering.theModel()))
+    watcher = watcherOf({options, actions.system, Goal::Kind::Refines, specification});
+  else if (allowsSomeAction({lowering, specification}))
+    watcher = Watcher{.name = specification, .place = {}, .allowed = watched->labels()};
+  if (watcher)
+    markIfVacuous(result, *watcher, actions);
 }
 
 //===----------------------------------------------------------------------===//
@@ -332,7 +365,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
   if (question.aim == Goal::Kind::Simulates)
-    warnAbout(question.property);
+    markIfNothingCompared(results.front(), question.system, subjectOf(question.property).actions);
   if (!question.isAboutClosedSystem())
     return;
   Subject &subject = subjectOf(results.front().system);
@@ -340,10 +373,12 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     return;
   // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
-  if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
+  if (question.aim == Goal::Kind::Refines) {
+    markIfNothingCompared(results.front(), question.property, subject.actions);
+  } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     // An observer gets this warning when it is bound to the system.
-    if (question.aim != Goal::Kind::Refines && !expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
+    if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
   }

@@ -61,6 +61,7 @@ private:
   std::optional<Watcher> watcherOf(const Question &question);
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
   void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
+  void markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions);
   std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
   void annotate(Answer &result, Subject &subject);
   /// `formula` is null for progress tests.
