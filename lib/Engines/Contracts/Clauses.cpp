@@ -21,11 +21,10 @@ LtsRef allowingAnything(const std::shared_ptr<LabelTable> &labels) {
 
 ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy) {
   ChannelValues values;
-  for (LabelId channel : labels.labels())
-    for (LabelId label : copy.actions.lookup(channel) ? labels.labels() : std::vector<LabelId>())
-      if (label == channel ||
-          (!copy.actions.contains(label) && isLabelPrefix(labels.table()->text(channel), labels.table()->text(label))))
-        values[channel].push_back(label);
+  for (LabelId label : labels.labels())
+    if (LabelId channel = copy.channels.channelOf(label);
+        channel != label && labels.contains(channel) && !copy.actions.contains(label))
+      values[channel].push_back(label);
   return values;
 }
 
@@ -89,11 +88,8 @@ static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, c
   };
   Model own(model.labels);
   own.fluents.resize(model.fluents.size());
-  for (uint32_t number : fluentsOf(*formula)) {
-    Fluent &fluent = own.fluents[number] = model.fluents[number];
-    widen(fluent.starting);
-    widen(fluent.ending);
-  }
+  for (uint32_t number : fluentsOf(*formula))
+    own.fluents[number] = withLabels(model.fluents[number], *model.labels, widen);
   Expected<LoweredLts> property =
       formulaAsProperty(name.text, *withLabels(formula.get(), widen), own, nullptr, lowering.theBudget());
   if (!property) {
@@ -127,7 +123,8 @@ static Lowered<Component> monitorOfClause(const ContractModel::Clause &clause, c
   }
   std::optional<DefinitionRef> definition = model.findDefinition(leaf.definition);
   leaf.kind = definition.value_or(DefinitionRef()).kind;
-  LoweredLts lts = definition ? lowering.process(leaf) : formulaOfClause(clause.name, leaf.arguments, copy, lowering);
+  LoweredLts lts =
+      definition ? lowering.process(leaf, copy.channels) : formulaOfClause(clause.name, leaf.arguments, copy, lowering);
   if (!lts)
     return lts.failure();
   std::string name = leaf.machineName(*model.labels);
@@ -143,10 +140,10 @@ static Lowered<Component> monitorOfClause(const ContractModel::Clause &clause, c
 static bool checkOwnActions(const Component &guarantee, SMRange place, const Copy &copy, Lowering &lowering) {
   const std::shared_ptr<LabelTable> &labels = lowering.theModel().labels;
   std::vector<LabelId> foreign = guarantee.lts->alphabet().labels(), own;
-  erase_if(foreign, [&](LabelId label) { return copy.has(label, *labels); });
+  erase_if(foreign, [&](LabelId label) { return copy.has(label); });
   if (foreign.empty())
     return true;
-  append_range(own, make_first_range(copy.actions));
+  append_range(own, copy.actions);
   std::string owner = instanceName(copy.border.definition, copy.border.arguments, *labels);
   if (lowering.isFirstWarningAt(place))
     lowering.theDiagnostics()
@@ -158,33 +155,30 @@ static bool checkOwnActions(const Component &guarantee, SMRange place, const Cop
 }
 
 /// Whether the end of a label after a channel is a value, a failure, or another action of its buffer.
-static bool canFollow(const ChannelModel &channel, StringRef rest, const LabelTable &labels) {
+static bool canFollow(const ChannelNames::Suffix &suffix, const LabelTable &labels) {
+  const ChannelModel &channel = *suffix.channel;
   auto isMeant = [&](LabelId action) {
-    return action != channel.label && labels.text(action).rsplit('.').second == rest.split('.').first;
+    return action != channel.label && labels.path(action).back() == suffix.parts.front();
   };
-  return channel.valuesNamed(rest) || rest == "undefined" || rest == "failed" || rest.ends_with(".failed") ||
-         (channel.buffer && any_of(channel.buffer->alphabet, isMeant));
+  return suffix.message || (channel.buffer && any_of(channel.buffer->alphabet, isMeant));
 }
 
 /// An assumption may name actions of other parts, but no message or call that cannot exist.
 static bool checkAssumedValues(const Component &assumption, SMRange place, const Copy &copy, Lowering &lowering) {
   const Model &model = lowering.theModel();
+  ChannelNames channels = copy.channels;
   for (LabelId label : assumption.lts->alphabet().labels()) {
-    if (copy.has(label, *model.labels) || model.findChannel(label))
+    if (copy.has(label) || model.findChannel(label))
       continue;
-    StringRef text = model.labels->text(label), name = text;
-    const ChannelModel *channel = nullptr;
-    while (!channel && name.contains('.')) {
-      name = name.rsplit('.').first;
-      if (LabelId front = 0; model.labels->lookup(name, front)) {
-        channel = copy.actions.lookup(front);
-        if (auto declared = model.findChannel(front); declared && !channel)
-          channel = &model.channels[*declared];
-      }
-    }
-    if (!channel || canFollow(*channel, text.substr(name.size() + 1), *model.labels) ||
+    for (LabelId name : model.labels->prefixes(label))
+      if (std::optional<uint32_t> declared = model.findChannel(name); declared && !channels.find(name))
+        channels.add(name, model.channels[*declared]);
+    std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+    if (!suffix || canFollow(*suffix, *model.labels) ||
         any_of(model.components, [&](const ComponentModel &other) { return is_contained(other.alphabet, label); }))
       continue;
+    const ChannelModel *channel = suffix->channel;
+    StringRef text = model.labels->text(label), name = model.labels->text(suffix->name);
     if (lowering.isFirstWarningAt(place))
       lowering.theDiagnostics()
           .error(place, "the assumption '" + assumption.name + "' has the label '" + text +
@@ -246,9 +240,9 @@ private:
 
   /// A call that fails has no result, so it stands for the calls with the same arguments.
   void addCompletions(const RuleName &name, SmallVectorImpl<Action> &actions) const {
-    StringRef call = labels.text(name.label).rsplit('.').first;
+    LabelPath call = labels.path(name.label).drop_back();
     for (Action action : clause.alphabet().actions())
-      if (clause.alphabet().label(action) == name.channel || isLabelPrefix(call, clause.alphabet().text(action)))
+      if (clause.alphabet().label(action) == name.channel || startsWith(clause.alphabet().path(action), call))
         actions.push_back(action);
   }
 
@@ -264,7 +258,7 @@ private:
       for (const RuleName &name : names)
         if (!isFailure)
           actions.push_back(alphabet.find(name.label).value_or(alphabet.find(name.channel).value_or(TauAction)));
-        else if (labels.text(name.label).ends_with(".failed"))
+        else if (name.delivery == Delivery::Failed && labels.scope(name.label) == 0)
           addCompletions(name, actions);
       if (any_of(actions, [](Action action) { return action != TauAction; }))
         view[rule] = actions;
@@ -276,10 +270,10 @@ private:
     DenseMap<LabelId, SmallVector<Action, 1>> byImage;
     for (Action action : clause.alphabet().actions()) {
       LabelId label = clause.alphabet().label(action);
-      if (isGuarantee || copy.has(label, labels))
+      if (isGuarantee || copy.has(label))
         continue;
       if (whole.isAlone)
-        view[whole.names.contains(label) ? labels.intern((labels.text(label) + ".#0").str()) : label] = {action};
+        view[whole.names.contains(label) ? labels.variant(label, 0, "foreign") : label] = {action};
       else
         for (LabelId image : labelsInSystem(label, copy.border, labels))
           byImage[image].push_back(action);

@@ -27,7 +27,7 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
 /// error is an obstacle.
 llvm::Expected<LoweredLts> watcherOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
-/// The values of the channels of a copy that are among these labels.
+/// The channels of a copy that are among these labels, each with those of its values that are.
 ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy);
 
 /// The property without actions.

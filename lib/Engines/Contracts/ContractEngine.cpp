@@ -2,8 +2,11 @@
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
 
+#include "Interference.h"
 #include "Trial.h"
+#include "Vacuity.h"
 
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -35,15 +38,12 @@ static ContractReport::Premise reportOf(const PremiseResult &result, std::string
   return {std::move(subject), {}, {}, {}, result.verdict, result.statistics, result.engine, 0, {}};
 }
 
-static Expected<Finding> checkByItself(const ContractModel &contract, const Task &task, const Budget &budget) {
+static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &contract, const Task &task,
+                       const Budget &budget) {
   Lowering &lowering = *task.lowering;
-  std::vector<Value> arguments = ownArgumentsOf(contract);
-  Lowered<LeafNetwork> alone;
-  if (Error obstacle = leafNetworkAlone(contract.definition.text, arguments, lowering).moveInto(alone))
-    return obstacle;
   if (!alone)
     return Finding{alone.failure()};
-  Copy copy = onlyCopyOf(contract.definition.text, arguments, *alone, lowering);
+  Copy copy = onlyCopyOf(contract.definition.text, ownArgumentsOf(contract), *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
   if (clauses)
     clauses = clausesInSystem(*clauses, copy, *alone, budget);
@@ -59,6 +59,8 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
   evidence.reason = result.reason;
   evidence.certified = result.certified;
   evidence.contracts.emplace().premises = {reportOf(result, copy.name)};
+  if (result.verdict == Verdict::Holds)
+    evidence.reason = whyVacuous(copy, *clauses, *alone, task, budget);
   if (result.violation) {
     evidence.counterexample = runOf(premise, result.violation->trace.steps);
     if (result.violation->culprit >= clauses->guarantees.size())
@@ -68,6 +70,38 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
       evidence.notes.emplace_back("an assumption excuses only what happens after the step that breaks it");
   }
   return Finding{std::move(evidence)};
+}
+
+/// No clause can say what others do to a shared variable. So a contract holds only if it does whatever they store, and
+/// is violated only if it is without them.
+static Expected<Finding> checkByItself(const ContractModel &contract, const Task &task, const Budget &budget) {
+  Lowering &lowering = *task.lowering;
+  StringRef name = contract.definition.text;
+  Lowered<LeafNetwork> alone, disturbed;
+  if (Error obstacle = leafNetworkAlone(name, ownArgumentsOf(contract), lowering).moveInto(alone))
+    return obstacle;
+  Finding finding = checkOn(alone, contract, task, budget);
+  if (finding.verdict() != Verdict::Holds)
+    return finding;
+  std::vector<const VariableModel *> changed = variablesChangedByOthers(name, alone->system, lowering.theModel());
+  if (changed.empty())
+    return finding;
+  if (Error obstacle = leafNetworkAlone(name, ownArgumentsOf(contract), lowering, changed).moveInto(disturbed))
+    return obstacle;
+  finding = checkOn(disturbed, contract, task, budget);
+  if (finding.verdict() != Verdict::Violated)
+    return finding;
+  SetVector<StringRef> names;
+  for (const VariableModel *variable : changed)
+    names.insert(variable->written.root);
+  auto &evidence = std::get<RuleEvidence>(finding.found);
+  evidence.verdict = Verdict::Unknown;
+  evidence.counterexample.reset();
+  evidence.certified.reset();
+  evidence.reason = "it holds as long as no other component changes " + join(names, ", ") + ", but some do";
+  evidence.notes = {
+      "an assumption cannot speak of variables, so give the contract to a composition of all their users"};
+  return finding;
 }
 
 namespace {

@@ -2,6 +2,8 @@
 
 #include "Copies.h"
 
+#include "Interference.h"
+
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -27,7 +29,7 @@ static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &
     const ChannelModel &channel = lowering.theModel().channels[number];
     written[channel.label] = &channel;
     for (const LongerLabel &value : longerLabels(channel.label, leaf, labels))
-      written.insert({labels.intern((labels.text(channel.label) + "." + value.rest).str()), nullptr});
+      written.insert({labels.extended(channel.label, value.parts), nullptr});
   }
   return written;
 }
@@ -37,11 +39,35 @@ static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> othe
   SmallVector<RuleName, 1> common;
   for (const RuleName &name : others)
     if (const auto *same = find_if(known, [&](RuleName old) { return old.label == name.label; }); same != known.end())
-      common.push_back(name.channel == LabelTable::Tau ? *same : name);
+      common.push_back(name.channel == LabelTable::Tau || same->delivery != Delivery::Whole ? *same : name);
   if (common.empty())
     append_range(known, others);
   else
     known = common;
+}
+
+namespace {
+/// An action or channel of a leaf, with the label that it has within the border of a copy.
+struct InnerAction {
+  LabelId label;
+  const ChannelModel *channel;
+};
+/// By the name in the system, without its scope.
+using InnerActions = DenseMap<LabelId, SmallVector<InnerAction, 1>>;
+} // namespace
+
+/// The name of the action by which a leaf takes part in a step: the label itself, or else the channel of which it is a
+/// message, or else the longest action that it begins with, which follows such a channel.
+static LabelId actionBehind(LabelId label, const InnerActions &actions, const LabelTable &labels) {
+  SmallVector<LabelId, 4> names = labels.prefixes(label);
+  erase_if(names, [&](LabelId name) { return !actions.contains(name); });
+  if (actions.contains(label) || names.empty())
+    return label;
+  for (LabelId name : names)
+    for (const InnerAction &action : actions.at(name))
+      if (action.channel && action.channel->messageNamed(labels.after(name, label)))
+        return name;
+  return names.front();
 }
 
 /// Adds the actions of a leaf, and the names that its rules have within the border of the copy.
@@ -49,37 +75,36 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
   LabelTable &labels = *whole.network.table;
   const SystemLeaf &leaf = whole.system.leaves[number];
   size_t level = leaf.operations.size() - copy.border.operations.size();
-  StringMap<SmallVector<LabelId, 1>> inner; // By the name in the system.
+  InnerActions shown, hidden;
   for (const auto &written : writtenLabels(leaf, lowering))
     followLabel(written.first, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-      inner[nameOfRule(labels.text(way.back()))].push_back(way[level]);
-      if (hiddenAt >= level && !copy.actions.lookup(way[level]))
-        copy.actions[way[level]] = written.second;
+      (labels.scope(way.back()) == 0 ? shown : hidden)[labels.plain(way.back())].push_back(
+          {way[level], written.second});
+      if (hiddenAt < level)
+        return;
+      copy.actions.insert(way[level]);
+      if (written.second && !copy.channels.find(way[level]))
+        copy.channels.add(way[level], *written.second);
     });
   for (LabelId rule : whole.network.components[number].lts->alphabet().labels()) {
-    LabelId seen = whole.network.labelOf(rule);
-    std::string text = nameOfRule(labels.text(seen == LabelTable::Tau ? rule : seen));
-    StringRef action = text;
-    while (!inner.contains(action) && action.contains('.'))
-      action = action.rsplit('.').first;
-    StringRef values = StringRef(text).substr(action.size());
+    const InnerActions &inner = whole.network.visible(rule) == LabelTable::Tau ? hidden : shown;
+    LabelId seen = whole.network.labelOf(rule), label = labels.plain(seen == LabelTable::Tau ? rule : seen);
+    LabelId name = actionBehind(label, inner, labels);
+    LabelPath values = labels.after(name, label);
     SmallVector<RuleName, 1> names;
-    for (LabelId label : inner.lookup(action)) {
-      StringRef name = labels.text(label).split('#').first, scope = labels.text(label).substr(name.size());
-      if (scope.empty() || whole.network.visible(rule) == LabelTable::Tau)
-        names.push_back({labels.intern((name + values + scope).str()), values.empty() ? LabelTable::Tau : label});
+    for (const InnerAction &action : inner.lookup(name)) {
+      std::optional<NamedMessage> message =
+          action.channel && !values.empty() ? action.channel->messageNamed(values) : std::nullopt;
+      names.push_back({labels.extended(action.label, values), values.empty() ? LabelTable::Tau : action.label,
+                       message ? message->delivery : Delivery::Whole});
     }
     narrowNames(copy.names[rule], names);
   }
 }
 
-bool Copy::has(LabelId label, const LabelTable &labels) const {
-  StringRef text = labels.text(label);
-  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1))
-    if (LabelId front = 0; labels.lookup(text.take_front(dot), front))
-      if (const ChannelModel *channel = actions.lookup(front); channel && channel->valuesNamed(text.substr(dot + 1)))
-        return true;
-  return actions.contains(label);
+bool Copy::has(LabelId label) const {
+  std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+  return actions.contains(label) || (suffix && suffix->isWhole());
 }
 
 std::vector<Component> Copy::componentsIn(const LeafNetwork &whole) const {
@@ -112,10 +137,8 @@ static Expected<Lowered<LeafNetwork>> withRuleNames(SystemModel system, Lowered<
   whole.names = onlyCopyOf("", {}, whole, lowering).names;
   for (const auto &[rule, names] : whole.names)
     for (const RuleName &name : names) {
-      StringRef last = whole.network.table->text(name.label).split('#').first.rsplit('.').second;
       auto fails = [rule = rule](const Component &part) { return onlyFailsWith(*part.lts, rule); };
-      if (name.channel != LabelTable::Tau && (last == "undefined" || last == "failed") &&
-          any_of(whole.network.components, fails))
+      if (name.delivery != Delivery::Whole && any_of(whole.network.components, fails))
         whole.failures.insert(rule);
     }
   return Lowered<LeafNetwork>(std::move(whole));
@@ -151,7 +174,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
 /// Gives a program a rule of its own for a channel, whose other end is then the environment.
 static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
   Program &program = system.components[user];
-  LabelId own = system.labels->intern((system.labels->text(channel) + "#0" + Twine(user)).str());
+  LabelId own = system.labels->variant(channel, user, "open");
   system.seenAs.insert({own, system.visible(channel)});
   std::ranges::replace(program.channels, channel, own);
   llvm::sort(program.channels);
@@ -162,15 +185,15 @@ static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
 
 /// The environment is the partner of all who only write a visible channel, or only read it, however many they are. It
 /// calls no hidden operation. The result is a channel that could not be opened because a process follows it.
-static std::optional<LabelId> openToEnvironment(ProgramSystem &system) {
+static std::optional<LabelId> openToEnvironment(ProgramSystem &system, const ChannelNames &channels) {
   MapVector<LabelId, std::vector<size_t>> users;
   DenseSet<LabelId> read, written;
-  std::vector<std::string> events;
+  std::vector<LabelId> events;
   for (auto [number, program] : enumerate(system.components)) {
     for (LabelId channel : program.channels)
       users[channel].push_back(number);
     for (LabelId event : program.events)
-      events.push_back(nameOfRule(system.labels->text(event)));
+      events.push_back(system.labels->plain(event));
     for (const ProgramTransition &transition : program.transitions)
       if (transition.action.communicates())
         (transition.action.kind == ActionKind::Read ? read : written).insert(transition.action.label);
@@ -182,7 +205,7 @@ static std::optional<LabelId> openToEnvironment(ProgramSystem &system) {
                [&](const ProgramTransition &t) { return t.action.label == channel && t.action.isOperation(); });
     if (seen == LabelTable::Tau || entry.second.size() == 1 || read.contains(channel) == written.contains(channel))
       continue;
-    if (any_of(events, [&](StringRef event) { return isLabelPrefix(system.labels->text(seen), event); }))
+    if (any_of(events, [&](LabelId event) { return channels.channelOf(event) == seen; }))
       return seen;
     for (size_t user : entry.second)
       openChannel(system, user, channel);
@@ -190,7 +213,8 @@ static std::optional<LabelId> openToEnvironment(ProgramSystem &system) {
   return std::nullopt;
 }
 
-Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering) {
+Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering,
+                                                ArrayRef<const VariableModel *> changed) {
   const Model &model = lowering.theModel();
   std::optional<SystemModel> system =
       flattenAlone(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));
@@ -201,7 +225,10 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
     if (std::string why = whyNotExplicit(*system); !why.empty())
       return createStringError(why);
     std::optional<LabelId> closed;
-    network = lowering.extendedNetwork(*system, [&](ProgramSystem &programs) { closed = openToEnvironment(programs); });
+    network = lowering.extendedNetwork(*system, [&](ProgramSystem &programs) {
+      closed = openToEnvironment(programs, ChannelNames(*system, model));
+      addInterference(programs, changed);
+    });
     if (closed)
       return createStringError("a process of '" + definition + "' follows the channel '" + model.labels->text(*closed) +
                                "', on which several of its components wait for the environment");
@@ -225,7 +252,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
 //===----------------------------------------------------------------------===//
 
 Copy onlyCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwork &alone, Lowering &lowering) {
-  Copy copy;
+  Copy copy(*alone.network.table);
   copy.name = alone.system.name;
   copy.border.definition = definition;
   copy.border.arguments = arguments;
@@ -290,7 +317,7 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
     if (border == leaf.operations.rend()) {
       if (!definitions.contains(leaf.definition))
         continue;
-      Copy &copy = copies.emplace_back();
+      Copy &copy = copies.emplace_back(*model.labels);
       copy.name = whole.network.components[number].name;
       copy.border = leaf;
       copy.border.arguments = allArgumentsOf(leaf, model);
@@ -298,7 +325,7 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
         copy.name.replace(0, leaf.definition.size(),
                           instanceName(leaf.definition, copy.border.arguments, *model.labels));
     } else if (std::exchange(last, *border) != *border) {
-      Copy &copy = copies.emplace_back();
+      Copy &copy = copies.emplace_back(*model.labels);
       copy.border.operations.assign(border.base(), leaf.operations.end());
       copy.border.definition = last->instance;
       copy.name = copy.border.machineName(*model.labels);

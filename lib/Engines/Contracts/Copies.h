@@ -11,8 +11,9 @@ namespace tenon {
 
 /// What a rule of a network is called at some level of the composition.
 struct RuleName {
-  LabelId label = LabelTable::Tau;   ///< It ends in `#` and a number if it is hidden there.
+  LabelId label = LabelTable::Tau;   ///< It has a scope if it is hidden there.
   LabelId channel = LabelTable::Tau; ///< The channel or operation, if the label is one of its values.
+  Delivery delivery = Delivery::Whole;
 };
 /// A rule has several names where a relabelling has merged actions.
 using RuleNames = llvm::MapVector<LabelId, llvm::SmallVector<RuleName, 1>>;
@@ -29,24 +30,27 @@ struct LeafNetwork {
 
 /// One use of a definition in a system.
 struct Copy {
+  explicit Copy(LabelTable &labels) : channels(labels) {}
+
   std::string name;
   /// It has the definition, the values of all its parameters, and what the system does to its labels.
   SystemLeaf border;
-  std::vector<uint32_t> leaves; ///< Among them are the buffers and shared variables that are its own.
-  RuleNames names;              ///< The rules in which it takes part, as its definition calls them.
-  /// The visible actions of the definition. Those that are channels or operations have their declarations.
-  llvm::DenseMap<LabelId, const ChannelModel *> actions;
+  std::vector<uint32_t> leaves;    ///< Among them are the buffers and shared variables that are its own.
+  RuleNames names;                 ///< The rules in which it takes part, as its definition calls them.
+  llvm::DenseSet<LabelId> actions; ///< The visible actions of the definition.
+  ChannelNames channels;           ///< The channels and operations among them.
 
   /// Whether the label is one of the actions, or a value of one.
-  bool has(LabelId label, const LabelTable &labels) const;
+  bool has(LabelId label) const;
   std::vector<Component> componentsIn(const LeafNetwork &whole) const;
 };
 
 /// Lowers the system of that name, which may be DEFAULT. The error is an obstacle.
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkOf(llvm::StringRef system, Lowering &lowering);
-/// The same for a definition by itself.
+/// The same for a definition by itself. The environment may store any value in the `changed` shared variables.
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkAlone(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
-                                                      Lowering &lowering);
+                                                      Lowering &lowering,
+                                                      llvm::ArrayRef<const VariableModel *> changed = {});
 
 /// The outermost copies of these definitions. It fails with UnfitSystem if one shares a variable with other parts.
 llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions, const LeafNetwork &whole,

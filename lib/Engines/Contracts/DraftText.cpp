@@ -63,6 +63,9 @@ static std::string withAllReplaced(StringRef text, StringRef old, StringRef repl
 
 namespace {
 
+/// A label without its numbers, and the position of one of these.
+using IndexPlace = std::pair<std::vector<StringRef>, size_t>;
+
 /// Writes the indices in which the clauses of several instances differ as expressions over one parameter. While a
 /// clause is printed, a word stands for each expression.
 class IndexFolder {
@@ -73,7 +76,7 @@ public:
     for (size_t i = 0; i < clauses.size(); ++i) {
       values.push_back(instances[i].arguments[parameter].number());
       for (Action action : clauses[i]->alphabet().actions())
-        mapIndices(clauses[i]->alphabet().text(action), [&](const std::string &place, int64_t index) {
+        mapIndices(clauses[i]->alphabet().path(action), [&](const IndexPlace &place, int64_t index) {
           indices.try_emplace(place, clauses.size()).first->second[i].insert(index);
           return std::string();
         });
@@ -82,14 +85,17 @@ public:
 
   std::string textOf(size_t instance, StringRef title) {
     LabelTable &labels = *clauses[instance]->alphabet().table();
-    auto fold = [&](const std::string &place, int64_t index) {
+    auto fold = [&](const IndexPlace &place, int64_t index) {
       return wordFor(indices.at(place), index, values[instance]);
     };
-    std::string text = propertyText(mapLabels(*clauses[instance],
-                                              [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-                                                images.push_back(labels.intern(mapIndices(labels.text(label), fold)));
-                                              }),
-                                    title);
+    auto foldLabel = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+      std::vector<std::string> parts = mapIndices(labels.path(label), fold);
+      PathBuffer path;
+      for (const std::string &part : parts)
+        path.emplace_back(part);
+      images.push_back(labels.withPath(label, path));
+    };
+    std::string text = propertyText(mapLabels(*clauses[instance], foldLabel), title);
     for (const auto &[expression, word] : words) {
       std::string index = "[" + expression + "]", inLabel = "folded" + word + "Index",
                   inState = "Folded" + word + "Index";
@@ -100,19 +106,17 @@ public:
   }
 
 private:
-  /// Replaces each number of a label. Its place is the label without numbers, and its position in that.
-  static std::string mapIndices(StringRef label, function_ref<std::string(const std::string &, int64_t)> map) {
+  /// The parts of a label, with each number replaced.
+  static std::vector<std::string> mapIndices(LabelPath label,
+                                             function_ref<std::string(const IndexPlace &, int64_t)> map) {
+    std::vector<StringRef> pattern;
+    append_range(pattern,
+                 map_range(label, [](const PathPart &part) { return part.number() ? StringRef() : part.text(); }));
     std::vector<std::string> parts;
-    std::string pattern;
-    int64_t index = 0;
-    for (StringRef part : split(label, '.')) {
-      parts.push_back(part.str());
-      pattern += part.getAsInteger(10, index) ? part.str() + "." : ".";
-    }
-    for (auto [position, part] : enumerate(parts))
-      if (!StringRef(part).getAsInteger(10, index))
-        part = map(pattern + std::to_string(position), index);
-    return join(parts, ".");
+    parts.reserve(label.size());
+    for (auto [position, part] : enumerate(label))
+      parts.push_back(part.number() ? map({pattern, position}, *part.number()) : part.text().str());
+    return parts;
   }
 
   std::string wordFor(ArrayRef<std::set<int64_t>> used, int64_t index, int64_t value) {
@@ -135,9 +139,9 @@ private:
   ArrayRef<LtsRef> clauses;
   std::string name;
   bool wraps;
-  std::vector<int64_t> values;                                   ///< Of the parameter, for each instance.
-  std::map<std::string, std::vector<std::set<int64_t>>> indices; ///< By place and instance.
-  std::map<std::string, std::string> words;                      ///< By expression.
+  std::vector<int64_t> values;                                  ///< Of the parameter, for each instance.
+  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< By place and instance.
+  std::map<std::string, std::string> words;                     ///< By expression.
 };
 
 class DraftWriter {

@@ -130,15 +130,19 @@ private:
 
   /// A rule of the system may be named without its number. The actions by which a rule stands for ERROR are dropped.
   LtsRef overRules(const Lts &claim) const {
-    StringMap<SmallVector<LabelId, 1>> rules;
+    const LabelTable &labels = *argument.whole.network.table, &own = *claim.alphabet().table();
+    DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
     for (LabelId rule : make_first_range(argument.whole.names)) {
-      StringRef text = argument.whole.network.table->text(rule);
-      rules[claim.alphabet().find(text) ? text.str() : nameOfRule(text)].push_back(rule);
+      std::optional<LabelId> name = own.find(labels.parts(rule));
+      if (!name || !claim.alphabet().contains(*name))
+        name = own.find(labels.path(rule));
+      if (name)
+        rules[*name].push_back(rule);
     }
     LtsBuilder builder(argument.whole.network.table); // The claim may have a table of its own.
     builder.reserveStates(claim.stateCount());
     for (Action action : claim.alphabet().actions())
-      for (LabelId rule : rules.lookup(claim.alphabet().text(action))) {
+      for (LabelId rule : rules.lookup(claim.alphabet().label(action))) {
         builder.addLabel(rule);
         for (StateId s = 0; s < claim.stateCount(); ++s)
           for (const Transition &t : claim.successors(s, action))

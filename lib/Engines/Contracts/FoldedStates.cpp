@@ -19,28 +19,26 @@ namespace {
 
 /// Actions that differ only in one index, whose values follow each other.
 struct ActionSeries {
-  StringRef front, back; ///< What stands before and after that index.
+  LabelPath front, back; ///< What stands before and after that index.
   int64_t low = 0;
   std::vector<Action> actions;
 
   std::string with(StringRef index) const {
-    auto spelled = [](StringRef parts) {
-      std::string text;
-      for (StringRef part : split(parts, '.'))
-        if (int64_t number = 0; !part.empty())
-          text += part.getAsInteger(10, number) ? "." + part.str() : "[" + part.str() + "]";
-      return text;
-    };
-    return StringRef(join_items("", spelled(front), "[", index, "]", spelled(back))).ltrim('.').str();
+    bool needsDot = !back.empty() && !back.front().isNumber();
+    return join_items("", sourceName(front), "[", index, needsDot ? "]." : "]", sourceName(back));
   }
 };
 
 std::vector<ActionSeries> seriesIn(const Alphabet &alphabet) {
-  std::map<std::pair<StringRef, StringRef>, std::map<int64_t, Action>> alike;
+  using Around = std::pair<LabelPath, LabelPath>;
+  auto isBefore = [](const Around &a, const Around &b) {
+    return (a.first != b.first ? comparePaths(a.first, b.first) : comparePaths(a.second, b.second)) < 0;
+  };
+  std::map<Around, std::map<int64_t, Action>, decltype(isBefore)> alike;
   for (Action action : alphabet.actions())
-    for (StringRef text = alphabet.text(action); StringRef part : split(text, '.'))
-      if (int64_t index = 0; !part.getAsInteger(10, index))
-        alike[{text.take_front(part.begin() - text.begin()), text.take_back(text.end() - part.end())}][index] = action;
+    for (LabelPath path = alphabet.path(action); auto [position, part] : enumerate(path))
+      if (std::optional<int64_t> index = part.number())
+        alike[{path.take_front(position), path.drop_front(position + 1)}][*index] = action;
   std::vector<ActionSeries> all;
   for (const auto &[around, actions] : alike)
     if (int64_t low = actions.begin()->first;
@@ -77,7 +75,7 @@ public:
       texts.push_back(name.str() + " = " + referenceTo(Lts::initial()));
     for (StateId s = 0; s < lts.stateCount(); ++s)
       if (!places.contains(s)) {
-        add({s}, 0, s == Lts::initial() ? name : lts.alphabet().text(reachedBy.at(s)));
+        add({s}, 0, s == Lts::initial() ? LabelPath(PathPart(name)) : lts.alphabet().path(reachedBy.at(s)));
         findSteps(locals.size() - 1);
       }
     for (const auto &[local, position] : make_second_range(places))
@@ -110,7 +108,7 @@ private:
     }
     for (const States &states : {targets, sources}) {
       size_t known = locals.size();
-      bool fits = add(states, one.low, (one.front + one.back).str());
+      bool fits = add(states, one.low, joinedPath(one.front, one.back));
       for (size_t next = known; fits && next < locals.size(); ++next)
         fits = findSteps(next);
       for (; !fits && locals.size() > known; locals.pop_back()) {
@@ -122,13 +120,13 @@ private:
   }
 
   /// Makes a local process that is named after a label, unless one of the states has one.
-  bool add(const States &states, int64_t low, StringRef label) {
+  bool add(const States &states, int64_t low, LabelPath label) {
     if (std::set(states.begin(), states.end()).size() != states.size() ||
         any_of(states, [&](StateId s) { return places.contains(s); }))
       return false;
     std::string stem;
-    for (StringRef part : split(label, '.'))
-      if (StringRef word = part.ltrim("_-"); !word.empty())
+    for (const PathPart &part : label)
+      if (StringRef word = part.text().ltrim("_-"); !word.empty())
         stem += toUpper(word.front()) + word.drop_front().str();
     if (stem.empty() || !isUpper(stem.front()))
       stem.insert(0, "S");
@@ -165,7 +163,7 @@ private:
   bool findSteps(size_t number) {
     Local local = locals[number];
     std::set<std::pair<StateId, Action>> covered;
-    auto follow = [&](ArrayRef<Action> actions, StringRef label) {
+    auto follow = [&](ArrayRef<Action> actions, LabelPath label) {
       States targets = after(local.states, actions);
       if (targets.empty() ||
           any_of(zip(local.states, actions),
@@ -179,12 +177,12 @@ private:
       return targets;
     };
     for (const Transition &t : lts.successors(local.states.front()))
-      if (States targets = follow(std::vector(local.states.size(), t.action), lts.alphabet().text(t.action));
+      if (States targets = follow(std::vector(local.states.size(), t.action), lts.alphabet().path(t.action));
           !targets.empty())
         local.common[t.action] = targets;
     for (const ActionSeries &one : series)
       if (one.actions.size() == local.states.size())
-        if (States targets = follow(one.actions, (one.front + one.back).str()); !targets.empty())
+        if (States targets = follow(one.actions, joinedPath(one.front, one.back)); !targets.empty())
           local.indexed.emplace_back(&one, targets);
     locals[number] = local;
     return all_of(local.states,

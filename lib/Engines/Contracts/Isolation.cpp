@@ -19,12 +19,7 @@ namespace tenon {
 /// One property for all clauses. A clause that has a channel also sees the values that only others name.
 static LtsRef conjunctionOf(std::vector<Component> clauses, const ChannelValues &values, Lowering &lowering) {
   for (Component &clause : clauses)
-    clause.lts =
-        std::make_shared<const Lts>(mapLabels(*clause.lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-          images.push_back(label);
-          copy_if(values.lookup(label), std::back_inserter(images),
-                  [&](LabelId value) { return !clause.lts->alphabet().contains(value); });
-        }));
+    clause.lts = std::make_shared<const Lts>(withValues(*clause.lts, values));
   return clauses.empty() ? allowingAnything(lowering.theModel().labels)
                          : composedIfSmall(std::move(clauses), lowering.theBudget());
 }
@@ -80,8 +75,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
     return environment.takeError();
   // A value that a process leaves out would be taken for its channel.
   Lts world = withoutIdleLabels(*environment, [&](LabelId label) {
-    return any_of(values,
-                  [&](const auto &channel) { return channel.first != label && is_contained(channel.second, label); });
+    return any_of(values, [&](const auto &channel) { return is_contained(channel.second, label); });
   });
 
   IsolatedContract isolated{unusedName(name + "_alone", model, taken), unusedName(name + "_guarantees", model, taken),

@@ -2,6 +2,8 @@
 
 #include "Localize.h"
 
+#include "Vacuity.h"
+
 #include "tenon/Core/Lts/ErrorTransform.h"
 #include "tenon/Engines/AssumeGuarantee/ProjectedLts.h"
 
@@ -28,9 +30,9 @@ static Lts withOwnNames(const Lts &lts, const Copy &copy, const LeafNetwork &who
     if (whole.failures.contains(rule))
       return;
     for (const RuleName &name : copy.names.lookup(rule))
-      images.push_back(copy.has(name.label, *whole.network.table) ? name.label
-                       : copy.actions.contains(name.channel)      ? name.channel
-                                                                  : LabelTable::Tau);
+      images.push_back(copy.has(name.label)                  ? name.label
+                       : copy.actions.contains(name.channel) ? name.channel
+                                                             : LabelTable::Tau);
     if (images.empty())
       images.push_back(LabelTable::Tau);
   });
@@ -89,7 +91,8 @@ private:
       clauses.assumptions.push_back({"assumption", assumption});
     Lowered<Clauses> placed = clausesInSystem(clauses, itself, alone, budget);
     return placed &&
-           decidePremiseOnce(inductivePremise(itself, *placed, alone), task, budget).verdict == Verdict::Holds;
+           decidePremiseOnce(inductivePremise(itself, *placed, alone), task, budget).verdict == Verdict::Holds &&
+           whyVacuous(itself, *placed, alone, task, budget).empty();
   }
 
   std::optional<DraftedContract> claimAbout(size_t number) const {
@@ -149,8 +152,7 @@ private:
     // A component by itself has no label for a value that it never sends.
     Alphabet letters = lettersOfProof();
     std::vector<LabelId> values = letters.labels();
-    erase_if(values,
-             [&](LabelId label) { return itself.actions.contains(label) || !itself.has(label, *letters.table()); });
+    erase_if(values, [&](LabelId label) { return itself.actions.contains(label) || !itself.has(label); });
     auto unchanged = [](LabelId label, SmallVectorImpl<LabelId> &images) { images.push_back(label); };
     std::optional<Lts> seen = projectedLts(mapLabels(withOwnNames(*product, itself, alone), unchanged, values), letters,
                                            ProjectionWork, budget);

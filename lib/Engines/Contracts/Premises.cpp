@@ -134,11 +134,11 @@ Network Argument::conclusion(ArrayRef<size_t> opened) const {
 // Induction
 //===----------------------------------------------------------------------===//
 
-/// No rule of a system has this in its name.
-static constexpr StringLiteral LastStepMark = ".#000";
+/// The purpose of the variant of a rule that breaks a guarantee.
+static constexpr StringLiteral LastStep = "last";
 
 LabelId ruleInSystem(LabelId rule, LabelTable &labels) {
-  return labels.intern(labels.text(rule).split(LastStepMark).first);
+  return labels.original(rule, LastStep).value_or(rule);
 }
 
 static void forEachError(const Lts &lts, function_ref<void(StateId, LabelId)> visit) {
@@ -163,7 +163,7 @@ Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNet
     forEachError(*guarantee.lts, [&](StateId s, LabelId rule) {
       if (!mayBeBlocked.contains(rule))
         return;
-      LabelId last = labels.intern((labels.text(rule) + LastStepMark + Twine(parts.size())).str());
+      LabelId last = labels.variant(rule, parts.size(), LastStep);
       lastSteps[rule].insert(last);
       builder.add(s, last, ErrorState);
     });

@@ -285,7 +285,8 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     Loaded both(draft->source + text.model + "check S satisfies P using contracts;");
     ASSERT_TRUE(both.isGood) << both.errors() << draft->source;
     for (const Answer &result : both.workspace.check())
-      ASSERT_EQ(result.verdict, Verdict::Holds) << draft->source;
+      ASSERT_TRUE(result.kind == CheckKind::Contract ? result.asWanted() : result.verdict == Verdict::Holds)
+          << draft->source;
     ASSERT_EQ(both.errors(), "");
   }
   std::cout << drafted << " of " << wanted << " drafted\n";

@@ -1,0 +1,20 @@
+//===- Interference.h - What others do to shared variables ----------------===//
+
+#ifndef TENON_LIB_ENGINES_CONTRACTS_INTERFERENCE_H
+#define TENON_LIB_ENGINES_CONTRACTS_INTERFERENCE_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// The shared variables and buffers of a definition by itself that components beside it may change. A mutex is among
+/// them only if one of those may free it without having taken it, since to hold it only makes the definition wait.
+std::vector<const VariableModel *> variablesChangedByOthers(llvm::StringRef definition, const SystemModel &alone,
+                                                            const Model &model);
+
+/// Lets these variables take any value between any two steps. The programs still have their own variables.
+void addInterference(ProgramSystem &system, llvm::ArrayRef<const VariableModel *> variables);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_CONTRACTS_INTERFERENCE_H

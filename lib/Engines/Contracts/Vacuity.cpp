@@ -1,0 +1,45 @@
+//===- Vacuity.cpp - Contracts that check nothing -------------------------===//
+
+#include "Vacuity.h"
+
+#include "tenon/Lower/Participants.h"
+#include "tenon/Support/LabelSets.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Holds if a premise without ERROR takes none of these rules.
+static Verdict neverTakes(Network premise, ArrayRef<LabelId> rules, const Task &like, const Budget &budget) {
+  LtsBuilder never(premise.table);
+  StateId start = never.addState();
+  for (LabelId rule : rules)
+    never.add(start, rule, ErrorState);
+  premise.components.push_back({"NEVER", std::make_shared<const Lts>(never.build("NEVER"))});
+  return decide({.aim = SafetyAim(), .network = &premise, .jobs = like.jobs}, *like.engines, budget).verdict();
+}
+
+std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwork &alone, const Task &task,
+                       const Budget &budget) {
+  std::vector<LabelId> rules, labels;
+  for (const Component &guarantee : clauses.guarantees)
+    append_range(rules, labelsDoneBy(*guarantee.lts, /*isProperty=*/true));
+  erase_if(rules, [&](LabelId rule) { return alone.failures.contains(rule); });
+  // Guarantees that only forbid are put to the test by whatever the definition does.
+  bool onlyForbids = rules.empty();
+  if (onlyForbids && !clauses.assumptions.empty())
+    copy_if(make_first_range(copy.names), std::back_inserter(rules),
+            [&](LabelId rule) { return alone.network.visible(rule) != LabelTable::Tau; });
+  if (rules.empty() || neverTakes(inductivePremise(copy, clauses, alone), rules, task, budget) != Verdict::Holds)
+    return "";
+  if (onlyForbids)
+    return neverTakes(inductivePremise(copy, {}, alone), rules, task, budget) == Verdict::Violated
+               ? "the assumptions let " + copy.name + " do no action"
+               : "";
+  append_range(labels, map_range(rules, [&](LabelId rule) { return alone.network.labelOf(rule); }));
+  alone.network.table->sortUnique(labels);
+  return "the guarantees watch " + describeActions(labels, *alone.network.table) + ", which " + copy.name +
+         " never does" + (clauses.assumptions.empty() ? "" : " under its assumptions");
+}
+
+} // namespace tenon
