@@ -128,6 +128,8 @@ private:
   uint32_t implicitLabel(uint64_t edge);
   bool decideAcceptance();
   bool checkStaying();
+  std::vector<bool> statesBeforeViolations() const;
+  void remarkOnChoices();
   void build();
 
   size_t textSize;
@@ -590,6 +592,49 @@ bool HoaReader::checkStaying() {
   return true;
 }
 
+/// Flags the states from which one that does not accept can be reached.
+std::vector<bool> HoaReader::statesBeforeViolations() const {
+  std::vector<std::vector<uint32_t>> sources(states.size());
+  for (const Edge &edge : edges)
+    sources[edge.to].push_back(edge.from);
+  std::vector<bool> isBefore = isViolation;
+  llvm::SmallVector<uint32_t> open;
+  for (uint32_t number = 0; number < states.size(); ++number)
+    if (isViolation[number])
+      open.push_back(number);
+  while (!open.empty())
+    for (uint32_t source : sources[open.pop_back_val()])
+      if (!isBefore[source]) {
+        isBefore[source] = true;
+        open.push_back(source);
+      }
+  return isBefore;
+}
+
+/// An automaton accepts a word if one of its runs does, but a process fails if one of its runs does.
+void HoaReader::remarkOnChoices() {
+  if (!llvm::is_contained(isViolation, true))
+    return;
+  std::vector<bool> mayReject = statesBeforeViolations();
+  std::vector<const Edge *> firstWith(propositions.size()); // The edges of a state follow each other.
+  for (const Edge &edge : edges)
+    for (auto [i, first] : llvm::enumerate(firstWith)) {
+      if (!valuations[edge.valuations].test(static_cast<unsigned>(i)))
+        continue;
+      if (!first || first->from != edge.from)
+        first = &edge;
+      if (first->to == edge.to || (isViolation[first->to] && isViolation[edge.to]) ||
+          !(mayReject[first->to] || mayReject[edge.to]))
+        continue;
+      tokens
+          .remark(Warning::ChangedMeaning, edge.where,
+                  "the automaton has a choice here, so a word that it accepts may lead the process to ERROR")
+          .note(TextCursor::rangeOf(first->where), "this edge takes the same action")
+          .note("one run into a rejecting state is a violation; make the automaton deterministic to keep its meaning");
+      return;
+    }
+}
+
 void HoaReader::build() {
   std::vector<StateId> stateOf(states.size(), ErrorState);
   std::optional<StateId> end;
@@ -623,6 +668,7 @@ void HoaReader::build() {
 std::optional<Lts> HoaReader::read(std::string name) {
   if (!readHeader() || !readBody() || !decideAcceptance() || !checkStaying())
     return std::nullopt;
+  remarkOnChoices();
   build();
   return builder.build(std::move(name), LtsBuilder::Keep::All);
 }

@@ -34,6 +34,9 @@ public:
   bool expect(char c);
   bool failed() const { return cursor.failed(); }
   bool fail(llvm::StringRef where, const llvm::Twine &message) { return cursor.fail(where, message); }
+  Diagnostic &remark(Warning kind, llvm::StringRef where, const llvm::Twine &message) {
+    return cursor.diagnostics().remark(kind, TextCursor::rangeOf(where), message);
+  }
   /// From the `[` in view to the next `]`; empty if there is none.
   llvm::StringRef label() const;
   /// Moves over that.
