@@ -537,9 +537,8 @@ void Checker::checkContract(Question question, std::optional<DefinitionRef> defi
       result.statistics = report->premises.front().statistics;
       result.searched = true;
       result.method = report->premises.front().engine;
-      if (std::string why = result.verdict == Verdict::Holds ? std::exchange(result.reason, "") : "";
-          options.review && !why.empty())
-        result.setVacuous(why);
+      if (options.review && !report->whyVacuous.empty())
+        result.setVacuous(report->whyVacuous);
       result.evidence = {};
     }
   }

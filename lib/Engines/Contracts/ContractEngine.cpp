@@ -60,7 +60,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   evidence.certified = result.certified;
   evidence.contracts.emplace().premises = {reportOf(result, copy.name)};
   if (result.verdict == Verdict::Holds)
-    evidence.reason = whyVacuous(copy, *clauses, *alone, task, budget);
+    evidence.contracts->whyVacuous = whyVacuous(copy, *clauses, *alone, task, budget);
   if (result.violation) {
     evidence.counterexample = runOf(premise, result.violation->trace.steps);
     if (result.violation->culprit >= clauses->guarantees.size())

@@ -181,6 +181,7 @@ struct ContractReport {
   std::optional<Run> run;            ///< It breaks the last of the premises.
   std::optional<bool> isReal;        ///< Whether the whole system can do that run, if this has been decided.
   std::vector<std::string> refusing; ///< The copies that cannot do their part in it.
+  std::string whyVacuous;            ///< It is set if a contract by itself holds and has checked nothing.
 };
 
 /// How far an engine got that did not decide.
