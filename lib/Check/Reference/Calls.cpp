@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon::reference {
 
 /// "Inside the function `put`, a call of `put` means the operation. Everywhere else it means the function." A function
-/// of the file does not see those of the component.
+/// of the file does not see those of the component, and one of the library does not see those of the file.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance) {
@@ -15,7 +15,10 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
   const ast::FunctionStatement *function = nullptr;
   if (callee.parts.size() == 1 && (callers.empty() || instance.defines(*callers.back())))
     function = instance.functions.lookup(name);
-  if (!function)
+  const StringSet<> &library = instance.file->model.library;
+  bool isInLibrary =
+      !callers.empty() && !instance.defines(*callers.back()) && library.contains(callers.back()->name.name);
+  if (!function && (!isInLibrary || library.contains(name)))
     function = instance.file->function(name);
   return is_contained(callers, function) ? nullptr : function;
 }

@@ -78,6 +78,13 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   }
 }
 
+/// An index of plain FSP is a label, which means the member of that name in whichever enumeration it meets.
+Datum Machine::asLabel(const Datum &value) {
+  if (value.kind != Datum::Kind::Number || value.type->kind != Type::Kind::Enum)
+    return value;
+  return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
+}
+
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
 /// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
@@ -89,12 +96,14 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     while (expected && expected->kind == Type::Kind::Array)
       expected = &expected->part(0);
     if (own)
-      return yield(own->value);
+      return yield(own->life == Variable::Life::Index ? asLabel(own->value) : own->value);
+    if (expected && expected->kind == Type::Kind::Enum && is_contained(expected->members, root.name))
+      return yield(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
     if (auto constant = file().model.source.constants.find(root.name); constant != file().model.source.constants.end())
       return yield(file().valueOf(constant->second));
-    if (!findShared(root.name) || (expected && expected->kind == Type::Kind::Enum && file().isMemberOfSet(root.name)))
+    if (!findShared(root.name))
       return yield(Datum::ofLabel(root.name));
   }
   // Only the variables of the functions that a constant calls have values.
@@ -194,7 +203,8 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   if (frame.count == values.size())
     return yield(Datum::ofBool(e.isUniversal()));
   if (index.variable)
-    frame.locals.push_back({&*index.variable, values[frame.count], Variable::Life::Constant});
+    frame.locals.push_back(
+        {&*index.variable, index.set ? asLabel(values[frame.count]) : values[frame.count], Variable::Life::Constant});
   if (uint32_t next = frame.phase + 1; next < e.indices.size())
     push(static_cast<const ast::Expr *>(&e)).phase = next;
   else

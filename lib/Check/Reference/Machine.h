@@ -179,6 +179,7 @@ private:
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
   void list(Frame &frame, const ast::ListExpr &e);
   void quantifier(Frame &frame, const ast::QuantifierExpr &e);
+  static Datum asLabel(const Datum &value);
   void conversion(Frame &frame, const ast::CallExpr &e);
   void macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e);
 
@@ -233,6 +234,7 @@ private:
 
   // Names.cpp
   Machine inner() const;
+  Machine atHeadOf(const ast::FunctionStatement &function) const;
   const Variable *find(llvm::StringRef name, Frame::Sight sight = Frame::Sight::All) const;
   uint32_t visibleCount() const;
   const Variable *findShared(llvm::StringRef name) const;

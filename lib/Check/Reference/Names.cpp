@@ -24,6 +24,24 @@ static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
   return nullptr;
 }
 
+/// "If no constant of that name stands before the function or before the component", a function of the file gets the
+/// parameter of its caller.
+static const Variable *callersParameter(StringRef name, const ast::FunctionStatement &function,
+                                        const Instance &caller) {
+  const Variable *parameter = caller.component ? lastNamed(caller.parameters, name) : nullptr;
+  const auto *constant = parameter ? caller.file->find<ast::ConstDefinition>(name) : nullptr;
+  if (!constant)
+    return parameter;
+  for (const ast::Definition *definition : reverse(caller.file->model.source.definitions)) {
+    const auto *defined = dyn_cast<ast::FunctionDefinition>(definition);
+    if (definition == caller.component || (defined && defined->function == &function))
+      break;
+    if (definition == constant)
+      return parameter;
+  }
+  return nullptr;
+}
+
 /// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
 /// blocks of its caller, and one of the file "cannot see the caller's variables" at all.
 const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
@@ -33,6 +51,8 @@ const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
     sight = frame.sight;
+    if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr)
+      return callersParameter(name, *function, *instance);
   }
   if (sight == Frame::Sight::File)
     return nullptr;
@@ -86,6 +106,15 @@ bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t fir
   return true;
 }
 
+static bool hasPath(const Type *type, ArrayRef<ast::PathStep> steps) {
+  for (const ast::PathStep &step : steps) {
+    if (step.index ? type->kind != Type::Kind::Array : !is_contained(type->members, step.name.name))
+      return false;
+    type = &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
+  }
+  return true;
+}
+
 /// Finds the variable at the beginning of a path, and leaves the steps and indices that follow it. "The variable `pw`
 /// of `c[1]:Client` is called `c[1].pw`" in a property.
 Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
@@ -93,8 +122,15 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
     return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
-  if (const Variable *own = find(root.name); own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
+  const Variable *own = find(root.name);
+  if (own && own->life == Variable::Life::Index) // "An index hides a variable only where a single value is read."
+    own = find(root.name, Frame::Sight::Component);
+  if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
+  // "If a shared record and a prefix have the same name, the members of the record come first."
+  const Variable *variable = findShared(root.name);
+  if (variable && hasPath(variable->value.type, steps))
+    return placeOf(variable, Cell::Shared);
   std::string key = root.name.str();
   ArrayRef<Datum> left = indices;
   for (size_t i = 0; surroundings && i < steps.size(); ++i) {
@@ -108,7 +144,6 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
       key += "." + steps[i].name.name.str();
     }
   }
-  const Variable *variable = findShared(root.name);
   return variable ? placeOf(variable, Cell::Shared) : Place();
 }
 
@@ -218,8 +253,15 @@ const Type &Machine::namedType(StringRef name) const {
   return file().intern(std::move(record));
 }
 
+/// A machine that sees the names which the signature of a function sees.
+Machine Machine::atHeadOf(const ast::FunctionStatement &function) const {
+  Machine scope(function.isOperation ? file().outside : *instance);
+  scope.push(&function).sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
+  return scope;
+}
+
 const Type &Machine::parametersOf(const ast::FunctionStatement &function) const {
-  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  Machine scope = atHeadOf(function);
   Type parameters{Type::Kind::Record};
   for (const ast::Formal &formal : function.formals)
     parameters.parts.push_back(&scope.typeOf(formal.type));
@@ -227,15 +269,17 @@ const Type &Machine::parametersOf(const ast::FunctionStatement &function) const 
 }
 
 const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
-  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  Machine scope = atHeadOf(function);
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
 /// Null for a label or a list, which have no type by themselves.
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
-  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
-    return find(name->name) || findShared(name->name) ? typeOf({name->name, e.range}, {}) : compute(e).type;
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
+    const Variable *own = find(name->name), *variable = own ? own : findShared(name->name);
+    return variable && variable->life != Variable::Life::Index ? variable->value.type : compute(e).type;
+  }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
@@ -267,8 +311,6 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
 }
 
 const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {
-  if (const Variable *own = find(root.name); own && steps.empty())
-    return own->value.type;
   // The indices of components are constant, and those of arrays do not matter here.
   std::vector<Datum> values;
   for (const ast::PathStep &step : steps)

@@ -115,7 +115,9 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
     return;
   }
   frame.locals.push_back({&*index.variable,
-                          index.setVariable() ? file().candidatesOf(*all.type)[frame.count] : all.parts[frame.count],
+                          index.setVariable() ? file().candidatesOf(*all.type)[frame.count]
+                          : index.set         ? asLabel(all.parts[frame.count])
+                                              : all.parts[frame.count],
                           Variable::Life::Constant});
   if (uint32_t next = frame.phase + 1; next < e.indices.size())
     push(static_cast<const ast::Expr *>(&e)).phase = next;

@@ -43,6 +43,7 @@ class Analyzer {
   friend class ComponentElaborator;
   friend class ConditionNames;
   friend class ConstantNames;
+  friend class NameSurvey;
   friend class ObserverElaborator;
   friend class SystemFlattener;
 
@@ -174,14 +175,20 @@ private:
   /// As DataNames::domain().
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
-  /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
+  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);
+  /// As DataNames::sizeOf().
+  DataExprRef sizeOf(const ast::SetSizeExpr &size);
   bool isObserver(const ast::ProcessDefinition &definition) const {
     return definition.modifiers.observer ||
            (definition.modifiers.property &&
             hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
+
+  // NameSurvey.cpp
+  /// Remarks on the names without a declaration in a definition that has no errors.
+  void surveyNames(const ast::Definition &definition);
 
   // SharedVariables.cpp
   void collectShared(const ast::SharedDefinition &definition);
@@ -281,8 +288,9 @@ private:
   llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
-  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
-  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers;                      ///< Into Model::channels.
+  llvm::DenseMap<const ast::Definition *, size_t> orders;                ///< Of channels, components and observers.
+  llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders; ///< Of the functions of the file.
   llvm::StringMap<bool> compositeHasComponents;
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;

@@ -8,8 +8,6 @@
 
 #include "ComponentElaborator.h"
 
-#include "llvm/Support/SaveAndRestore.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -191,16 +189,12 @@ private:
 
 /// A function that calls itself has no effects there. It is reported where it is inlined.
 ComponentElaborator::Effects ComponentElaborator::effectsOf(const ast::FunctionStatement &function) {
-  std::pair key(&function, std::min(symbols.size(), visibleIn(function)));
+  std::pair key(&function, visibleIn(function));
   if (auto [known, isNew] = functionEffects.try_emplace(key); !isNew)
     return known->second;
-  SaveAndRestore outerSymbols(symbols);
-  SaveAndRestore unseen(typer.quantified, {});
-  symbols.resize(key.second);
-  active.push_back(&function);
+  FunctionScope within(*this, function);
   EffectFinder finder(*this);
   finder.visit(function);
-  active.pop_back();
   return functionEffects[key] = finder.found;
 }
 

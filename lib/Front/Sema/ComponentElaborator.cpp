@@ -15,6 +15,7 @@ namespace tenon {
 void ComponentElaborator::run() {
   component.isAutomaton = definition.isAutomaton;
   declareFunctions();
+  reserveNames();
   if (definition.isAutomaton) {
     for (const ast::Statement *item : definition.items) {
       if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
@@ -113,9 +114,9 @@ bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
     diagnostics.error(symbol.range, "'" + symbol.name + "' is declared already; choose another name")
         .note(index->range, "the earlier declaration");
     good = false;
-  } else if (auto function = functions.find(symbol.name); function != functions.end()) {
+  } else if (const ast::FunctionStatement *function = innerFunction(symbol.name)) {
     diagnostics.error(symbol.range, "'" + symbol.name + "' is a function already; choose another name")
-        .note(function->second->name.range, "it is defined here");
+        .note(function->name.range, "it is defined here");
     good = false;
   } else if (symbol.name == "true" || symbol.name == "false") {
     diagnostics.error(symbol.range, "'" + symbol.name + "' is a value, not a name");
@@ -132,19 +133,30 @@ bool ComponentElaborator::declareSymbol(const Symbol &symbol) {
   return good;
 }
 
-std::string ComponentElaborator::freshName(StringRef name) {
+void ComponentElaborator::reserveNames() {
+  for (const ast::Statement *item : definition.items) {
+    while (const auto *idle = dyn_cast<ast::IdleStatement>(item))
+      item = idle->marked;
+    if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
+      for (const ast::Declarator &declarator : declare->declaration.items)
+        reservedNames.insert(declarator.name.name);
+  }
+}
+
+std::vector<VariableModel> ComponentElaborator::localVariables(StringRef name, const DataType &type, SMRange range) {
   auto isTaken = [&](StringRef candidate) {
     // A trial reading of a function takes its variables back.
-    size_t number = variableNamed.try_emplace(candidate, SIZE_MAX).first->second;
-    return number < component.variables.size() &&
-           StringRef(component.variables[number].name).split('.').first == candidate;
+    auto [number, first] = variableNamed.lookup(candidate);
+    return reservedNames.contains(candidate) ||
+           (number < component.variables.size() && component.variables[number].name == first);
   };
   std::string base = active.empty() ? name.str() : (active.back()->name.name + "_" + name).str();
   std::string candidate = base;
   for (unsigned i = 2; isTaken(candidate); ++i)
     candidate = base + "_" + std::to_string(i);
-  variableNamed[candidate] = component.variables.size();
-  return candidate;
+  std::vector<VariableModel> variables = variablesFor(candidate, type, range);
+  variableNamed[candidate] = {component.variables.size(), variables.front().name};
+  return variables;
 }
 
 /// A declaration in a function is read for each call, and means one variable.
@@ -160,7 +172,8 @@ DataTarget ComponentElaborator::addVariable(const void *declaration, const ast::
                 variableOf.try_emplace(declaration, static_cast<uint32_t>(component.variables.size())).first->second,
                 type, name.range);
   if (place.variable == component.variables.size())
-    for (VariableModel &variable : variablesFor(freshName(name.name), type, name.range)) {
+    for (VariableModel &variable :
+         isLocal ? localVariables(name.name, type, name.range) : variablesFor(name.name.str(), type, name.range)) {
       variable.written.root = name.name;
       component.variables.emplace_back(std::move(variable)).isLocal = isLocal;
     }
@@ -241,7 +254,7 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
         .note("`" + name + "?x` reads from it into a variable");
     return;
   }
-  if (auto function = functions.find(name); function != functions.end()) {
+  if (innerFunction(name)) {
     diagnostics.error(range, "'" + name + "' is a function: its arguments are missing");
     return;
   }
@@ -284,7 +297,7 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
 }
 
 DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
-  if (std::optional<Symbol> symbol = findVariable(name)) {
+  if (std::optional<Symbol> symbol = isIndex(name.name) ? std::nullopt : findVariable(name)) {
     if (symbol->isBroken)
       return nullptr;
     if (!symbol->isValue)
@@ -488,11 +501,10 @@ bool ComponentElaborator::write(uint32_t number, const ast::Expr &value, DataAct
 bool ComponentElaborator::isConstraint(const ast::Expr &e) {
   return anyPart(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
-    Slot slot;
     if (!name)
       return isDataOnly(part);
     bool isUpper = name->name.front() >= 'A' && name->name.front() <= 'Z';
-    return !isUpper && (findSymbol(name->name) || !analyzer.scope.find(name->name, slot));
+    return !isUpper && !isIndex(name->name);
   });
 }
 
@@ -584,7 +596,8 @@ bool ComponentElaborator::assign(const ast::Action &action, DataAction &result) 
 
 bool ComponentElaborator::isData(const ast::Expr &e) {
   const auto *name = dyn_cast<ast::NameExpr>(&e);
-  return (name && (findSymbol(name->name) || typer.findQuantified(name->name) || isShared(name->name))) ||
+  return (name && ((findSymbol(name->name) && !isIndex(name->name)) || typer.findQuantified(name->name) ||
+                   isShared(name->name))) ||
          isDataOnly(e);
 }
 

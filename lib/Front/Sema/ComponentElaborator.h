@@ -9,6 +9,7 @@
 #include "DataValues.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {
 
@@ -33,8 +34,12 @@ public:
   DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) override;
   void computed(const DataExprRef &value) override;
   std::optional<llvm::StringRef> member(llvm::StringRef name) override {
-    return findSymbol(name) ? std::nullopt : analyzer.memberNamed(name);
+    return findSymbol(name) && !isIndex(name) ? std::nullopt : analyzer.memberNamed(name);
   }
+  bool isShared(llvm::StringRef name) const override {
+    return analyzer.isShared(name) && !findSymbol(name) && !typer.findQuantified(name);
+  }
+  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return analyzer.sizeOf(size); }
 
 private:
   /// A name in scope: a variable or, within a function, the value that stands for it.
@@ -62,6 +67,19 @@ private:
   private:
     ComponentElaborator &owner;
     size_t mark;
+  };
+  /// While it lasts, names mean what they do where a function is defined, and not where it is called.
+  class FunctionScope {
+  public:
+    FunctionScope(ComponentElaborator &owner, const ast::FunctionStatement &function);
+
+  private:
+    llvm::SaveAndRestore<std::vector<Symbol>> symbols;
+    llvm::SaveAndRestore<decltype(DataTyper::quantified)> quantified;
+    llvm::SaveAndRestore<Scope> indices;
+    llvm::SaveAndRestore<Environment> values;
+    llvm::SaveAndRestore<size_t> order;
+    llvm::SaveAndRestore<llvm::SmallVector<const ast::FunctionStatement *, 4>> active;
   };
   /// What `break`, `continue` and `return` refer to.
   struct Loop {
@@ -124,8 +142,10 @@ private:
 
   // ComponentElaborator.cpp: declarations, names, actions.
   const Symbol *findSymbol(llvm::StringRef name) const;
-  bool isShared(llvm::StringRef name) const {
-    return analyzer.isShared(name) && !findSymbol(name) && !typer.findQuantified(name);
+  /// Whether it is a parameter, or an index of the automaton form. That hides a variable where a value is read.
+  bool isIndex(llvm::StringRef name) const {
+    Slot slot;
+    return analyzer.scope.find(name, slot);
   }
   /// As findSymbol(), but it also finds shared variables.
   std::optional<Symbol> findVariable(const ast::Identifier &name);
@@ -141,7 +161,9 @@ private:
     if (!component.extended.isValid())
       component.extended = where;
   }
-  std::string freshName(llvm::StringRef name);
+  void reserveNames();
+  /// The variables for a local, under a name that no other variable of the component has.
+  std::vector<VariableModel> localVariables(llvm::StringRef name, const DataType &type, llvm::SMRange range);
   void addSymbol(const Symbol &symbol);
   void declareFunctions();
   void finishAlphabet();
@@ -327,11 +349,15 @@ private:
   DataExprRef evaluate(const ast::SimpleStatement &step);
 
   // ComponentFunctions.cpp
+  /// The function of the component that has this name, if the text at work can see it.
+  const ast::FunctionStatement *innerFunction(llvm::StringRef name) const;
+  /// A type in the signature of a function.
+  std::optional<DataType> typeIn(const ast::FunctionStatement &function, const ast::TypeName &type);
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
   const ast::FunctionStatement *findFunction(const ast::LabelElement &callee);
   /// How many of the symbols its body sees.
   size_t visibleIn(const ast::FunctionStatement &function) const {
-    return functions.lookup(function.name.name) == &function ? outermostSymbols : 0;
+    return functions.lookup(function.name.name) == &function ? std::min(outermostSymbols, symbols.size()) : 0;
   }
   bool checkArguments(const ast::Identifier &callee, size_t wanted, llvm::SMRange where, size_t count);
   bool checkResult(const ast::Identifier &callee, const std::optional<DataType> &type, llvm::SMRange where,
@@ -355,11 +381,11 @@ private:
   Flow inlineBody(const ast::FunctionStatement &function, const Invocation &call, llvm::ArrayRef<DataExprRef> values,
                   llvm::ArrayRef<bool> substituted);
   Flow writeOut(const ast::FunctionStatement &function, const Invocation &call, llvm::ArrayRef<DataExprRef> values);
-  bool canSubstitute(const ast::Formal &formal, const DataExpr &value);
+  bool canSubstitute(const ast::FunctionStatement &function, const ast::Formal &formal, const DataExpr &value);
   /// Returns a function that takes back what is added to the component from now on.
   std::function<void()> checkpoint();
   void checkFunction(const ast::FunctionStatement &function);
-  bool enter(const ast::FunctionStatement &function, const ast::Identifier &where);
+  bool canInline(const ast::FunctionStatement &function, const ast::Identifier &where);
   bool checkInlined(llvm::SMRange where);
 
   const ast::ComponentDefinition &definition;
@@ -368,8 +394,9 @@ private:
   DataTyper typer;
 
   std::vector<Symbol> symbols;
-  llvm::StringSet<> symbolNames;                     ///< Of all that addSymbol() has added, in scope or not.
-  llvm::StringMap<size_t> variableNamed;             ///< The variable that freshName() last gave a name to.
+  llvm::StringSet<> symbolNames;   ///< Of all that addSymbol() has added, in scope or not.
+  llvm::StringSet<> reservedNames; ///< Of the variables at the top, which goals can name.
+  llvm::StringMap<std::pair<size_t, std::string>> variableNamed; ///< The first variable that last got a fresh name.
   llvm::DenseMap<const void *, uint32_t> variableOf; ///< Of declarations that are read more than once, in functions.
   llvm::StringSet<> undeclared;                      ///< Names that were reported.
   llvm::StringMap<const ast::FunctionStatement *> functions;

@@ -41,26 +41,23 @@ DataExprRef ComponentElaborator::formula(const ast::CallExpr &call) {
     if (isDataIndex(part))
       good &= operands.emplace_back(typer.type(*part.index.low)) != nullptr;
   for (const auto &[argument, formal] : zip(call.arguments, function->formals)) {
-    std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+    std::optional<DataType> type = typeIn(*function, formal.type);
     DataExprRef value = type ? typer.typeAs(*argument, *type, "parameter '" + formal.name.name + "'") : nullptr;
     good &= operands.emplace_back(value) != nullptr;
     formals.push_back({formal.name.name, formal.name.range, 0, value, type.value_or(DataType()), true, false});
   }
-  std::optional<DataType> result = analyzer.resolveType(function->result, typer);
-  if (!good || !result || !enter(*function, call.callee))
+  std::optional<DataType> result = typeIn(*function, function->result);
+  if (!good || !result || !canInline(*function, call.callee))
     return nullptr;
   DataExprRef value;
   {
-    SaveAndRestore unseen(typer.quantified, {});
+    FunctionScope within(*this, *function);
     SaveAndRestore deferred(typer.defersFailures, true);
     SaveAndRestore whole(prelude, static_cast<Prelude *>(nullptr));
-    SaveAndRestore outerSymbols(symbols);
-    symbols.resize(std::min(symbols.size(), visibleIn(*function)));
     for (const Symbol &formal : formals)
       addSymbol(formal);
     value = evaluate({function->body->items}, *function, *result);
   }
-  active.pop_back();
   for (const DataExprRef &operand : reverse(operands))
     value = after(operand, value);
   if (!value)

@@ -29,16 +29,46 @@ void ComponentElaborator::declareFunctions() {
   }
 }
 
+/// A function of the file sees the constants before it, and those before the component. It gets a parameter of the
+/// component only for a name that is none of these. The signature of an operation belongs to the file, too.
+ComponentElaborator::FunctionScope::FunctionScope(ComponentElaborator &owner, const ast::FunctionStatement &function)
+    : symbols(owner.symbols), quantified(owner.typer.quantified, {}), indices(owner.analyzer.scope, Scope()),
+      values(owner.analyzer.environment, Environment()), order(owner.analyzer.order), active(owner.active) {
+  Analyzer &analyzer = owner.analyzer;
+  owner.symbols.resize(owner.visibleIn(function));
+  owner.active.push_back(&function);
+  analyzer.order = std::max(analyzer.orders.lookup(&owner.definition), analyzer.functionOrders.lookup(&function));
+  bool isOfFile = analyzer.functionOrders.contains(&function) || function.isOperation;
+  for (auto [parameter, value] : zip(owner.definition.parameters, owner.component.arguments))
+    if (!isOfFile || !analyzer.lookup(analyzer.constants, parameter.name.name)) {
+      analyzer.scope.declare({parameter.name.name, parameter.name.range, /*isParameter=*/true});
+      analyzer.environment.push_back(value);
+    }
+}
+
+std::optional<DataType> ComponentElaborator::typeIn(const ast::FunctionStatement &function, const ast::TypeName &type) {
+  // A type can call the function whose type it is.
+  if (count(active, &function) > 1 && !canInline(function, {function.name.name, type.range}))
+    return std::nullopt;
+  FunctionScope within(*this, function);
+  return analyzer.resolveType(type, typer);
+}
+
+const ast::FunctionStatement *ComponentElaborator::innerFunction(StringRef name) const {
+  return active.empty() || !analyzer.functionOrders.contains(active.back()) ? functions.lookup(name) : nullptr;
+}
+
 /// The component's own functions come before those of the file. Within a function, its name means the operation of that
-/// name, if there is one.
+/// name, if there is one. The library does not see the functions of the file.
 const ast::FunctionStatement *ComponentElaborator::functionOf(const ast::LabelElement &callee) const {
   if (callsMutex(callee))
     return nullptr;
   StringRef name = callee.parts.back().name;
-  bool isInside = active.empty() || analyzer.functions.lookup(active.back()->name.name) != active.back();
-  const ast::FunctionStatement *function = callee.parts.size() == 1 && isInside ? functions.lookup(name) : nullptr;
+  const ast::FunctionStatement *function = callee.parts.size() == 1 ? innerFunction(name) : nullptr;
   if (!function)
     function = analyzer.functions.lookup(name);
+  if (function && analyzer.isInLibrary(callee.range) && !analyzer.isInLibrary(function->range))
+    return nullptr;
   return is_contained(active, function) && analyzer.operations.contains(name) ? nullptr : function;
 }
 
@@ -74,16 +104,13 @@ bool ComponentElaborator::checkArguments(const ast::Identifier &callee, size_t w
 }
 
 /// False, with an error, if the function is being inlined already.
-bool ComponentElaborator::enter(const ast::FunctionStatement &function, const ast::Identifier &where) {
+bool ComponentElaborator::canInline(const ast::FunctionStatement &function, const ast::Identifier &where) {
   if (is_contained(active, &function)) {
     diagnostics.error(where.range, "function '" + function.name.name + "' calls itself")
         .note(function.name.range, "functions are inlined, so they cannot be recursive");
     return false;
   }
-  if (!checkInlined(where.range))
-    return false;
-  active.push_back(&function);
-  return true;
+  return checkInlined(where.range);
 }
 
 bool ComponentElaborator::checkInlined(SMRange where) {
@@ -151,7 +178,7 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
     return {};
   bool isVoid = function.result.kind == ast::TypeName::Kind::Void;
   if (call.result) {
-    std::optional<DataType> type = isVoid ? std::nullopt : analyzer.resolveType(function.result, typer);
+    std::optional<DataType> type = isVoid ? std::nullopt : typeIn(function, function.result);
     if ((!type && !isVoid) || !checkResult(function.name, type, call.range, *call.result))
       return {};
   }
@@ -160,12 +187,12 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
   bool wasSplit = prelude->isSplit, areUsedAtOnce = accessCount(call.arguments) == 0;
   prelude->isSplit &= !areUsedAtOnce;
   for (const auto &[argument, formal] : zip(call.arguments, function.formals)) {
-    std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+    std::optional<DataType> type = typeIn(function, formal.type);
     values.push_back(type ? typer.typeAs(*argument, *type, "parameter '" + formal.name.name + "'") : nullptr);
   }
   if (areUsedAtOnce)
     prelude->isSplit = wasSplit;
-  if (!enter(function, {function.name.name, call.range}))
+  if (!canInline(function, {function.name.name, call.range}))
     return {};
   bool becomesAtomic = call.form == CallForm::Computes && !isAtomic;
   if (becomesAtomic)
@@ -173,23 +200,20 @@ ComponentElaborator::Flow ComponentElaborator::callStatement(const ast::Function
   SaveAndRestore atomic(isAtomic, isAtomic || becomesAtomic);
   SaveAndRestore reading(followsAccess, call.form == CallForm::Reads);
   SaveAndRestore within(prefixes, std::move(owners));
-  SaveAndRestore unseen(typer.quantified, {});
   SaveAndRestore own(prelude, static_cast<Prelude *>(nullptr));
   Flow flow = substitutesArguments ? writeOut(function, call, values) : inlineBody(function, call, values, {});
-  active.pop_back();
   return {becomesAtomic ? makeAction(makeAtomic(call.range, {flow.statement})) : flow.statement, flow.completes};
 }
 
 ComponentElaborator::Flow ComponentElaborator::inlineBody(const ast::FunctionStatement &function,
                                                           const Invocation &call, ArrayRef<DataExprRef> values,
                                                           ArrayRef<bool> substituted) {
-  SaveAndRestore outerSymbols(symbols);
+  FunctionScope within(*this, function);
   SaveAndRestore outerLoops(loops, {});
-  symbols.resize(visibleIn(function));
   std::shared_ptr<Statement> whole = makeStatement(Statement::Kind::Block, call.range);
   std::vector<StatementRef> assignments;
   for (const auto &[i, value, formal] : enumerate(values, function.formals)) {
-    std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+    std::optional<DataType> type = typeIn(function, formal.type);
     bool standsForValue = type && !substituted.empty() && substituted[i];
     if (standsForValue)
       addSymbol({formal.name.name, formal.name.range, 0, value, *type, /*isValue=*/true});
@@ -213,8 +237,9 @@ ComponentElaborator::Flow ComponentElaborator::inlineBody(const ast::FunctionSta
 }
 
 /// An argument can stand for its parameter if it cannot fail, and neither of them changes during the call.
-bool ComponentElaborator::canSubstitute(const ast::Formal &formal, const DataExpr &value) {
-  std::optional<DataType> type = analyzer.resolveType(formal.type, typer);
+bool ComponentElaborator::canSubstitute(const ast::FunctionStatement &function, const ast::Formal &formal,
+                                        const DataExpr &value) {
+  std::optional<DataType> type = typeIn(function, formal.type);
   if (!type || type->isArray() || type->isCompound() || assigned.contains(formal.name.range.Start.getPointer()) ||
       mayFail(value) || mayChange(value))
     return false;
@@ -263,7 +288,7 @@ ComponentElaborator::Flow ComponentElaborator::writeOut(const ast::FunctionState
     return flow;
   SmallVector<bool> substituted;
   for (const auto &[value, formal] : zip(values, function.formals))
-    substituted.push_back(canSubstitute(formal, *value));
+    substituted.push_back(canSubstitute(function, formal, *value));
   size_t mark = diagnostics.all().size(), callSites = component.calls.size();
   takeBack();
   {
@@ -306,7 +331,7 @@ ComponentElaborator::Flow ComponentElaborator::returns(const ast::ReturnStatemen
         .note(call.function->result.range, "it is defined with this type");
     return {jump, false};
   }
-  std::optional<DataType> type = analyzer.resolveType(call.function->result, typer);
+  std::optional<DataType> type = typeIn(*call.function, call.function->result);
   Flow flow = inOrder(statement.range, statement.value, Use::Local, [&]() -> Flow {
     DataExprRef value = type ? typer.typeAs(*statement.value, *type, "the result of '" + name + "'") : nullptr;
     return {value ? returnValue(value, *type, statement.range) : jump};
@@ -337,13 +362,10 @@ void ComponentElaborator::checkFunction(const ast::FunctionStatement &function) 
   ComponentModel before = component;
   auto variablesBefore = variableOf;
   std::vector<LabelId> labelsBefore = labels;
-  SaveAndRestore outerSymbols(symbols);
-  symbols.resize(visibleIn(function));
-  active.push_back(&function);
+  FunctionScope within(*this, function);
   for (const ast::Formal &formal : function.formals)
-    addVariable(&formal, formal.name, analyzer.resolveType(formal.type, typer), true);
+    addVariable(&formal, formal.name, typeIn(function, formal.type), true);
   bodyOf({&function, nullptr}, /*mustReturn=*/true);
-  active.pop_back();
   component = std::move(before);
   variableOf = std::move(variablesBefore);
   labels = std::move(labelsBefore);

@@ -216,7 +216,7 @@ ComponentElaborator::Flow ComponentElaborator::lockedBody(const ast::Synchronize
   bool keepsResult =
       !calls.empty() && !calls.back()->isUnderLock && calls.back()->function->result.kind != ast::TypeName::Kind::Void;
   std::optional<DataType> type =
-      keepsResult ? analyzer.resolveType(calls.back()->function->result, typer) : std::nullopt;
+      keepsResult ? typeIn(*calls.back()->function, calls.back()->function->result) : std::nullopt;
   if (!type)
     return this->statement(*statement.body);
   // An `int` would make finite data infinite, so it gets a variable of its own, with the range of what is returned.

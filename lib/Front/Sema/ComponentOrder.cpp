@@ -179,7 +179,7 @@ DataTarget ComponentElaborator::scratch(const DataType &type, SMRange range, siz
         !is_contained(map_range(scratchInUse, std::mem_fn(&DataTarget::variable)), place.variable))
       break;
   if (place.variable == component.variables.size()) {
-    for (VariableModel &variable : variablesFor(freshName("_value"), type, range)) {
+    for (VariableModel &variable : localVariables("_value", type, range)) {
       variable.isLocal = variable.isScratch = true;
       component.variables.push_back(std::move(variable));
     }
@@ -284,8 +284,7 @@ DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call, CallForm
   }
   const ast::FunctionStatement *function = functionOf(*call.label);
   std::optional<DataType> type;
-  if (function && function->result.kind != ast::TypeName::Kind::Void &&
-      !(type = analyzer.resolveType(function->result, typer)))
+  if (function && function->result.kind != ast::TypeName::Kind::Void && !(type = typeIn(*function, function->result)))
     return nullptr;
   if (const auto &message = function ? nullptr : analyzer.operations[call.label->parts.back().name].message)
     type = message->result;

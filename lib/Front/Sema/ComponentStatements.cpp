@@ -420,7 +420,7 @@ ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleState
           .note("an assignment is written `" + first.name + " = …;`");
       return {};
     }
-    if (functions.contains(first.name)) {
+    if (innerFunction(first.name)) {
       diagnostics.error(step.target->range,
                         "'" + first.name + "' is a function: call it with its arguments, `" + first.name + "(…);`");
       return {};

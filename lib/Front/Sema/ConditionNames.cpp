@@ -41,11 +41,12 @@ private:
     else if (const auto *call = dyn_cast<ast::CallExpr>(&part); call && call->label)
       noteCall(*call);
     else if (const auto *size = dyn_cast<ast::SetSizeExpr>(&part))
-      noteConstant({"#" + size->set->name.name.str(), part.range});
-    else if (const auto *path = dyn_cast<ast::PathExpr>(&part); path && found.shared->contains(path->root.name))
+      found.sizes[size] = analyzer.sizeOf(*size);
+    else if (const auto *path = dyn_cast<ast::PathExpr>(&part);
+             path && found.shared->contains(path->root.name) && !isBound(path->root.name, part.range))
       found.sharedUses.push_back({path->root.name, part.range});
     const auto *name = dyn_cast<ast::NameExpr>(&part);
-    if (name && found.shared->contains(name->name))
+    if (name && analyzer.isShared(name->name) && !isBound(name->name, part.range))
       found.sharedUses.push_back({name->name, part.range});
     if (!name || isDataOnly(part) || domainNames.contains(&part) || isBound(name->name, part.range))
       return;
@@ -94,6 +95,7 @@ private:
     }
     if (known.try_emplace(name).second) {
       SaveAndRestore outside(analyzer.scope, Scope());
+      SaveAndRestore place(analyzer.order, std::max(analyzer.order, analyzer.functionOrders.lookup(function)));
       ConditionNames inner(analyzer, known);
       inner.visit(*function, where);
       known[name] = std::make_shared<const UnboundConstraint>(std::move(inner.found));

@@ -5,6 +5,7 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -104,6 +105,7 @@ private:
              any_of(conditional->branches, [&](const ast::IfBody::Branch &branch) { return isIn(branch.body); });
     const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body);
     return choice && any_of(choice->alternatives, [&](const ast::Alternative *alternative) {
+             SaveAndRestore outer(indices);
              return (alternative->guard && isIn(*alternative->guard)) ||
                     any_of(alternative->actions, [&](const ast::Action *action) { return isIn(*action); }) ||
                     isIn(alternative->body);
@@ -111,7 +113,7 @@ private:
   }
 
   function_ref<bool(StringRef)> isShared;
-  StringSet<> indices; ///< The index variables so far, which hide shared variables.
+  StringSet<> indices; ///< The index variables in scope, which hide shared variables.
 };
 
 } // namespace

@@ -497,7 +497,10 @@ std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, 
                             defersFailures || (chooses && *chooses && isSurely(&e != &first, *chooses)));
     return chooses ? names.onlyIf(*chooses, &e == &first, [&] { return type(e, wanted); }) : type(e, wanted);
   };
-  bool isReversed = !expected && lacksType(first) && !lacksType(second);
+  auto isShared = [&](const ast::Expr &e) {
+    return isa<ast::NameExpr>(e) && names.isShared(cast<ast::NameExpr>(e).name);
+  };
+  bool isReversed = !expected && lacksType(first) && (!lacksType(second) || (isShared(second) && !isShared(first)));
   const ast::Expr &later = isReversed ? first : second;
   // A list can have steps in it, which come before those of the operand that gives it its type.
   if (isReversed && !isa<ast::NameExpr, ast::LabelConstantExpr>(first))
@@ -557,7 +560,7 @@ DataExprRef DataTyper::type(const ast::Expr &expr, const DataType *expected) {
   }
   case ast::Expr::Kind::SetSize:
     if (const ast::LabelSet &set = *cast<ast::SetSizeExpr>(expr).set; set.kind == ast::LabelSet::Kind::Named)
-      return names.name({"#" + set.name.name.str(), expr.range});
+      return names.sizeOf(cast<ast::SetSizeExpr>(expr));
     [[fallthrough]];
   case ast::Expr::Kind::SetElement:
     return reject(expr.range, "labels and sets are not data: they can stand in indices and guards only");
@@ -573,7 +576,8 @@ DataExprRef DataTyper::named(const ast::NameExpr &e, const DataType *expected) {
     placed->range = e.range;
     return placed;
   }
-  if (std::optional<StringRef> label = expected && expected->kind == Kind::Enum ? names.member(e.name) : std::nullopt)
+  if (std::optional<StringRef> label = expected && expected->kind == Kind::Enum ? names.member(e.name) : std::nullopt;
+      label && (expected->named->find(*label) || *label != e.name || !names.isShared(e.name)))
     return member(*label, e.range, expected);
   if (e.name == "true" || e.name == "false")
     return constantBool(e.name == "true", e.range);

@@ -35,6 +35,10 @@ public:
   virtual DataExprRef name(const ast::Identifier &name) = 0;
   /// The member of a set that a name would mean: the label that is its value, or itself if it names nothing.
   virtual std::optional<llvm::StringRef> member(llvm::StringRef) { return std::nullopt; }
+  /// Whether a name means a shared variable wherever it does not mean a member.
+  virtual bool isShared(llvm::StringRef) const { return false; }
+  /// The value of `#S` for a named set.
+  virtual DataExprRef sizeOf(const ast::SetSizeExpr &size) = 0;
   /// A name with steps behind it.
   virtual DataExprRef path(const ast::PathExpr &path, DataTyper &typer) = 0;
   virtual DataExprRef call(const ast::CallExpr &call, DataTyper &typer) = 0;

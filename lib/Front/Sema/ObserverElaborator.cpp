@@ -92,6 +92,8 @@ public:
   std::optional<StringRef> member(StringRef name) override {
     return constraint->members.contains(name) ? std::optional(constraint->members.lookup(name)) : std::nullopt;
   }
+  bool isShared(StringRef name) const override { return constraint->shared->contains(name); }
+  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return constraint->sizes.lookup(&size); }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return constraint->domains.lookup(&index); }
   DataExprRef path(const ast::PathExpr &path, DataTyper &typer) override;
   DataExprRef call(const ast::CallExpr &call, DataTyper &typer) override {
@@ -123,14 +125,25 @@ bool SystemNames::matches(const SystemLeaf &leaf, StringRef key) const {
   return key == leaf.prefix || key == leaf.prefix + "." + leaf.component->declaredName;
 }
 
-/// A prefix of components can have the name of a shared variable. Only a record has names behind it, as they do.
+static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
+  for (const ast::PathStep &step : steps) {
+    bool isRecord = type.kind == DataType::Kind::Record && !type.isArray() && !type.isSet();
+    std::optional<uint32_t> member = isRecord ? type.named->find(step.name.name) : std::nullopt;
+    if (step.index ? !type.isArray() : !member)
+      return false;
+    type = member ? DataType(type.named->types[*member]) : type.element();
+  }
+  return true;
+}
+
+/// A prefix of components can have the name of a shared variable, whose own parts come first.
 bool SystemNames::isShared(const ast::PathExpr &path) const {
   auto declared = constraint->shared->find(path.root.name);
   if (declared == constraint->shared->end())
     return false;
   ArrayRef<VariableModel> variables = declared->second.variables;
   return all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) ||
-         (!variables.empty() && variables.front().declared->kind == DataType::Kind::Record) ||
+         (!variables.empty() && hasPartAt(*variables.front().declared, path.steps)) ||
          none_of(system.leaves, [&](const SystemLeaf &leaf) { return isLabelPrefix(path.root.name, leaf.prefix); });
 }
 

@@ -14,6 +14,7 @@ struct UnboundConstraint {
   std::vector<std::pair<std::string, int32_t>> values;         ///< Of constants, parameters and index variables.
   llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
   llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
+  llvm::DenseMap<const ast::SetSizeExpr *, DataExprRef> sizes; ///< As DataNames::sizeOf() has them.
   std::shared_ptr<const SharedDeclarations> shared;
   llvm::DenseMap<const ast::CallExpr *, const Expression *> macros; ///< The bodies of the `def`s that it calls.
   llvm::StringMap<std::shared_ptr<const UnboundConstraint>> callees;

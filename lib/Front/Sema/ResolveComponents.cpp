@@ -99,14 +99,15 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
 }
 
+DataExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
+  StringRef name = size.set->name.name;
+  if (const Entry *set = lookup(sets, name))
+    return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), size.range);
+  diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
+  return nullptr;
+}
+
 DataExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
-  if (name.name.starts_with("#")) {
-    found = true;
-    if (const Entry *set = lookup(sets, name.name.drop_front()))
-      return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), name.range);
-    diagnostics.error(name.range, "no set named '" + name.name.drop_front() + "' is defined before this");
-    return nullptr;
-  }
   std::optional<Value> value;
   Slot slot;
   if (scope.find(name.name, slot))
@@ -145,7 +146,7 @@ std::optional<uint32_t> Analyzer::arraySize(const ast::Expr &size, DataTyper &ty
 }
 
 static bool isMemberName(StringRef label) {
-  return !label.contains('.') && label != "undefined" && (isLower(label[0]) || label[0] == '_');
+  return !label.contains('.') && (isLower(label[0]) || label[0] == '_');
 }
 
 /// The type `set<member>`, unless the members are too many for the `user`.
@@ -239,10 +240,8 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
       enumeration.members.push_back(model->labels->text(label).str());
     if (set->labels.empty() || !all_of(enumeration.members, isMemberName)) {
       diagnostics
-          .error(
-              type.range,
-              "the set '" + name +
-                  "' is no type: its members have to be plain names, without dots and indices, other than `undefined`")
+          .error(type.range,
+                 "the set '" + name + "' is no type: its members have to be plain names, without dots and indices")
           .note(set->range, "it is defined here");
       return std::nullopt;
     }
@@ -361,6 +360,7 @@ public:
     return body ? typer.macro(call, *body) : nullptr;
   }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return analyzer.sizeOf(size); }
   std::optional<StringRef> member(StringRef name) override { return analyzer.memberNamed(name); }
   const DataType &declaredType(const VariableRef &) const override { return type; }
 

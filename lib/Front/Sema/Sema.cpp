@@ -98,6 +98,8 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     copyValues(*options.values);
   if (diagnostics.hasErrors())
     return nullptr;
+  for (const ast::Definition *definition : definitions)
+    surveyNames(*definition);
   keepSource(std::move(definitions));
   return std::move(model);
 }
@@ -183,8 +185,10 @@ void Analyzer::collect(const ast::Definition &definition) {
     return enterValue(records, "record");
   case ast::Definition::Kind::Function:
     if (const ast::FunctionStatement *function = cast<ast::FunctionDefinition>(definition).function;
-        !function->isOperation)
+        !function->isOperation) {
+      functionOrders[function] = order;
       return enter(functions, function, "function");
+    }
     [[fallthrough]];
   case ast::Definition::Kind::Shared:
   case ast::Definition::Kind::Channel:

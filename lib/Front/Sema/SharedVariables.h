@@ -21,7 +21,7 @@ using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
 
 /// The name that a variable was declared with, which is `p` for the member `p.id` of a record.
 inline llvm::StringRef declaredNameOf(const VariableModel &variable) {
-  return llvm::StringRef(variable.name).split('.').first;
+  return variable.written.root;
 }
 
 /// Adds the providers of the shared variables that the leaves use. Variables have one provider only if one step uses
