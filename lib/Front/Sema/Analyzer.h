@@ -119,6 +119,8 @@ private:
   void reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process);
   void resolveTarget(const ast::ReferenceBody &body, const ProcessModel &process, BodyModel &reference);
   const AlternativeModel *resolve(const ast::Alternative &alternative, const ProcessModel &process);
+  /// What the model calls a composite. That is `||P` if the name `P` means another definition.
+  Name compositeName(const ast::CompositeDefinition &definition);
   void defineComposite(const ast::CompositeDefinition &definition);
   const CompositeBodyModel *resolve(const ast::CompositeBody &body);
   void resolveDecoration(const ast::Decoration &decoration, CompositeBodyModel &body);
@@ -225,6 +227,8 @@ private:
 
   // Conditions.cpp
   void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  /// The name of a target or of a condition in a formula. Two have the same name only if they mean the same.
+  llvm::StringRef nameByText(llvm::StringRef prefix, llvm::SMRange range, bool isCondition);
   void defineInvariant(const ast::InvariantDefinition &definition);
   /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
   bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
@@ -296,6 +300,7 @@ private:
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< Of the formulas that they stand in.
+  llvm::StringMap<std::vector<size_t>> meaningsOfText;       ///< See nameByText().
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
 

@@ -9,6 +9,7 @@
 
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Front/Sema/FormulaExpander.h"
+#include "tenon/Front/Syntax/Tokens.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -155,26 +156,52 @@ void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
     model->observers.push_back({name.str(), definition.name.range, false, nullptr, {condition}, /*isInvariant=*/true});
 }
 
-/// The text of a target on one line.
-static std::string targetName(SMRange range, bool isCondition) {
-  StringRef text(range.Start.getPointer(), range.End.getPointer() - range.Start.getPointer());
-  SmallVector<StringRef, 8> words;
-  for (StringRef line : split(text, '\n'))
-    SplitString(line.split("//").first, words);
-  return (TargetPrefix + (isCondition ? "[" : "") + join(words, " ") + (isCondition ? "]" : "")).str();
+static std::vector<TextToken> tokensAt(SMRange range) {
+  std::vector<TextToken> tokens =
+      tokenize({range.Start.getPointer(), size_t(range.End.getPointer() - range.Start.getPointer())});
+  erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
+  return tokens;
+}
+
+/// It is the text on one line. Its meaning changes where a constant, range or set is defined under a name in it, and
+/// each further meaning gets a number.
+StringRef Analyzer::nameByText(StringRef prefix, SMRange range, bool isCondition) {
+  std::string name = prefix.str() + (isCondition ? "[" : "");
+  size_t lastDefinition = 0;
+  const char *end = nullptr;
+  for (const TextToken &token : tokensAt(range)) {
+    name += (end && end != token.text.begin() ? " " : "") + token.text.str();
+    end = token.text.end();
+    for (const Table *table : {&constants, &ranges, &sets})
+      if (const Entry *entry = lookup(*table, token.text))
+        lastDefinition = std::max(lastDefinition, entry->order);
+  }
+  name += isCondition ? "]" : "";
+  std::vector<size_t> &meanings = meaningsOfText[name];
+  if (!is_contained(meanings, lastDefinition))
+    meanings.push_back(lastDefinition);
+  if (meanings.front() != lastDefinition)
+    name += " (" + std::to_string(find(meanings, lastDefinition) - meanings.begin() + 1) + ")";
+  return {model->copy(ArrayRef(name.data(), name.size())).data(), name.size()};
 }
 
 void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &pattern) {
-  std::string text = targetName(condition.range, /*isCondition=*/true).substr(TargetPrefix.size());
   pattern.kind = FormulaPattern::Kind::Condition;
   pattern.condition = &condition;
-  pattern.name = {{model->copy(ArrayRef(text.data(), text.size())).data(), text.size()}, condition.range};
+  pattern.name = {nameByText("", condition.range, /*isCondition=*/true), condition.range};
   std::vector<IndexPattern> used;
+  auto use = [&](StringRef name, SMRange range) {
+    if (Slot slot; scope.find(name, slot) && !is_contained(map_range(used, std::mem_fn(&IndexPattern::slot)), slot))
+      used.push_back({IndexPattern::Kind::Expression, range, slot, name});
+  };
   anyPart(condition, [&](const ast::Expr &part) {
-    const auto *name = dyn_cast<ast::NameExpr>(&part);
-    if (Slot slot;
-        name && scope.find(name->name, slot) && !is_contained(map_range(used, std::mem_fn(&IndexPattern::slot)), slot))
-      used.push_back({IndexPattern::Kind::Expression, name->range, slot, name->name});
+    if (const auto *name = dyn_cast<ast::NameExpr>(&part))
+      use(name->name, name->range);
+    // The sets that a quantifier ranges over are no parts, so any variable may stand in them.
+    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&part);
+        quantifier && any_of(quantifier->indices, std::mem_fn(&ast::IndexSpec::set)))
+      for (const Scope::Variable &variable : scope.all())
+        use(variable.name, part.range);
     return false;
   });
   pattern.indices = model->copy(ArrayRef(used));
@@ -246,10 +273,8 @@ bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
   scope = Scope();
   environment.clear();
   SMRange range = definition.condition ? definition.condition->range : definition.target->range;
-  std::string name = targetName(range, definition.condition != nullptr);
-  ArrayRef<char> kept = model->copy(ArrayRef(name.data(), name.size()));
-  goal.property = {{kept.data(), kept.size()}, range};
-  ObserverModel observer{name, range, false, nullptr};
+  goal.property = {nameByText(TargetPrefix, range, definition.condition != nullptr), range};
+  ObserverModel observer{goal.property.text.str(), range, false, nullptr};
   SetVector<uint32_t> wanted;
   std::vector<LabelId> labels;
   unsigned errors = diagnostics.errorCount();
@@ -308,7 +333,10 @@ void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
       diagnostics
           .error(found.front()->written->range, what + " sees only actions, but this condition is about variables")
           .note(name.range, "only an `assert` that is checked by itself can have one");
-    fluent = found.empty() ? nullptr : fluents.lookup(StringRef(found.front()->name).split('.').first);
+    fluent = nullptr;
+    for (const auto &defined : fluents)
+      if (!found.empty() && defined.second->condition == found.front()->condition->expression)
+        fluent = defined.second;
   }
   if (fluent && fluent->condition)
     diagnostics

@@ -77,6 +77,7 @@ void Model::indexNames() {
   for (size_t i = 0; i < channels.size(); ++i)
     channelNumbers.try_emplace(channels[i].label, static_cast<uint32_t>(i));
   indexEntries(fluents, fluentNumbers);
+  systemNumbers.clear();
   indexEntries(systems, systemNumbers);
   indexEntries(observers, observerNumbers);
   definitionsByName.clear();

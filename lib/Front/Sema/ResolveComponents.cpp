@@ -654,8 +654,6 @@ void Analyzer::flattenSystems(bool hasGoals) {
     SystemFlattener(*this, system).run(model->components[i]);
   }
   flattenComposites();
-  if (model->findComposite("DEFAULT"))
-    return;
   SystemModel &system = model->systems.emplace_back();
   SystemFlattener(*this, system).runDefault();
   // Goals take the place of the default checks, and cannot name DEFAULT.
@@ -663,16 +661,13 @@ void Analyzer::flattenSystems(bool hasGoals) {
     checkChannels(system, *model, diagnostics);
 }
 
-/// Formulas are defined after the systems, so DEFAULT is taken apart again if some of them are processes.
+/// Formulas are defined after the systems, so DEFAULT, the last one, is taken apart again if some are processes.
 void Analyzer::addConstraintsToDefault() {
-  if (diagnostics.hasErrors() || model->findDefinition("DEFAULT") ||
+  if (diagnostics.hasErrors() || model->systems.empty() ||
       none_of(model->assertions, std::mem_fn(&AssertionModel::constraint)))
     return;
-  for (SystemModel &system : model->systems)
-    if (system.name == "DEFAULT") {
-      system = {};
-      SystemFlattener(*this, system).runDefault();
-    }
+  SystemFlattener(*this, model->systems.back() = {}).runDefault();
+  model->indexNames();
 }
 
 void Analyzer::warnUnusedChannels() {

@@ -37,8 +37,24 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
 }
 
 bool Analyzer::checkPropertyName(const ast::Identifier &name) {
+  if (const ast::ProcessDefinition *observer = observerDefinitions.lookup(name.name);
+      observer && formulas.contains(name.name)) {
+    diagnostics.error(name.range, "'" + name.name + "' is the name of a formula and of a property; rename one of them")
+        .note(formulas.at(name.name)->name.range, "the formula is defined here")
+        .note(observer->name.range, "the property is defined here");
+    return false;
+  }
   if (observerDefinitions.contains(name.name) || invariants.contains(name.name))
     return true;
+  if (SMRange where;
+      !processes.contains(name.name) && isDefinedProcess(name.name, where) &&
+      (composites.contains(name.name) || progressNames.contains(name.name) || !imports.contains(name.name))) {
+    diagnostics
+        .error(name.range, "'" + name.name + "' is " + (imports.contains(name.name) ? "an import" : "a component") +
+                               ", not a property")
+        .note(where, "it is defined here");
+    return false;
+  }
   auto process = processes.find(name.name);
   auto composite = composites.find(name.name);
   if (process != processes.end() || composite != composites.end()) {
@@ -49,11 +65,6 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
         .note(isProcess ? process->second->name.range : composite->second->name.range,
               "write 'property' in front of its definition; to compare behaviors write 'check … refines " + name.name +
                   "'");
-    return false;
-  }
-  if (auto component = componentDefinitions.find(name.name); component != componentDefinitions.end()) {
-    diagnostics.error(name.range, "'" + name.name + "' is a component, not a property")
-        .note(component->second->name.range, "it is defined here");
     return false;
   }
   if (auto formula = formulas.find(name.name); formula != formulas.end()) {
@@ -160,6 +171,8 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   if (system && system->isFlat && !system->isAlone && goal.kind != Goal::Kind::Interface &&
       !checkCalls(*system, *model, diagnostics))
     return false;
+  if (goal.kind == Goal::Kind::Refines || goal.kind == Goal::Kind::Simulates)
+    return true;
   // The names of targets are not indexed yet. If the goal's is an observer, it is the last one.
   bool isLast = !model->observers.empty() && model->observers.back().name == goal.property.text;
   const ObserverModel *observer = isLast ? &model->observers.back() : model->findObserver(goal.property.text);

@@ -96,11 +96,12 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
     if (auto callee = processes.find(call.name.name); callee != processes.end()) {
       parameterCount = callee->second->parameters.size();
       declaration = callee->second->name.range;
-    } else if (auto composite = composites.find(call.name.name); composite != composites.end()) {
-      parameterCount = composite->second->parameters.size();
-      declaration = composite->second->name.range;
     } else if (auto import = imports.find(call.name.name); import != imports.end()) {
       declaration = import->second->name.range;
+    } else if (auto composite = composites.find(call.name.name); composite != composites.end()) {
+      resolved.name.text = compositeName(*composite->second).text;
+      parameterCount = composite->second->parameters.size();
+      declaration = composite->second->name.range;
     } else {
       Diagnostic &error =
           diagnostics.error(call.name.range, "no process named '" + call.name.name + "'" +
@@ -198,9 +199,19 @@ ArrayRef<const Expression *> Analyzer::resolveArguments(const ast::Identifier &n
 // Composites
 //===----------------------------------------------------------------------===//
 
+/// A controller keeps its name, because that is how `synthesize` is asked for it and how it is printed.
+Name Analyzer::compositeName(const ast::CompositeDefinition &definition) {
+  StringRef name = definition.name.name;
+  bool isHidden = processes.contains(name) || imports.contains(name) || componentDefinitions.contains(name);
+  if (!isHidden || definition.spec)
+    return nameOf(definition.name);
+  std::string own = "||" + name.str();
+  return {{model->copy(ArrayRef(own.data(), own.size())).data(), own.size()}, definition.name.range};
+}
+
 void Analyzer::defineComposite(const ast::CompositeDefinition &definition) {
   CompositeModel composite;
-  composite.name = nameOf(definition.name);
+  composite.name = compositeName(definition);
   composite.modifiers = modifiersOf(definition.modifiers);
   composite.parameters = resolveParameters(definition.parameters);
   composite.body = resolve(*definition.body);

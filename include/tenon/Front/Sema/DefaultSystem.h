@@ -7,10 +7,15 @@
 
 namespace tenon {
 
+/// The name of the composition of all processes and components. It is that of no definition.
+inline llvm::StringRef defaultSystemName(const Model &model) {
+  return !model.findDefinition("DEFAULT") ? "DEFAULT" : "(DEFAULT)";
+}
+
 /// Whether an entry of Model::systems is the DEFAULT of a file that has composites. A command may name it, but it says
 /// nothing about how the author has meant the components to be composed.
 inline bool isOnlyOnRequest(const SystemModel &system, const Model &model) {
-  return system.name == "DEFAULT" && !model.composites.empty() && !model.findDefinition(system.name);
+  return system.name == defaultSystemName(model) && !model.composites.empty();
 }
 
 } // namespace tenon
