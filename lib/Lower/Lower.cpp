@@ -8,6 +8,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Transform.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/Support/Path.h"
@@ -286,7 +287,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
     return std::nullopt;
   if (const SystemModel *data = !arguments.empty() ? nullptr
                                 : composite        ? model.systemOf(*composite)
-                                                   : model.findSystem("DEFAULT"))
+                                                   : model.findSystem(defaultSystemName(model)))
     return dataNetwork(*data);
   if (composite && composite->system) {
     std::optional<SystemModel> instance = flatten(composite, arguments, model, evaluator, {});

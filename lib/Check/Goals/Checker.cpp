@@ -12,6 +12,7 @@
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -48,7 +49,7 @@ Checker::~Checker() = default;
 //===----------------------------------------------------------------------===//
 
 static StringRef nameOfTarget(const Model &model, std::optional<DefinitionRef> target) {
-  return target ? model.definitionName(*target) : "DEFAULT";
+  return target ? model.definitionName(*target) : defaultSystemName(model);
 }
 
 std::vector<std::optional<DefinitionRef>> Checker::targets() const {

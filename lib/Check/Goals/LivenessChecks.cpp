@@ -14,6 +14,7 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -508,7 +509,9 @@ static bool hasVariablesOf(const AssertionModel &assertion, StringRef system, Lo
 static void remarkIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
                           Lowering &lowering) {
   for (const std::optional<DefinitionRef> &system : systems)
-    if (hasVariablesOf(assertion, system ? lowering.theModel().definitionName(*system) : "DEFAULT", lowering))
+    if (hasVariablesOf(assertion,
+                       system ? lowering.theModel().definitionName(*system) : defaultSystemName(lowering.theModel()),
+                       lowering))
       return;
   lowering.theDiagnostics()
       .remark(Warning::IgnoredConstruct, assertion.name.range,

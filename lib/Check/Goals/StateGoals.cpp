@@ -8,6 +8,7 @@
 #include "tenon/Check/Goals/Checker.h"
 
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -122,7 +123,7 @@ void Checker::requireInvariantsToFit(ArrayRef<std::optional<DefinitionRef>> syst
   const Model &model = lowering.theModel();
   std::vector<StringRef> names;
   for (const std::optional<DefinitionRef> &system : systems)
-    names.push_back(system ? model.definitionName(*system) : "DEFAULT");
+    names.push_back(system ? model.definitionName(*system) : defaultSystemName(model));
   for (const ObserverModel &observer : model.observers)
     if (observer.isInvariant)
       checkFitsAny(observer, names, model, lowering.theDiagnostics());

@@ -2,6 +2,8 @@
 
 #include "SystemFlattener.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -69,7 +71,7 @@ bool SystemFlattener::isCalled(const ComponentModel &provider) const {
 }
 
 void SystemFlattener::runDefault(std::optional<DefinitionRef> only) {
-  system.name = "DEFAULT";
+  system.name = defaultSystemName(model);
   for (const DefinitionRef &definition : only ? ArrayRef(*only) : ArrayRef(model.definitions)) {
     if (definition.kind == DefinitionKind::Composite)
       continue;

@@ -2,6 +2,7 @@
 
 #include "QuestionNames.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Support/Problem.h"
@@ -18,7 +19,7 @@ bool isAboutSafety(const RepairQuestion &question, const Model &model) {
 
 Error checkNames(const RepairQuestion &question, const Model &model) {
   const SystemModel *system = model.findSystem(question.system);
-  if (!system && !model.findDefinition(question.system) && question.system != "DEFAULT")
+  if (!system && !model.findDefinition(question.system) && question.system != defaultSystemName(model))
     return problem("there is no system '" + question.system + "'");
   if (!isAboutSafety(question, model) || question.property.empty())
     return Error::success();

@@ -5,6 +5,7 @@
 #include "Refusal.h"
 #include "Witness.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -33,7 +34,8 @@ static std::string defaultSystemOf(const Model &model) {
       names.push_back(name);
   }
   // DEFAULT also has the properties of a file without goals.
-  return names.size() == 1 && (model.definitions.size() == 1 || !model.goals.empty()) ? names.front().str() : "DEFAULT";
+  return names.size() == 1 && (model.definitions.size() == 1 || !model.goals.empty()) ? names.front().str()
+                                                                                      : defaultSystemName(model).str();
 }
 
 Follower::Follower(std::unique_ptr<Subject> made) : parts(std::move(made)) {}

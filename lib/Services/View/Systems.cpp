@@ -7,6 +7,7 @@
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 
@@ -293,7 +294,7 @@ void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
         writeSystem(model().definitionName(definition), json);
       }
     if (!hasComposite && !model().definitions.empty())
-      writeSystem("DEFAULT", json);
+      writeSystem(defaultSystemName(model()), json);
   });
   json.attributeArray("definitions", [&] {
     for (const DefinitionRef &definition : model().definitions)

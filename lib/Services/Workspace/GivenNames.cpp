@@ -2,6 +2,7 @@
 
 #include "tenon/Services/Workspace/GivenNames.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
@@ -24,7 +25,7 @@ Expected<DefinitionRef> findDefinition(const Model &model, StringRef name) {
 Error checkSystemName(const Model &model, StringRef name) {
   bool hasProcess =
       any_of(model.definitions, [](const DefinitionRef &d) { return d.kind != DefinitionKind::Composite; });
-  if (name == "DEFAULT" && hasProcess)
+  if (name == defaultSystemName(model) && hasProcess)
     return Error::success();
   return findDefinition(model, name).takeError();
 }

@@ -82,7 +82,7 @@ static Error missing(StringRef what, StringRef name, ArrayRef<StringRef> known) 
 }
 
 static Error checkNames(const Model &model, const RepairScope &scope) {
-  bool isSystem = scope.system.empty() || scope.system == "DEFAULT" || model.findSystem(scope.system) ||
+  bool isSystem = scope.system.empty() || scope.system == defaultSystemName(model) || model.findSystem(scope.system) ||
                   model.findDefinition(scope.system);
   if (!isSystem)
     return missing("system", scope.system, systemsOf(model));
@@ -224,7 +224,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   auto isElsewhere = [&](const RepairTask &task) {
     if (task.question.kind == Goal::Kind::Simulates && consistsOf(model, task.question.property, scope.component))
       return false;
-    return task.question.system != "DEFAULT" && !consistsOf(model, task.question.system, scope.component);
+    return task.question.system != defaultSystemName(model) &&
+           !consistsOf(model, task.question.system, scope.component);
   };
   // A name of a place in the system is looked up there.
   if (!scope.component.empty() && (hasRepairGoals || !all_of(checks, isElsewhere)))
