@@ -74,14 +74,15 @@ const Variable *Machine::findShared(StringRef name) const {
 }
 
 /// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
-/// that value … The others start with any value."
+/// that value … One with another initializer has the value nearest to zero until that has run."
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value =
       item.initial ? constant(*item.initial, &typeGiven(*item.initial, declared)) : std::nullopt;
   if (value)
     value = convert(*value, declared);
-  return {&item.name, value ? std::move(*value) : Datum::filled(declared, Datum::Kind::Unset)};
+  return {&item.name,
+          value ? std::move(*value) : Datum::filled(declared, item.initial ? Datum::Kind::Number : Datum::Kind::Unset)};
 }
 
 //===----------------------------------------------------------------------===//

@@ -42,10 +42,10 @@ void ComponentElaborator::addRestart() {
     for (const DataTarget &scalar : scalarsOf(whole)) {
       if (!scalar.type.isFinite() || (starts *= valueCountOf(scalar.type)) > MaxStarts) {
         diagnostics
-            .error(variable.range, "'" + declaredNameOf(variable) + "' has no constant initializer, so '" +
+            .error(variable.range, "'" + declaredNameOf(variable) + "' has no initializer, so '" +
                                        definition.name.name + "' could restart in more than " + Twine(MaxStarts) +
                                        " ways")
-            .note("give it a constant initializer, or declare it `durable`");
+            .note("give it an initializer, or declare it `durable`");
         return;
       }
       parts.push_back(assignAnyValue(scalar));

@@ -146,6 +146,8 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
     if (StatementRef steps = type && item.initial ? assignInitial(item, target, isKnownAtStart).statement : nullptr)
       result->children.push_back(steps);
     symbols.push_back(own);
+    if (isAtTop && type && item.initial && !isAtomic && !component.variables[target.variable].initial)
+      initialize(component.variables, target, leastOf(*type));
     if (isAtTop)
       outermostSymbols = symbols.size();
   }
