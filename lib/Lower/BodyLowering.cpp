@@ -34,6 +34,7 @@ private:
   struct Outcome {
     Point to;
     bool endsStep;
+    std::optional<Point> failsAssume = {}; ///< As in ControlEdge.
   };
 
   //===--------------------------------------------------------------------===//
@@ -84,7 +85,9 @@ private:
         ControlEdge &edge = graph.points[from].edges.emplace_back(work(test.action, **outcome));
         edge.test = &test;
         edge.isNegated = outcome == &no;
-        edge.isBranch = yes && no;
+        const std::optional<Outcome> &other = edge.isNegated ? yes : no;
+        edge.isBranch = other && !other->failsAssume;
+        edge.failsAssume = (*outcome)->failsAssume;
       }
   }
 
@@ -161,7 +164,7 @@ private:
     case Statement::Kind::Call:
       return lowerCall(statement, at);
     case Statement::Kind::Assume:
-      return lowerAssume(statement, at);
+      return statement.children.size() == 2 ? lowerRounds(statement, at) : lowerAssume(statement, at);
     case Statement::Kind::Test:
     case Statement::Kind::All:
     case Statement::Kind::Any:
@@ -268,6 +271,18 @@ private:
     for (ControlPoint &point : llvm::drop_begin(graph.points, first))
       if (!point.retest)
         point.retest = retest;
+    return next;
+  }
+
+  /// An `assume` that starts over. An `idle` in front of it also covers the pause between its rounds.
+  Point lowerRounds(const Statement &statement, Point at) {
+    Point next = restPoint(), pause = restPoint();
+    for (Point point : {at, pause})
+      suggestName(point, "Assume", statement.range);
+    branch(statement.test ? *statement.test : statement, lower(statement.children[0], follow(at, Edge::Gate)),
+           Outcome{next, true}, Outcome{pause, true, at});
+    link(lower(statement.children[1], pause), Edge::Pass, at);
+    useMark();
     return next;
   }
 

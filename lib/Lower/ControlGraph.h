@@ -38,6 +38,8 @@ struct ControlEdge {
   const Statement *test = nullptr; ///< Its condition is tested after the action, which may be without a body then.
   bool isNegated = false;
   bool isBranch = false; ///< The test goes on with its other outcome, too.
+  /// The test finds the `assume` false that begins at this point. The step that has come by there waits instead.
+  std::optional<Point> failsAssume = {};
   /// An `atomic` block can also leave by a jump.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;

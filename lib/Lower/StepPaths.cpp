@@ -135,6 +135,8 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   using Ways = StepPath::Piece::Ways;
   // Computing an argument can become a part of the next statement's step, which must not get the mark of the call.
   place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
+  if (edge.failsAssume && onPath.contains(*edge.failsAssume))
+    return;
   auto goOn = [&](Ways ways, Point to, bool endsStep) {
     pieces.push_back({&edge, ways});
     progress.path = ++paths;

@@ -70,13 +70,9 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (frame.values.empty()) {
     // "A call is constant if its arguments are, and the function and those that it calls only compute, with no
     // variables but their own, and no ranges, arrays, records or sets."
-    if (Effects effects =
-            function && (wantsConstant || isRetest) ? effectsOf(*function, callers()) : Effects{.acts = true};
+    if (Effects effects = function && wantsConstant ? effectsOf(*function, callers()) : Effects{.acts = true};
         wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
       status = Status::Blocked;
-    // "It repeats no call of an operation, or of a function that does more than read."
-    else if (isRetest && !isOver && effects.acts)
-      status = hasFailed ? Status::Done : Status::Blocked;
     // "Calling a function is not a step by itself. The arguments are evaluated and copied as a part of the body's first
     // step."
     else if (!isStatement ||
@@ -99,7 +95,10 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
     if (!hasAccessed || isAtomic())
       values = fitted(values, parametersOf(signature));
-    if (std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)}))
+    std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)});
+    if (reply && !isStatement)
+      noteReading({*reply, {}, communication.label, communication.message});
+    if (reply)
       frame.values.push_back(std::move(*reply));
     return;
   }

@@ -21,6 +21,9 @@ struct Effects {
   bool hasSteps = false;    ///< It has more than initialized declarations, assignments, `if` and `return`.
   bool readsShared = false; ///< It reads a shared variable.
   bool hasRanges = false;   ///< It has ranges, arrays or records of its own.
+  bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
+  bool mayVary = false;  ///< A second run may differ although the same shared variables and calls give the same values.
+  unsigned accesses = 0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
   llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Those of its own variables that it assigns.
 
   bool onlyComputes() const { return !acts && !hasSteps; }

@@ -115,8 +115,11 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   }
   if (isShared(root) && !beginsAccess())
     return;
-  if (std::optional<Datum> value = load(locate(root, steps, frame.values)))
+  Place place = locate(root, steps, frame.values);
+  if (std::optional<Datum> value = load(place)) {
+    noteReading({*value, place.cell});
     yield(std::move(*value));
+  }
 }
 
 /// "`&&`, `||` … stop as soon as their value is known." "A component goes to ERROR when it divides by zero."

@@ -108,16 +108,18 @@ public:
     if (!e)
       return;
     SaveAndRestore scope(locals);
+    unsigned before = found.accesses;
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e))
       declare(quantifier->indices);
     const auto *name = dyn_cast<ast::NameExpr>(e);
     const auto *path = dyn_cast<ast::PathExpr>(e);
-    if (StringRef root = name ? name->name : path ? path->root.name : ""; machine.findShared(root))
-      found.readsShared |= !is_contained(locals, root) && !machine.find(root, sight);
+    if (name || path)
+      read(name ? name->name : path->root.name);
     if (const ast::LabelElement *callee = calleeOf(*e, machine.file()))
-      visitCall(*callee);
+      visitCall(*callee, /*usesResult=*/true);
     for (const ast::Expr *operand : operandsOf(*e))
       visit(operand);
+    found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
   Effects found;
@@ -130,7 +132,34 @@ private:
     }
   }
 
-  void visitCall(const ast::LabelElement &callee) {
+  bool isAtTop(StringRef name) const {
+    const Variable *own = is_contained(locals, name) ? nullptr : machine.find(name, sight);
+    return own && !own->isConstant() && own == machine.find(name, Frame::Sight::Component);
+  }
+
+  void read(StringRef name) {
+    bool isShared = machine.findShared(name) && !is_contained(locals, name) && !machine.find(name, sight);
+    found.readsShared |= isShared;
+    found.accesses += isShared;
+    found.readsOwn |= isAtTop(name);
+  }
+
+  /// Whether "some operation of that name assigns a variable of its component".
+  bool changesProvider(StringRef name) const {
+    return any_of(machine.file().model.source.definitions, [&](const ast::Definition *definition) {
+      Instance provider(machine.file(), 0, dyn_cast<ast::ComponentDefinition>(definition));
+      const ast::FunctionStatement *operation = provider.operations.lookup(name);
+      if (!operation)
+        return false;
+      Machine answering(provider);
+      EffectFinder finder(answering, operation, Frame::Sight::Component);
+      finder.visit(*operation);
+      finder.visit(operation->guard);
+      return finder.found.acts;
+    });
+  }
+
+  void visitCall(const ast::LabelElement &callee, bool usesResult) {
     StringRef root = callee.parts.front().name;
     bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, sight);
     const ast::FunctionStatement *function =
@@ -140,6 +169,12 @@ private:
     found.hasSteps |= more.hasSteps;
     found.readsShared |= more.readsShared;
     found.hasRanges |= more.hasRanges;
+    found.readsOwn |= more.readsOwn;
+    found.writesOwn |= more.writesOwn;
+    found.accesses += !function ? 1 : more.onlyComputes() && !more.readsShared ? 0 : 2;
+    bool isAnswering = !callers.empty() && callers.front()->isOperation;
+    found.mayVary |=
+        more.mayVary || (!function && usesResult && !isAnswering && changesProvider(callee.parts.back().name));
   }
 
   void visit(const ast::TypeName &type) {
@@ -153,6 +188,7 @@ private:
     for (const ast::Declarator &item : declaration.items) {
       visit(item.initial);
       found.hasSteps |= !item.initial;
+      found.mayVary |= !item.initial;
       found.hasRanges |= !item.sizes.empty();
       locals.push_back(item.name.name);
     }
@@ -168,7 +204,7 @@ private:
       visit(operand);
     if (simple.kind == Kind::Call) {
       found.hasSteps = true;
-      return visitCall(*simple.target);
+      return visitCall(*simple.target, /*usesResult=*/false);
     }
     bool assigns = simple.kind == Kind::Assign || simple.kind == Kind::Step;
     const ast::LabelElement *changed = assigns ? simple.target : simple.place;
@@ -176,6 +212,11 @@ private:
     if (isOwn)
       found.assigned.push_back(changed->parts.front().name);
     found.acts |= !assigns || !isOwn;
+    found.mayVary |= simple.kind == Kind::Read;
+    if (assigns && isAtTop(changed->parts.front().name)) {
+      found.writesOwn = true;
+      found.readsOwn |= simple.op.has_value();
+    }
   }
 
   void visitBlock(ArrayRef<const ast::Statement *> items) {
@@ -212,6 +253,9 @@ private:
     found.hasSteps |=
         !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement, ast::StepStatement>(
             statement);
+    found.mayVary |=
+        isa<ast::LoopStatement, ast::SelectStatement, ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(
+            statement);
     if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
       visitBlock(block->items);
     } else if (const auto *declared = dyn_cast<ast::DeclareStatement>(statement)) {
@@ -232,6 +276,7 @@ private:
       for (ArrayRef<const ast::Statement *> branch : select->branches)
         visitBlock(branch);
     } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement)) {
+      found.mayVary |= !claim->isAssert;
       visit(claim->condition);
     } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
       visit(atomic->body);

@@ -3,10 +3,10 @@
 // This is docs/semantics.md as code. A machine works on the innermost frame of its thread, again and again, until the
 // step is over or needs a partner. Where the manual leaves a choice, the machine is copied.
 //
-// One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
-// (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks (Locks.cpp), labels and sets (Labels.cpp),
-// names and types (Names.cpp), `set<T>`, aggregates and `choose` (Sets.cpp), shared channels (Queues.cpp), and what can
-// be told without running (Forms.cpp).
+// One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), `assume`
+// (Assumptions.cpp), the automaton form (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks
+// (Locks.cpp), labels and sets (Labels.cpp), names and types (Names.cpp), `set<T>`, aggregates and `choose` (Sets.cpp),
+// shared channels (Queues.cpp), and what can be told without running (Forms.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -148,7 +148,6 @@ private:
   void jump(const ast::JumpStatement &statement);
   void leave(Exit exit);
   void claim(Frame &frame, const ast::ClaimStatement &statement);
-  void retest(Ways &ways) const;
   void when(Frame &frame, const ast::WhenStatement &statement);
   void idle(Frame &frame, const ast::IdleStatement &statement);
   void endOpenStep();
@@ -158,6 +157,14 @@ private:
   void send(Frame &frame, const ast::SimpleStatement &simple);
   void receive(Frame &frame, const ast::SimpleStatement &simple);
   void act(Frame &frame, const ast::SimpleStatement &simple);
+
+  // Assumptions.cpp
+  void assume(Frame &frame, const ast::Expr &condition);
+  bool needsOldValues(const ast::Expr &condition) const;
+  void noteReading(Reading reading);
+  void awaitChange(Frame &frame);
+  void startOver(Frame &frame);
+  void retest(Ways &ways) const;
 
   // Automata.cpp
   void run(Frame &frame, const ast::LocalProcess &local);
@@ -268,7 +275,8 @@ private:
   llvm::StringSet<> *guesses = nullptr;   ///< The places at which one of them has guessed.
   std::optional<size_t> decision;         ///< This copy takes another way than the machine that it was made of.
   std::optional<Datum> received;
-  size_t floor = 0; ///< The frames of the thread up to this one are not its concern.
+  size_t floor = 0;              ///< The frames of the thread up to this one are not its concern.
+  size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
   bool isOver = false;        ///< The step has done its work, and control moves on to where the next one begins.
   bool hasAccessed = false;   ///< The step has had its one access outside of `atomic`.
@@ -277,7 +285,6 @@ private:
   bool isDeclaring = false;   ///< So far, the component has only declared variables with constant values.
   bool isRuledOut = false;    ///< It has chosen what is not in the set, and goes on only to find the marks of the step.
   bool isAnswering = false;   ///< It runs an operation.
-  bool isRetest = false;      ///< It tests the condition of an `assume` once more.
   bool wantsConstant = false; ///< It gives up at the first variable.
   bool hasCommunicated = false;                            ///< It is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.

@@ -272,42 +272,19 @@ void Machine::leave(Exit exit) {
 // Waiting
 //===----------------------------------------------------------------------===//
 
-/// "`assume(e);` waits until e holds." "`assert(e);` goes to ERROR unless e holds."
+/// "`assert(e);` goes to ERROR unless e holds."
 void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
+  if (!statement.isAssert)
+    return assume(frame, *statement.condition);
   if (frame.values.empty())
     return beginsStep() ? evaluate(*statement.condition) : void();
   const Datum &value = frame.values.front();
-  if (statement.isAssert && value.kind == Datum::Kind::Number && !isTrue(value.number))
+  if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
   // What follows an `assert` can be reached only if it may hold.
-  hasGuessed |= statement.isAssert && isBlind && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
-  if (!statement.isAssert && !waitsUntil(value))
-    return;
+  hasGuessed |= isBlind && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   drop();
   endStep();
-}
-
-/// "If it finds the condition false, it waits until that is true of the current values." So in the middle of an
-/// `assume`, the whole condition can be tested in one step.
-void Machine::retest(Ways &ways) const {
-  for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
-    const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
-    if (!statement || statement->isAssert)
-      continue;
-    Machine again = *this;
-    while (again.thread.frames.size() > depth + 1)
-      again.drop();
-    again.ran = ran;
-    again.thread.frames.back().isAtomic = true;
-    again.isRetest = true;
-    if (!again.effectsOf(*statement->condition).readsShared)
-      return;
-    Ways more = std::move(again).runAll();
-    llvm::move(more.done, std::back_inserter(ways.done));
-    if (!ways.missing)
-      ways.missing = more.missing;
-    return;
-  }
 }
 
 /// "`when (free > 0) connect;` tests and acts in one step."
@@ -409,8 +386,11 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (simple.op && operands == 0) {
     if (isShared(root) && !beginsAccess())
       return;
-    if (std::optional<Datum> old = load(locate(root, steps, frame.values)))
+    Place place = locate(root, steps, frame.values);
+    if (std::optional<Datum> old = load(place)) {
+      noteReading({*old, place.cell});
       frame.values.push_back(std::move(*old));
+    }
     return;
   }
   if (simple.value && operands == (simple.op ? 1 : 0))

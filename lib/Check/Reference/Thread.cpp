@@ -79,6 +79,14 @@ std::string Thread::key() const {
     for (const Datum &value : frame.values)
       appendKey(key, value);
     appendKey(key, frame.locals);
+    appendBytes(key, static_cast<uint32_t>(frame.readings.size()));
+    for (const Reading &reading : frame.readings) {
+      appendBytes(key, reinterpret_cast<uintptr_t>(reading.cell.name));
+      for (uint32_t position : reading.cell.path)
+        appendBytes(key, position);
+      for (const Datum *part : {&reading.value, &reading.operation, &reading.arguments})
+        appendKey(key, *part);
+    }
   }
   return key;
 }

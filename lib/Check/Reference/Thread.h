@@ -39,6 +39,13 @@ struct Cell {
   llvm::SmallVector<uint32_t, 2> path = {};
 };
 
+/// A value that the condition of an `assume` has got from a shared variable, or else from a call.
+struct Reading {
+  Datum value;
+  Cell cell = {};
+  Datum operation = {}, arguments = {};
+};
+
 struct Frame {
   /// A FunctionStatement stands for a call of it, and a LabelElement for working out its text.
   using Node = std::variant<const ast::ComponentDefinition *, const ast::Statement *, const ast::SimpleStatement *,
@@ -54,7 +61,8 @@ struct Frame {
   uint32_t rounds = 0;
   std::vector<Datum> values = {}; ///< What its operands have given so far.
   Variables locals = {};
-  const Type *expected = nullptr; ///< An expression is used as a value of this type, if that is known.
+  std::vector<Reading> readings = {}; ///< Of an `assume` that waits for one of them to change.
+  const Type *expected = nullptr;     ///< An expression is used as a value of this type, if that is known.
   Sight sight = Sight::All;
   bool isAtomic = false;       ///< All that happens within it is one step.
   bool onlyComputes = false;   ///< Its statements are no steps, but its reads of shared variables are.

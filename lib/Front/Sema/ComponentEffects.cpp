@@ -22,15 +22,18 @@ public:
       return;
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e)) {
       Block region(owner);
+      unsigned before = found.accesses;
       declare(quantifier->indices);
-      return visit(quantifier->operand);
+      visit(quantifier->operand);
+      found.accesses += found.accesses != before;
+      return;
     }
     if (const auto *name = dyn_cast<ast::NameExpr>(e))
-      found.readsShared |= owner.isShared(name->name);
+      read(name->name);
     if (const auto *path = dyn_cast<ast::PathExpr>(e))
-      found.readsShared |= owner.isShared(path->root.name);
+      read(path->root.name);
     if (const auto *call = dyn_cast<ast::CallExpr>(e); call && call->label)
-      visitCallee(*call->label);
+      visitCallee(*call->label, /*usesResult=*/true);
     for (const ast::Expr *operand : operandsOf(*e))
       visit(operand);
   }
@@ -41,6 +44,7 @@ public:
       visit(formal.type);
       declare(formal.name);
     }
+    visit(function.guard);
     visit(function.body);
   }
 
@@ -74,13 +78,47 @@ private:
                             (type.kind == ast::TypeName::Kind::Named && !isEnumeration);
   }
 
-  void visitCallee(const ast::LabelElement &callee) {
+  bool isAtTop(StringRef name) const {
+    const Symbol *own = owner.findSymbol(name);
+    return own && !own->isValue && own->variable < FirstShared && !owner.component.variables[own->variable].isLocal;
+  }
+
+  void read(StringRef name) {
+    found.readsShared |= owner.isShared(name);
+    found.accesses += owner.isShared(name);
+    found.readsOwn |= isAtTop(name);
+  }
+
+  /// Whether some operation of this name assigns a variable of its component.
+  bool changesProvider(StringRef name) const {
+    for (const auto &entry : owner.analyzer.componentDefinitions)
+      for (const ast::Statement *item : entry.second->items) {
+        const auto *operation = dyn_cast<ast::FunctionStatement>(item);
+        if (!operation || !operation->isOperation || operation->name.name != name)
+          continue;
+        ComponentModel unused;
+        ComponentElaborator provider(owner.analyzer, *entry.second, unused);
+        provider.declareFunctions();
+        provider.isOffering = true;
+        if (provider.effectsOf(*operation).acts)
+          return true;
+      }
+    return false;
+  }
+
+  void visitCallee(const ast::LabelElement &callee, bool usesResult) {
     const ast::FunctionStatement *function = owner.functionOf(callee);
     Effects more = function ? owner.effectsOf(*function) : Effects{.acts = owner.isOperation(callee)};
     found.acts |= more.acts;
     found.hasSteps |= more.hasSteps;
     found.readsShared |= more.readsShared;
     found.needsVariables |= more.needsVariables;
+    found.readsOwn |= more.readsOwn;
+    found.writesOwn |= more.writesOwn;
+    if (more.acts || more.hasSteps || more.readsShared)
+      found.accesses += function ? 2 : 1;
+    found.mayVary |= more.mayVary || (!function && more.acts && usesResult && !owner.isOffering &&
+                                      changesProvider(callee.parts.back().name));
   }
 
   void visit(const ast::Declaration &declaration) {
@@ -88,6 +126,7 @@ private:
     for (const ast::Declarator &item : declaration.items) {
       visit(item.initial);
       found.hasSteps |= !item.initial;
+      found.mayVary |= !item.initial;
       found.needsVariables |= !item.sizes.empty();
       declare(item.name);
     }
@@ -100,10 +139,15 @@ private:
     visit(step.value);
     if (step.kind == Kind::Call) {
       found.hasSteps = true;
-      return visitCallee(*step.target);
+      return visitCallee(*step.target, /*usesResult=*/false);
     }
     const Symbol *target = owner.findSymbol(step.target->parts.front().name);
     found.acts |= (step.kind != Kind::Assign && step.kind != Kind::Step) || !target || !target->isValue;
+    found.mayVary |= step.kind == Kind::Read;
+    if ((step.kind == Kind::Assign || step.kind == Kind::Step) && isAtTop(step.target->parts.front().name)) {
+      found.writesOwn = true;
+      found.readsOwn |= step.op.has_value();
+    }
   }
 
   void visitInRegion(ArrayRef<const ast::Statement *> items) {
@@ -154,6 +198,7 @@ private:
       found.acts |= cast<ast::JumpStatement>(statement)->word == ast::JumpStatement::Word::Accept;
       break;
     case Kind::Claim:
+      found.mayVary |= !cast<ast::ClaimStatement>(statement)->isAssert;
       visit(cast<ast::ClaimStatement>(statement)->condition);
       break;
     case Kind::Synchronized:
@@ -182,6 +227,8 @@ private:
       break;
     }
     found.hasSteps = true;
+    found.mayVary |=
+        is_contained({Kind::Loop, Kind::Select, Kind::Choose, Kind::Atomic, Kind::When}, statement->kind());
   }
 
   ComponentElaborator &owner;

@@ -130,6 +130,16 @@ private:
     bool hasSteps = false;       ///< It has more than initialized declarations, assignments, `if` and `return`.
     bool readsShared = false;    ///< It reads a shared variable.
     bool needsVariables = false; ///< It has ranges, arrays or records of its own.
+    bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
+    bool mayVary =
+        false; ///< A second run may differ although the same shared variables and calls give the same values.
+    unsigned accesses =
+        0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
+  };
+  /// A read of a shared variable or a call, which an `assume` repeats to see whether it should start over.
+  struct Reading {
+    StatementRef forget; ///< It resets the variables that remember the reading.
+    StatementRef repeat; ///< This step is possible if the reading was done, and gives another value now.
   };
   class EffectFinder;
   struct Remainder;
@@ -212,7 +222,6 @@ private:
   /// Gives a value to the innermost call, whose function has this type, and leaves it.
   StatementRef returnValue(const DataExprRef &value, const DataType &type, llvm::SMRange range);
   Flow claim(const ast::ClaimStatement &statement);
-  StatementRef retest(const ast::ClaimStatement &statement, const llvm::Twine &what);
   Flow simple(const ast::SimpleStatement &step, llvm::SMRange range);
   Flow plainLabel(const ast::SimpleStatement &step);
   Flow communication(const ast::SimpleStatement &step);
@@ -240,6 +249,16 @@ private:
   Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
                      const DataTarget *result);
   void receive(const DataTarget &target);
+
+  // ComponentAssumptions.cpp: an `assume` that takes several steps.
+  StatementRef retest(const ast::ClaimStatement &statement, const llvm::Twine &what);
+  bool needsOldValues(const ast::Expr &condition);
+  StatementRef assumeInRounds(const ast::ClaimStatement &statement, const llvm::Twine &what);
+  DataTarget memory(const DataType &type, std::vector<StatementRef> &resets);
+  /// The statement that notes what a shared place holds.
+  StatementRef notedRead(const DataTarget &place);
+  /// The call, with the statements that note its arguments and its result.
+  StatementRef notedCall(DataAction call, const MessageType &message);
 
   // ComponentLocks.cpp: mutexes and `synchronized`.
   /// The steps are null after an error.
@@ -312,6 +331,8 @@ private:
                llvm::function_ref<Flow()> own);
   void markAccess(Prelude &made) const;
   DataTarget scratch(const DataType &type, llvm::SMRange range, size_t unusedSince = SIZE_MAX);
+  DataTarget newScratch(const DataType &type, llvm::SMRange range);
+  bool isProvider() const;
   bool mayFail(const DataExpr &value) const;
   bool mayChange(const DataExpr &value) const;
   /// The value as it is at this point of an expression, for a use at a later one.
@@ -319,7 +340,6 @@ private:
   /// The value of a place at this point of an expression.
   DataExprRef load(const DataTarget &place);
   DataExprRef valueOfCall(const ast::CallExpr &call, CallForm form);
-  DataExprRef refuseInRetest(const DataType &type);
 
   // ComponentTests.cpp: conditions that take steps.
   /// A Statement::Kind::Test, or a tree of them; null after an error.
@@ -414,7 +434,9 @@ private:
   std::optional<uint32_t> sharedInStep; ///< The first shared variable that the atomic step at work uses.
   /// The variable that takes the `int` of a call within an expression, and the range of what has been returned.
   std::pair<const DataTarget *, std::optional<DataType>> narrowed;
-  llvm::DenseMap<const ast::CallExpr *, DataType> narrowedResults; ///< The last of these ranges for each call.
+  const ast::ClaimStatement *noting = nullptr; ///< The `assume` at work, if it notes its readings,
+  std::vector<Reading> readings;               ///< which are these so far.
+  std::vector<uint32_t> memories;              ///< The scratch variables that hold readings. Nothing else may use them.
   std::vector<LabelId> labels;
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
   llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.
@@ -423,7 +445,6 @@ private:
   llvm::SMLoc lockName;         ///< The name of a mutex may stand here, because it is being taken or released.
   const ast::LabelElement *idleCallee = nullptr; ///< That of the call which stands right behind an `idle`.
   bool followsAccess = false; ///< The step of the statement at work may have had an access before it.
-  bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.
   bool isDeclaring = true;    ///< So far, the component has only declared variables with constant values.
   size_t choices = 1;         ///< The product of the numbers of values of the `choose` statements at work.
   size_t instancesBeforeChoice = 0, flagsBeforeChoice = 0;

@@ -262,7 +262,7 @@ bool ComponentElaborator::canSubstitute(const ast::FunctionStatement &function, 
 
 std::function<void()> ComponentElaborator::checkpoint() {
   auto lists = std::tie(component.variables, component.temporaries, component.received, component.reads,
-                        component.writes, labels);
+                        component.writes, labels, readings, memories);
   auto sizes = std::apply([](auto &...list) { return std::array{list.size()...}; }, lists);
   return [this, lists, sizes, variablesBefore = variableOf, inlinedBefore = inlined] {
     size_t i = 0;

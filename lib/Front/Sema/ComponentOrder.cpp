@@ -96,7 +96,7 @@ bool ComponentElaborator::needsPrelude(ArrayRef<const ast::Expr *> operands) {
 }
 
 const ast::CallExpr *ComponentElaborator::directCall(const ast::Expr *e) {
-  CallForm form = e && !isRetest ? formOf(*e) : CallForm::Formula;
+  CallForm form = e ? formOf(*e) : CallForm::Formula;
   if (form == CallForm::Formula || form == CallForm::Reads)
     return nullptr;
   const auto *call = cast<ast::CallExpr>(e);
@@ -168,6 +168,16 @@ ComponentElaborator::Flow ComponentElaborator::inOrder(SMRange range, ArrayRef<c
 // Values
 //===----------------------------------------------------------------------===//
 
+DataTarget ComponentElaborator::newScratch(const DataType &type, SMRange range) {
+  DataTarget place = wholeOf(static_cast<uint32_t>(component.variables.size()), type, range);
+  for (VariableModel &variable : localVariables("_value", type, range)) {
+    variable.isLocal = variable.isScratch = true;
+    component.variables.push_back(std::move(variable));
+  }
+  initialize(component.variables, place, leastOf(type));
+  return place;
+}
+
 /// Statements take turns with these variables, so that states stay short. It is none of those that have been handed out
 /// since the log had the size `unusedSince`.
 DataTarget ComponentElaborator::scratch(const DataType &type, SMRange range, size_t unusedSince) {
@@ -176,15 +186,11 @@ DataTarget ComponentElaborator::scratch(const DataType &type, SMRange range, siz
   for (; place.variable < component.variables.size(); ++place.variable)
     if (const VariableModel &variable = component.variables[place.variable];
         variable.isScratch && variable.declared == type && !is_contained(recent, place.variable) &&
+        !is_contained(memories, place.variable) &&
         !is_contained(map_range(scratchInUse, std::mem_fn(&DataTarget::variable)), place.variable))
       break;
-  if (place.variable == component.variables.size()) {
-    for (VariableModel &variable : localVariables("_value", type, range)) {
-      variable.isLocal = variable.isScratch = true;
-      component.variables.push_back(std::move(variable));
-    }
-    initialize(component.variables, place, leastOf(type));
-  }
+  if (place.variable == component.variables.size())
+    newScratch(type, range);
   scratchLog.push_back(place.variable);
   return scratchInUse.emplace_back(place);
 }
@@ -202,13 +208,17 @@ bool ComponentElaborator::mayFail(const DataExpr &value) const {
   });
 }
 
+bool ComponentElaborator::isProvider() const {
+  return any_of(definition.items, [](const ast::Statement *item) {
+    const auto *function = dyn_cast<ast::FunctionStatement>(item);
+    return function && function->isOperation && function->body;
+  });
+}
+
 /// The variables at the top of a component can be changed by its functions and, between steps, by its operations.
 bool ComponentElaborator::mayChange(const DataExpr &value) const {
-  bool isProvider = !isAtomic && any_of(definition.items, [](const ast::Statement *item) {
-    const auto *function = dyn_cast<ast::FunctionStatement>(item);
-    return function && function->isOperation;
-  });
-  return (isProvider || (prelude && prelude->callsFunction)) && anyNode(value, [&](const DataExpr &part) {
+  return ((!isAtomic && isProvider()) || (prelude && prelude->callsFunction)) &&
+         anyNode(value, [&](const DataExpr &part) {
            uint32_t number = part.variable.variable;
            return (part.op == DataOp::Variable || part.op == DataOp::Element) && number < FirstTemporary &&
                   !component.variable(number).isLocal;
@@ -243,6 +253,8 @@ DataExprRef ComponentElaborator::load(const DataTarget &place) {
     return keep(value, place.type);
   }
   markAccess(*prelude);
+  if (noting)
+    prelude->parts.push_back(notedRead(place));
   bool isLast = place.range.Start == prelude->last;
   prelude->isSplit &= !isLast;
   // Where a read is left out, the statement shares its step with an earlier access, and must not name this variable.
@@ -268,12 +280,6 @@ DataExprRef ComponentElaborator::call(const ast::CallExpr &call, DataTyper &) {
   return form == CallForm::Formula ? formula(call) : valueOfCall(call, form);
 }
 
-/// Testing a condition again must not repeat what it has done, so a way that gets to such a call ends there.
-DataExprRef ComponentElaborator::refuseInRetest(const DataType &type) {
-  prelude->parts.push_back(makeAssume(DataTyper::constantBool(false, prelude->range)));
-  return valueAt(addTemporary("result", type, prelude->range));
-}
-
 DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call, CallForm form) {
   if (!prelude) {
     diagnostics
@@ -290,8 +296,6 @@ DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call, CallForm
     type = message->result;
   // An `int` would make finite data infinite, so its variable gets the range of what the function returns.
   bool isNarrowed = function && type == DataType();
-  if (isRetest && (!function || effectsOf(*function).acts))
-    return refuseInRetest(isNarrowed ? narrowedResults.lookup(&call) : type.value_or(DataType()));
 
   bool isLast = call.range.Start == prelude->last, outlastsStep = !isAtomic && prelude->isSplit && !isLast;
   // Without a type, the call reports that it has no value.
@@ -306,7 +310,7 @@ DataExprRef ComponentElaborator::valueOfCall(const ast::CallExpr &call, CallForm
     VariableModel &variable = result.variable < FirstTemporary
                                   ? component.variables[result.variable]
                                   : component.temporaries[result.variable - FirstTemporary];
-    variable.declared = variable.type = narrowedResults[&call] = *range;
+    variable.declared = variable.type = *range;
     variable.initial = {leastOf(*range)->constant};
   }
   extend(call.range);

@@ -340,6 +340,9 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
 ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &statement) {
   const ast::Expr &e = *statement.condition;
   StringRef what = statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given";
+  Effects effects = statement.isAssert || isAtomic ? Effects() : effectsOf(e);
+  if (effects.acts && needsOldValues(e))
+    return {assumeInRounds(statement, what)};
   StatementRef tested = test(e, what);
   if (!tested)
     return {};
@@ -361,7 +364,7 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
       makeStatement(statement.isAssert ? Statement::Kind::If : Statement::Kind::Assume, statement.range);
   setTest(*result, tested);
   if (!statement.isAssert) {
-    if (StatementRef again = effectsOf(e).readsShared ? retest(statement, what) : nullptr)
+    if (StatementRef again = effects.readsShared && !effects.acts ? retest(statement, what) : nullptr)
       result->children = {again};
     return {result};
   }
@@ -371,15 +374,6 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
   return {makeStatement(Statement::Kind::Block, statement.range,
                         {makeStatement(Statement::Kind::Prelude, statement.range, {result}),
                          makeAction(makeAtomic(statement.range, {}))})};
-}
-
-/// The whole condition of an `assume` as one step, so that values which were read earlier do not keep it waiting.
-StatementRef ComponentElaborator::retest(const ast::ClaimStatement &statement, const Twine &what) {
-  SaveAndRestore again(isRetest, true);
-  DataAction action =
-      atomically(statement.range, [&] { return Flow{assumption(*statement.condition, what)}; }).statement->action;
-  action.cutsLoops = true;
-  return makeAction(std::move(action));
 }
 
 //===----------------------------------------------------------------------===//

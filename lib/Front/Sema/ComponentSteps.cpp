@@ -292,7 +292,7 @@ ComponentElaborator::Flow ComponentElaborator::callOperation(const ast::LabelEle
         return false;
       component.writes.push_back(call.channel = *number);
       component.calls.back().channels.push_back(*number);
-      alternatives.push_back(makeAction(call));
+      alternatives.push_back(noting && result ? notedCall(call, *analyzer.operations[name].message) : makeAction(call));
     }
     action = makeAtomic(range, {makeStatement(Statement::Kind::Select, range, alternatives)});
     return true;

@@ -1,0 +1,107 @@
+//===- Assumptions.cpp - How an `assume` waits ----------------------------===//
+//
+// The comments quote docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+namespace {
+/// The phases of its frame. The middle three evaluate the condition, and say what happens if that is false.
+enum AssumePhase : uint32_t { NotBegun, WaitsInPlace, TriesAgain, NotesReadings, AwaitsChange };
+} // namespace
+
+/// It does not "if each operand of its outermost `&&` has at most one access".
+bool Machine::needsOldValues(const ast::Expr &condition) const {
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&condition))
+    return needsOldValues(*paren->inner);
+  if (const auto *both = dyn_cast<ast::BinaryExpr>(&condition); both && both->op == ast::BinaryOperator::And)
+    return needsOldValues(*both->lhs) || needsOldValues(*both->rhs);
+  return effectsOf(condition).accesses > 1;
+}
+
+/// "`assume(e);` waits until e holds." "Its first step is not taken if it would find the condition false."
+void Machine::assume(Frame &frame, const ast::Expr &condition) {
+  if (frame.phase == AwaitsChange)
+    return awaitChange(frame);
+  if (frame.values.empty()) {
+    if (!beginsStep())
+      return;
+    firstAssume = std::min(firstAssume, thread.frames.size());
+    Effects effects = isWithinStep() || isBlind ? Effects() : effectsOf(condition);
+    bool mayVary = effects.mayVary || (effects.readsOwn && (effects.writesOwn || !instance->operations.empty()));
+    frame.phase = !effects.acts || !needsOldValues(condition) ? WaitsInPlace : mayVary ? TriesAgain : NotesReadings;
+    return evaluate(condition);
+  }
+  const Datum &value = frame.values.front();
+  if (frame.phase != WaitsInPlace && thread.frames.size() < firstAssume && !hasFailed &&
+      value.kind == Datum::Kind::Number && !isTrue(value.number))
+    return startOver(frame);
+  if (!waitsUntil(value))
+    return;
+  drop();
+  endStep();
+}
+
+/// Ends the step. The statement is not done, so it keeps its `idle`.
+void Machine::startOver(Frame &frame) {
+  frame.phase = frame.phase == NotesReadings ? AwaitsChange : NotBegun;
+  if (frame.phase == NotBegun)
+    frame.readings.clear();
+  frame.count = 0;
+  frame.values.clear();
+  isOver = true;
+  rounds.clear();
+}
+
+void Machine::noteReading(Reading reading) {
+  if (reading.cell.leaf != Cell::Shared)
+    return;
+  auto noting = find_if(thread.frames, [](const Frame &frame) {
+    return frame.asStatement<ast::ClaimStatement>() && frame.phase == NotesReadings;
+  });
+  if (noting != thread.frames.end())
+    noting->readings.push_back(std::move(reading));
+}
+
+/// "It waits until one of its reads or calls would give another value. Repeating that one is a step."
+void Machine::awaitChange(Frame &frame) {
+  if (frame.count == 0) {
+    if (beginsStep() && waitsUntil(Datum::ofBool(!frame.readings.empty())))
+      frame.count = 1 + choose(frame.readings.size());
+    return;
+  }
+  const Reading &old = frame.readings[frame.count - 1];
+  std::optional<Datum> now =
+      old.cell.name ? load({const_cast<Variable *>(findShared(old.cell.name->name)), old.cell, old.value.type})
+                    : communicate({Communication::Kind::Call, old.operation, old.arguments});
+  if (now && waitsUntil(*apply(ast::BinaryOperator::NotEqual, *now, old.value)))
+    startOver(frame);
+}
+
+/// A condition that only reads "can also be tested as a whole, in one step, wherever it has got to".
+void Machine::retest(Ways &ways) const {
+  for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
+    const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
+    if (!statement || statement->isAssert)
+      continue;
+    Machine again = *this;
+    while (again.thread.frames.size() > depth + 1)
+      again.drop();
+    again.ran = ran;
+    again.thread.frames.back().isAtomic = true;
+    if (Effects effects = again.effectsOf(*statement->condition); !effects.readsShared || effects.acts)
+      return;
+    Ways more = std::move(again).runAll();
+    llvm::move(more.done, std::back_inserter(ways.done));
+    if (!ways.missing)
+      ways.missing = more.missing;
+    return;
+  }
+}
+
+} // namespace tenon::reference
