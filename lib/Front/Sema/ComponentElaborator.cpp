@@ -430,15 +430,14 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
   auto channel = analyzer.channelNumbers.find(label);
   if (channel != analyzer.channelNumbers.end())
     return channel->second;
-  std::string text = sourceName(analyzer.model->labels->text(label));
+  std::string text = sourceName(analyzer.model->labels->path(label));
   const std::vector<ChannelModel> &channels = analyzer.model->channels;
   Diagnostic &error = diagnostics.error(
       range, "no channel named '" + text + "'" +
                  suggestion(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
   std::string parts;
   for (const ChannelModel &known : diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
-    if (isLabelPrefix(analyzer.model->labels->text(label), analyzer.model->labels->text(known.label)) &&
-        parts.size() < 40)
+    if (analyzer.model->labels->covers(label, known.label) && parts.size() < 40)
       parts += (parts.empty() ? "" : ", ") + known.name;
   if (!parts.empty())
     error.note("its channels have indices: " + parts);
@@ -515,17 +514,18 @@ size_t ComponentElaborator::constraint(const ast::Expr &e) {
   return constraints.size() - 1;
 }
 
-void ComponentElaborator::warnIfOfChannel(StringRef action, SMRange range) {
-  auto [owner, verb] = action.rsplit('.');
-  LabelId name;
-  if (!analyzer.model->labels->lookup(owner, name) || !analyzer.channelNumbers.contains(name))
+void ComponentElaborator::warnIfOfChannel(LabelPath action, SMRange range) {
+  LabelPath owner = action.drop_back();
+  StringRef verb = action.back().text();
+  std::optional<LabelId> name = owner.empty() ? std::nullopt : analyzer.model->labels->find(owner);
+  if (!name || !analyzer.channelNumbers.contains(*name))
     return;
-  const ChannelModel &channel = analyzer.model->channels[analyzer.channelNumbers[name]];
+  const ChannelModel &channel = analyzer.model->channels[analyzer.channelNumbers[*name]];
   if (verb == "clear" && !channel.buffer)
     diagnostics.warning(Warning::ChannelAction, range,
                         "channel '" + sourceName(owner) +
                             "' has no buffer, so this is a plain action that clears nothing");
-  else if (verb != "clear" && !channel.valuesNamed(verb))
+  else if (verb != "clear" && !channel.valuesNamed(action.take_back()))
     diagnostics
         .warning(Warning::ChannelAction, range,
                  "'" + verb + "' is no operation of channel '" + sourceName(owner) +
@@ -547,7 +547,7 @@ bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &ele
                                            ": call it with parentheses, `" + text + "(…)`");
       return false;
     }
-    warnIfOfChannel(text, element.range);
+    warnIfOfChannel(analyzer.model->labels->path(label), element.range);
     labels.push_back(label);
     return analyzer.checkNoValue(label, element.range);
   }

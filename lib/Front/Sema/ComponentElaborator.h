@@ -191,7 +191,7 @@ private:
   /// `same` is the action for another value of an index, if the place or value must not be evaluated once more.
   bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action, const DataAction *same = nullptr);
   bool write(uint32_t channel, const ast::Expr &value, DataAction &action, const DataAction *same = nullptr);
-  void warnIfOfChannel(llvm::StringRef action, llvm::SMRange range);
+  void warnIfOfChannel(LabelPath action, llvm::SMRange range);
   void warnOutside(const DataExprRef &value, const DataType &type);
 
   // AutomatonElaborator

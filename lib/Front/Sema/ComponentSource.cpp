@@ -5,37 +5,33 @@
 #include "tenon/Front/Syntax/AstComponent.h"
 
 #include "llvm/ADT/SetVector.h"
-#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 /// Whether all names that some member of the set spells out are among these.
-static bool hasMemberOf(ArrayRef<StringRef> names, const ast::LabelSet &set, const Model &model) {
-  auto isAmong = [&](StringRef text) {
-    return all_of(split(text, '.'), [&](StringRef name) { return is_contained(names, name); });
-  };
+static bool hasMemberOf(LabelPath names, const ast::LabelSet &set, const Model &model) {
+  auto isAmong = [&](PathPart name) { return is_contained(names, name); };
   if (set.kind == ast::LabelSet::Kind::Difference)
     return hasMemberOf(names, *set.left, model);
   if (set.kind == ast::LabelSet::Kind::Named)
     return any_of(model.source.sets.lookup(set.name.name),
-                  [&](LabelId member) { return isAmong(model.labels->text(member)); });
+                  [&](LabelId member) { return all_of(model.labels->path(member), isAmong); });
   return any_of(set.elements, [&](const ast::LabelElement *element) {
     return all_of(element->parts, [&](const ast::LabelPart &part) {
-      return part.kind == ast::LabelPart::Kind::Set ? hasMemberOf(names, *part.set, model)
-                                                    : part.kind == ast::LabelPart::Kind::Index || isAmong(part.name);
+      return part.kind == ast::LabelPart::Kind::Set
+                 ? hasMemberOf(names, *part.set, model)
+                 : part.kind == ast::LabelPart::Kind::Index || isAmong(PathPart(part.name));
     });
   });
 }
 
 bool mayBeInExtension(LabelId label, const ComponentModel &component, const Model &model) {
-  SmallVector<StringRef> names;
-  model.labels->text(label).split(names, '.');
   return any_of(model.source.definitions, [&](const ast::Definition *definition) {
     const auto *written = dyn_cast<ast::ComponentDefinition>(definition);
     return written && written->name.name == component.declaredName && written->extension &&
-           hasMemberOf(names, *written->extension, model);
+           hasMemberOf(model.labels->path(label), *written->extension, model);
   });
 }
 

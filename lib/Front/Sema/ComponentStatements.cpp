@@ -3,7 +3,6 @@
 #include "ComponentElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -430,12 +429,12 @@ ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleState
 
 /// The label begins with one of the prefixes of a call, if there are any. A shared channel does not keep that prefix.
 static LabelId channelMeant(LabelId label, ArrayRef<LabelId> prefixes, const Model &model) {
-  for (LabelId prefix : prefixes) {
-    StringRef rest = model.labels->text(label);
-    if (LabelId own = 0; rest.consume_front(model.labels->text(prefix)) && rest.consume_front(".") &&
-                         model.labels->lookup(rest, own) && is_contained(model.unprefixed, own))
-      return own;
-  }
+  const LabelTable &table = *model.labels;
+  for (LabelId prefix : prefixes)
+    if (prefix != label && table.covers(prefix, label))
+      if (std::optional<LabelId> own = table.find(table.after(prefix, label));
+          own && is_contained(model.unprefixed, *own))
+        return *own;
   return label;
 }
 
@@ -453,12 +452,12 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
     return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
   };
   auto hasItsName = [&](const ChannelModel &channel) {
-    return is_contained(split(analyzer.model->labels->text(channel.label), '.'), step.target->parts.front().name);
+    return is_contained(analyzer.model->labels->path(channel.label), PathPart(step.target->parts.front().name));
   };
   // A function that is read by itself may name a channel that only the prefix of a call completes.
   auto hasItBehindPrefix = [&](const ChannelModel &channel) {
     return hasItsName(channel) &&
-           !isLabelPrefix(step.target->parts.front().name, analyzer.model->labels->text(channel.label));
+           analyzer.model->labels->path(channel.label).front().text() != step.target->parts.front().name;
   };
   if (any_of(cases, isDeclared) || (isWithoutCaller && any_of(analyzer.model->channels, hasItBehindPrefix)) ||
       (typer.defersFailures &&

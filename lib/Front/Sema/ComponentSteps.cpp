@@ -122,7 +122,7 @@ std::vector<ComponentElaborator::LabelCase> ComponentElaborator::casesOf(const a
                                                           : end.condition});
         for (LabelId first : start.labels)
           for (LabelId second : end.labels)
-            cases.back().labels.push_back(table.intern((table.text(first) + "." + table.text(second)).str()));
+            cases.back().labels.push_back(table.extended(first, table.path(second)));
       }
   };
   unsigned errors = diagnostics.errorCount();
@@ -204,7 +204,7 @@ void ComponentElaborator::receive(const DataTarget &target) {
 
 std::optional<uint32_t> ComponentElaborator::operationChannel(LabelId label, StringRef name, SMRange range) {
   std::vector<ChannelModel> &channels = analyzer.model->channels;
-  std::string text = sourceName(analyzer.model->labels->text(label));
+  std::string text = sourceName(analyzer.model->labels->path(label));
   if (auto channel = analyzer.channelNumbers.find(label); channel != analyzer.channelNumbers.end()) {
     diagnostics.error(range, "'" + text + "' is the name of a channel and of an operation")
         .note(channels[channel->second].range, "the channel is declared here");

@@ -78,9 +78,7 @@ static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
   size_t count = 0;
   anyPart(condition, [&](const ast::Expr &part) {
     const auto *path = dyn_cast<ast::PathExpr>(&part);
-    count += path && any_of(system.leaves, [&](const SystemLeaf &leaf) {
-               return leaf.name.substr(0, leaf.name.find_first_of(".[")) == path->root.name;
-             });
+    count += path && any_of(system.leaves, [&](const SystemLeaf &leaf) { return isRootOf(leaf, path->root.name); });
     return false;
   });
   return count;

@@ -94,7 +94,7 @@ private:
   void useChannel(const ast::LabelElement &label) {
     const ast::LabelPart &first = label.parts.front();
     auto hasName = [&](const ChannelModel &channel) {
-      return is_contained(analyzer.model->labels->path(channel.label), LabelPart(first.name));
+      return is_contained(analyzer.model->labels->path(channel.label), PathPart(first.name));
     };
     require(first.name.empty() || analyzer.shared->contains(first.name) || any_of(analyzer.model->channels, hasName),
             "channel", {first.name, first.range});

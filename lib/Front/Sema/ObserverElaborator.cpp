@@ -8,7 +8,6 @@
 #include "DataPlaces.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
 
 using namespace llvm;
 
@@ -106,8 +105,8 @@ public:
 private:
   bool isShared(const ast::PathExpr &path) const;
   DataExprRef sharedValue(const ast::Identifier &name, ArrayRef<ast::PathStep> steps, SMRange range, DataTyper *typer);
-  bool matches(const SystemLeaf &leaf, StringRef key) const;
-  DataExprRef reportUnknown(const ast::PathExpr &path, StringRef key, bool keyFound);
+  bool matches(const SystemLeaf &leaf, LabelPath key) const;
+  DataExprRef reportUnknown(const ast::PathExpr &path, LabelPath key, bool keyFound);
 
   const SystemModel &system;
   DiagnosticEngine &diagnostics;
@@ -116,13 +115,21 @@ private:
 
 } // namespace
 
+/// The prefixes of a leaf, and then the name of its definition.
+static PathBuffer fullNameOf(const SystemLeaf &leaf) {
+  return joinedPath(leaf.prefix.empty() ? PathBuffer() : readPath(leaf.prefix),
+                    readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
+}
+
+bool isRootOf(const SystemLeaf &leaf, StringRef name) {
+  return fullNameOf(leaf).front().text() == name;
+}
+
 /// By its prefixes, or its own name if there are none, or both.
-bool SystemNames::matches(const SystemLeaf &leaf, StringRef key) const {
+bool SystemNames::matches(const SystemLeaf &leaf, LabelPath key) const {
   if (!leaf.component || leaf.component->isShared)
     return false;
-  if (leaf.prefix.empty())
-    return key == leaf.component->declaredName;
-  return key == leaf.prefix || key == leaf.prefix + "." + leaf.component->declaredName;
+  return key == LabelPath(fullNameOf(leaf)) || (!leaf.prefix.empty() && key == LabelPath(readPath(leaf.prefix)));
 }
 
 static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
@@ -144,7 +151,8 @@ bool SystemNames::isShared(const ast::PathExpr &path) const {
   ArrayRef<VariableModel> variables = declared->second.variables;
   return all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) ||
          (!variables.empty() && hasPartAt(*variables.front().declared, path.steps)) ||
-         none_of(system.leaves, [&](const SystemLeaf &leaf) { return isLabelPrefix(path.root.name, leaf.prefix); });
+         none_of(system.leaves,
+                 [&](const SystemLeaf &leaf) { return !leaf.prefix.empty() && isRootOf(leaf, path.root.name); });
 }
 
 /// What a place starts with, if that is one value and known.
@@ -191,9 +199,9 @@ DataExprRef SystemNames::sharedValue(const ast::Identifier &name, ArrayRef<ast::
 DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
   if (isShared(path))
     return sharedValue(path.root, path.steps, path.range, &typer);
-  SmallString<64> key(path.root.name);
+  PathBuffer key{PathPart(path.root.name)}, lastKey;
+  std::deque<std::string> numbers; // The texts of its parts that are numbers.
   bool keyFound = false;
-  std::string lastKey;
   for (size_t i = 0; i < path.steps.size(); ++i) {
     const ast::PathStep &step = path.steps[i];
     if (!step.index) {
@@ -203,7 +211,7 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
         if (!matches(leaf, key))
           continue;
         keyFound = true;
-        lastKey = key.str().str();
+        lastKey = key;
         for (uint32_t v = 0; v < leaf.component->variables.size(); ++v)
           if (const VariableModel &variable = leaf.component->variables[v];
               !variable.isLocal && variable.declared && declaredNameOf(variable) == step.name.name)
@@ -211,7 +219,7 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
       }
       if (found.size() > 1) {
         Diagnostic &error =
-            diagnostics.error(path.range, "'" + key + "." + step.name.name + "' could be a variable of " +
+            diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " +
                                               Twine(found.size()) + " components of '" + system.name + "'");
         for (const VariableRef &candidate : found)
           error.note(system.leaves[candidate.component].range, "one of them is here");
@@ -226,23 +234,22 @@ DataExprRef SystemNames::path(const ast::PathExpr &path, DataTyper &typer) {
           return nullptr;
         return typer.read(place, component);
       }
-      key += ".";
-      key += step.name.name;
+      key.emplace_back(step.name.name);
       continue;
     }
     if (std::optional<StringRef> label = typer.labelOf(*step.index)) {
-      key.append({".", *label});
+      key.append(readPath(*label));
       continue;
     }
     std::optional<DynamicAPInt> index = typer.constant(*step.index, "the index of a component");
     if (!index)
       return nullptr;
-    raw_svector_ostream(key) << "." << *index;
+    key.emplace_back(numbers.emplace_back(printInteger(*index)));
   }
-  return reportUnknown(path, keyFound ? StringRef(lastKey) : key.str(), keyFound);
+  return reportUnknown(path, keyFound ? lastKey : key, keyFound);
 }
 
-DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, StringRef key, bool keyFound) {
+DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, LabelPath key, bool keyFound) {
   SmallVector<StringRef, 16> candidates;
   if (keyFound) {
     const SystemLeaf *first = nullptr;

@@ -29,6 +29,9 @@ struct UnboundConstraint {
 DataExprRef callInCondition(const ast::CallExpr &call, const UnboundConstraint *&current, DataTyper &typer,
                             size_t &statements, DiagnosticEngine &diagnostics);
 
+/// Whether the paths to the variables of a leaf begin with this name.
+bool isRootOf(const SystemLeaf &leaf, llvm::StringRef name);
+
 /// Lends out a typer in which the names of the condition stand for the variables of the system.
 void withTyperOf(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics,
                  llvm::function_ref<void(DataTyper &)> use);

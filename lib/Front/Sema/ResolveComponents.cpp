@@ -145,8 +145,11 @@ std::optional<uint32_t> Analyzer::arraySize(const ast::Expr &size, DataTyper &ty
   return static_cast<uint32_t>(int64fromDynamicAPInt(*value));
 }
 
-static bool isMemberName(StringRef label) {
-  return !label.contains('.') && (isLower(label[0]) || label[0] == '_');
+/// Whether a set has members, and only plain names.
+static bool isEnumeration(ArrayRef<LabelId> set, const LabelTable &table) {
+  return !set.empty() && all_of(set, [&](LabelId label) {
+    return table.path(label).size() == 1 && !table.path(label).front().isNumber();
+  });
 }
 
 /// The type `set<member>`, unless the members are too many for the `user`.
@@ -194,7 +197,7 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
     return IndexDomain{DynamicAPInt(range->low), DynamicAPInt(range->high)};
   } else if (const Entry *set = lookup(sets, type.name.name)) {
     labels = set->labels;
-    if (!labels.empty() && all_of(labels, [&](LabelId label) { return isMemberName(model->labels->text(label)); }))
+    if (isEnumeration(labels, *model->labels))
       enumeration = resolveNamedType(type);
   } else if (lookup(records, type.name.name)) {
     return allValuesOf(*resolveNamedType(type), index.low->range, diagnostics);
@@ -238,7 +241,7 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
     NamedType enumeration{name.str(), {}, {}};
     for (LabelId label : set->labels)
       enumeration.members.push_back(model->labels->text(label).str());
-    if (set->labels.empty() || !all_of(enumeration.members, isMemberName)) {
+    if (!isEnumeration(set->labels, *model->labels)) {
       diagnostics
           .error(type.range,
                  "the set '" + name + "' is no type: its members have to be plain names, without dots and indices")
@@ -442,16 +445,18 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
 }
 
 bool Analyzer::checkNoValue(LabelId label, SMRange range) {
-  StringRef text = model->labels->text(label);
-  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
+  LabelPath path = model->labels->path(label);
+  for (size_t length = 1; length < path.size(); ++length) {
     ChannelModel channel;
-    channel.message = operations.lookup(text.take_front(dot)).message;
-    if (LabelId name; model->labels->lookup(text.take_front(dot), name) && channelNumbers.contains(name))
-      channel = model->channels[channelNumbers[name]];
-    if ((channel.message || channel.buffer) && channel.valuesNamed(text.substr(dot + 1))) {
+    if (length == 1)
+      channel.message = operations.lookup(path.front().text()).message;
+    if (std::optional<LabelId> name = model->labels->find(path.take_front(length));
+        name && channelNumbers.contains(*name))
+      channel = model->channels[channelNumbers[*name]];
+    if ((channel.message || channel.buffer) && channel.valuesNamed(path.drop_front(length))) {
       diagnostics.error(
-          range, "'" + sourceName(text) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
-                     sourceName(text.take_front(dot)) + "' does with one of its values; choose another name");
+          range, "'" + sourceName(path) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
+                     sourceName(path.take_front(length)) + "' does with one of its values; choose another name");
       return false;
     }
   }
@@ -460,7 +465,7 @@ bool Analyzer::checkNoValue(LabelId label, SMRange range) {
 
 void Analyzer::addChannel(LabelId label, const DataType &type, SMRange range) {
   auto [entry, isNew] = channelNumbers.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
-  std::string text = sourceName(model->labels->text(label));
+  std::string text = sourceName(model->labels->path(label));
   if (!isNew)
     diagnostics.error(range, "duplicate channel '" + text + "'")
         .note(model->channels[entry->second].range, "it is declared here already");
@@ -496,7 +501,7 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
         model->unprefixed.push_back(label);
       if (capacity == 0)
         continue;
-      addChannel(model->labels->intern(model->labels->text(label).str() + ".out"), type, name->range);
+      addChannel(model->labels->extended(label, PathPart("out")), type, name->range);
       model->channels[input].buffer = model->channels.back().buffer =
           makeBuffer(*model, input, input + 1, capacity, definition);
       checkNoValue(model->channels.back().buffer->alphabet.front(), name->range);

@@ -56,14 +56,18 @@ void Analyzer::instantiate(const ContractModel &contract) {
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
-/// The guarantees, and a number if an earlier contract of the definition has the same.
-static std::string titleOf(const ContractModel &contract, ArrayRef<Goal> earlier) {
+static std::string guaranteesOf(const ContractModel &contract) {
   SetVector<StringRef> names;
   for (const ContractModel::Clause &clause : contract.guarantees)
     names.insert(clause.name.text);
-  std::string title = ContractPrefix.str() + join(names, ", ");
+  return ContractPrefix.str() + join(names, ", ");
+}
+
+/// The guarantees, and a number if an earlier contract of the definition has the same.
+static std::string titleOf(const ContractModel &contract, ArrayRef<Goal> earlier) {
+  std::string title = guaranteesOf(contract);
   auto alike = count_if(earlier, [&](const Goal &goal) {
-    return goal.subject.text == contract.definition.text && goal.property.text.split('#').first == title;
+    return goal.subject.text == contract.definition.text && goal.contract && guaranteesOf(*goal.contract) == title;
   });
   return alike == 0 ? title : title + "#" + std::to_string(alike + 1);
 }

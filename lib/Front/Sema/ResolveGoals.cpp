@@ -203,14 +203,14 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
 /// A label of an observer that the system does not have never occurs.
 void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemModel &system, SMRange goal) {
   std::vector<StringRef> known;
-  StringSet<> isKnown;
+  DenseSet<LabelId> isKnown;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       return; // The labels of a process are known when it is lowered.
     auto add = [&](LabelId label) {
       for (LabelId changed : labelsInSystem(label, leaf, *model->labels))
-        if (StringRef text = model->labels->text(changed); !text.contains('#') && isKnown.insert(text).second)
-          known.push_back(text);
+        if (!model->labels->isTagged(changed) && isKnown.insert(changed).second)
+          known.push_back(model->labels->text(changed));
     };
     for (LabelId label : leaf.component->alphabet)
       add(label);
@@ -221,11 +221,11 @@ void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
 
   auto checkLabel = [&](LabelId label, SMRange range) {
     StringRef text = model->labels->text(label);
-    if (none_of(split(text, '.'),
-                [&](StringRef part) { return isKnown.contains(text.take_front(part.end() - text.begin())); }))
+    if (!isKnown.contains(label) &&
+        none_of(model->labels->prefixes(label), [&](LabelId front) { return isKnown.contains(front); }))
       diagnostics
           .warning(Warning::AbsentAction, range,
-                   "'" + sourceName(text) + "' never occurs in '" + system.name + "'" +
+                   "'" + sourceName(model->labels->path(label)) + "' never occurs in '" + system.name + "'" +
                        suggestion(diagnostics, text, known))
           .note(goal, "the goal is here");
   };

@@ -29,7 +29,7 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
     return false;
   };
   for (const ChannelModel &channel : model->channels)
-    if (isLabelPrefix(name.name, model->labels->text(channel.label)))
+    if (model->labels->path(channel.label).front().text() == name.name)
       return clash("a channel", channel.range);
   if (const ast::FunctionStatement *function = functions.lookup(name.name))
     return clash("a function", function->name.range);
