@@ -1,19 +1,12 @@
 //===- RandomProtocol.cpp - Small models with the constructs of protocols -===//
 
 #include "RandomSource.h"
-#include "SourceChoices.h"
-
-#include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/SaveAndRestore.h"
-
-#include <map>
+#include "RuleWriter.h"
 
 namespace tenon::test::source {
 namespace {
 
-/// `$x` stands for one of the texts of x. The first two of them end the nesting. `^i` declares a number and `^m` a
-/// record for the rest of the text, and `@i` and `@m` use one.
-const std::map<char, std::vector<llvm::StringRef>> ProtocolRules = {
+const TextRules ProtocolRules = {
     // Numbers that mostly fit 0..2, and any numbers.
     {'v', {"@i", "$k", "@i", "x", "g", "@m.id", "Next($v)", "($n)%3", "($b ? $v : $v)", "clip($n)"}},
     {'k', {"0", "1", "2"}},
@@ -114,42 +107,9 @@ assert Live = []<>[$c]
 check S satisfies Inv0;
 )";
 
-class ProtocolWriter {
-public:
-  explicit ProtocolWriter(uint64_t seed) : choices(seed) {}
-
-  std::string expand(llvm::StringRef text, int depth) {
-    llvm::SaveAndRestore outer(variables);
-    std::string result, declared;
-    for (size_t i = 0; i < text.size(); ++i) {
-      if (text[i] == '$') {
-        const std::vector<llvm::StringRef> &texts = ProtocolRules.at(text[++i]);
-        result += expand(depth > choices.between(1, 4) ? texts[choices.below(2)] : choices.pick(texts), depth + 1);
-      } else if (text[i] == '^') {
-        result += declared = text[++i] + std::to_string(++names);
-      } else if (text[i] == '@') {
-        const std::vector<std::string> &known = variables[text[++i]];
-        result += !known.empty() ? choices.pick(known) : text[i] == 'm' ? "last" : std::to_string(choices.below(3));
-      } else {
-        result += text[i];
-      }
-      if (text[i] == ']' && !declared.empty()) {
-        variables[declared.front()].push_back(declared);
-        declared.clear();
-      }
-    }
-    return result;
-  }
-
-private:
-  Choices choices;
-  std::map<char, std::vector<std::string>> variables;
-  unsigned names = 0;
-};
-
 } // namespace
 } // namespace tenon::test::source
 
 std::string tenon::test::randomProtocol(uint64_t seed) {
-  return source::ProtocolWriter(seed).expand(source::ProtocolFrame, 0);
+  return source::RuleWriter(source::ProtocolRules, seed).expand(source::ProtocolFrame, 0);
 }

@@ -19,6 +19,9 @@ std::string randomSource(uint64_t seed);
 /// The same for the constructs of distributed protocols. The text also has a formula `Live`, without a goal.
 std::string randomProtocol(uint64_t seed);
 
+/// The same for `assume` with calls, and for late initializers. Its functions use names that their callers hide.
+std::string randomWaiting(uint64_t seed);
+
 } // namespace tenon::test
 
 #endif // TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H

@@ -60,6 +60,10 @@ TEST(Translation, HasTheRunsOfProtocols) {
   compareRuns(randomProtocol, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfWaitingThreads) {
+  compareRuns(randomWaiting, systemsToTry(200));
+}
+
 TEST(Translation, HasCertifiedLivenessOfProtocols) {
   CheckOptions options = optionsFor();
   options.certify = true;
