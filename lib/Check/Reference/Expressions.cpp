@@ -202,12 +202,11 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     ++frame.count;
   }
   const ast::IndexSpec &index = e.indices[frame.phase];
-  std::vector<Datum> values = valuesOf(index);
+  std::vector<Datum> values = domainOf(index);
   if (frame.count == values.size())
     return yield(Datum::ofBool(e.isUniversal()));
   if (index.variable)
-    frame.locals.push_back(
-        {&*index.variable, index.set ? asLabel(values[frame.count]) : values[frame.count], Variable::Life::Constant});
+    frame.locals.push_back({&*index.variable, values[frame.count], Variable::Life::Constant});
   if (uint32_t next = frame.phase + 1; next < e.indices.size())
     push(static_cast<const ast::Expr *>(&e)).phase = next;
   else

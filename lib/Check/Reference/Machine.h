@@ -220,6 +220,7 @@ private:
   void setLiteral(Frame &frame, const ast::ListExpr &e);
   void membership(Frame &frame, const ast::BinaryExpr &e);
   const Type &typeGiven(const ast::Expr &initializer, const Type &declared) const;
+  std::vector<Datum> domainOf(const ast::IndexSpec &index) const;
   void fold(Frame &frame, const ast::QuantifierExpr &e);
   void choose(Frame &frame, const ast::ChooseStatement &statement);
 
@@ -243,6 +244,7 @@ private:
   Machine inner() const;
   Machine atHeadOf(const ast::FunctionStatement &function) const;
   const Variable *find(llvm::StringRef name, Frame::Sight sight = Frame::Sight::All) const;
+  bool isDefinedAt(const ast::Definition *sought, llvm::SMLoc place) const;
   uint32_t visibleCount() const;
   const Variable *findShared(llvm::StringRef name) const;
   static Path pathOf(const ast::LabelElement &place);

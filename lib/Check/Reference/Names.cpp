@@ -24,22 +24,21 @@ static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
   return nullptr;
 }
 
-/// "If no constant of that name stands before the function or before the component", a function of the file gets the
-/// parameter of its caller.
-static const Variable *callersParameter(StringRef name, const ast::FunctionStatement &function,
-                                        const Instance &caller) {
-  const Variable *parameter = caller.component ? lastNamed(caller.parameters, name) : nullptr;
-  const auto *constant = parameter ? caller.file->find<ast::ConstDefinition>(name) : nullptr;
-  if (!constant)
-    return parameter;
-  for (const ast::Definition *definition : reverse(caller.file->model.source.definitions)) {
-    const auto *defined = dyn_cast<ast::FunctionDefinition>(definition);
-    if (definition == caller.component || (defined && defined->function == &function))
+/// Whether a constant, range or set "stands before the function or before the component" that has this place.
+bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
+  if (!sought)
+    return false;
+  bool isPastPlace = false, isPastComponent = !instance->component;
+  for (const ast::Definition *definition : file().model.source.definitions) {
+    if (definition == sought)
       break;
-    if (definition == constant)
-      return parameter;
+    // A function that a condition calls can use what stands before that condition.
+    isPastPlace |= definition->range.Start.getPointer() <= place.getPointer() &&
+                   place.getPointer() < definition->range.End.getPointer() &&
+                   (instance->component || !isa<ast::FunctionDefinition>(definition));
+    isPastComponent |= definition == instance->component;
   }
-  return nullptr;
+  return !isPastPlace || !isPastComponent;
 }
 
 /// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
@@ -51,8 +50,11 @@ const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
     sight = frame.sight;
-    if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr)
-      return callersParameter(name, *function, *instance);
+    // "A function of the file can use a parameter of the calling component only if no constant [has] that name."
+    if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr;
+        function && instance->component &&
+        !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
+      return lastNamed(instance->parameters, name);
   }
   if (sight == Frame::Sight::File)
     return nullptr;

@@ -71,6 +71,20 @@ const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declare
   return braces < bracesOf(&declared) ? typeGiven(initializer, declared.part(0)) : declared;
 }
 
+/// The values of the variable of a quantifier or a `choose`. A name is looked up as "range, set".
+std::vector<Datum> Machine::domainOf(const ast::IndexSpec &index) const {
+  const auto *name = index.high ? nullptr : dyn_cast_or_null<ast::NameExpr>(index.low);
+  std::vector<Datum> values;
+  if (name && isDefinedAt(file().find<ast::RangeDefinition>(name->name), name->range.Start)) {
+    for (auto [value, last] = *namedType(name->name).bounds; value <= last; ++value)
+      values.push_back(Datum::ofNumber(value, intType()));
+    return values;
+  }
+  for (const Datum &value : valuesOf(index))
+    values.push_back(index.set ? asLabel(value) : value);
+  return values;
+}
+
 /// A value without parts stands for the least or the greatest of nothing.
 static Datum accumulated(ast::QuantifierExpr::Word word, const Datum &before, const Datum &value) {
   using Word = ast::QuantifierExpr::Word;
@@ -92,7 +106,7 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
     frame.values = {!e.isAggregate()                          ? Datum::ofBool(e.isUniversal())
                     : e.word < ast::QuantifierExpr::Word::Min ? Datum::ofInt(0)
                                                               : Datum::ofParts({})};
-    return index.setVariable() ? evaluate(*index.low) : frame.values.push_back(Datum::ofParts(valuesOf(index)));
+    return index.setVariable() ? evaluate(*index.low) : frame.values.push_back(Datum::ofParts(domainOf(index)));
   }
   if (frame.values.size() == 3) {
     if (e.isAggregate())
@@ -115,9 +129,7 @@ void Machine::fold(Frame &frame, const ast::QuantifierExpr &e) {
     return;
   }
   frame.locals.push_back({&*index.variable,
-                          index.setVariable() ? file().candidatesOf(*all.type)[frame.count]
-                          : index.set         ? asLabel(all.parts[frame.count])
-                                              : all.parts[frame.count],
+                          index.setVariable() ? file().candidatesOf(*all.type)[frame.count] : all.parts[frame.count],
                           Variable::Life::Constant});
   if (uint32_t next = frame.phase + 1; next < e.indices.size())
     push(static_cast<const ast::Expr *>(&e)).phase = next;
@@ -143,7 +155,7 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   // "The `idle` and `accept` marks of all branches count, whatever the set holds." These statements have none of their
   // own.
   bool hasNoMarks = isWithinStep() || isa<ast::WhenStatement, ast::AtomicStatement>(statement.body);
-  std::vector<Datum> listed = index.setVariable() ? std::vector<Datum>() : valuesOf(index);
+  std::vector<Datum> listed = index.setVariable() ? std::vector<Datum>() : domainOf(index);
   ArrayRef<Datum> values = index.setVariable() ? file().candidatesOf(*frame.values.front().type) : ArrayRef(listed);
   auto isMissing = [&](size_t i) {
     const Datum *flag = index.setVariable() ? &frame.values.front().parts[i] : nullptr;

@@ -311,6 +311,14 @@ DataExprRef ComponentElaborator::name(const ast::Identifier &name) {
   return constant;
 }
 
+/// A set of labels cannot use the variable of a quantifier, and must not take an index of that name for it.
+std::optional<IndexDomain> ComponentElaborator::domain(const ast::IndexSpec &index) {
+  SaveAndRestore outer(analyzer.scope);
+  for (StringRef name : make_first_range(typer.quantified))
+    analyzer.scope.hide(name);
+  return analyzer.domainOf(index);
+}
+
 DataExprRef ComponentElaborator::path(const ast::PathExpr &path, DataTyper &) {
   std::optional<Symbol> symbol = findVariable(path.root);
   const ast::PathStep &first = path.steps.front();
@@ -541,7 +549,8 @@ bool ComponentElaborator::checkLabel(LabelId label, const ast::LabelElement &ele
   auto channel = analyzer.channelNumbers.find(label);
   if (channel == analyzer.channelNumbers.end()) {
     StringRef text = analyzer.model->labels->text(label);
-    if (analyzer.operations.contains(text) || analyzer.functions.contains(text)) {
+    if (analyzer.operations.contains(text) ||
+        (analyzer.functions.contains(text) && !analyzer.isInLibrary(element.range))) {
       diagnostics.error(element.range, "'" + text + "' is " +
                                            (analyzer.operations.contains(text) ? "an operation" : "a function") +
                                            ": call it with parentheses, `" + text + "(…)`");

@@ -29,7 +29,7 @@ public:
   const DataType &declaredType(const VariableRef &variable) const override {
     return component.variable(variable.variable).type;
   }
-  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override;
   DataExprRef onlyIf(DataExprRef &condition, bool when, llvm::function_ref<DataExprRef()> operand) override;
   DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) override;
   void computed(const DataExprRef &value) override;

@@ -409,7 +409,7 @@ ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement
 
 ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleStatement &step) {
   const ast::LabelPart &first = step.target->parts.front();
-  if (first.kind == ast::LabelPart::Kind::Name) {
+  if (first.kind == ast::LabelPart::Kind::Name && !analyzer.isInLibrary(first.range)) {
     if (findSymbol(first.name) || (isShared(first.name) && !isMutex(first.name))) {
       diagnostics.error(step.target->range, "a variable is no statement")
           .note("an assignment is written `" + first.name + " = …;`");

@@ -64,6 +64,10 @@ private:
       if (!hasNamedDomain(index))
         continue;
       domainNames.insert(index.low);
+      SaveAndRestore outer(analyzer.scope);
+      for (const Scope::Variable &variable : outer.get().all())
+        if (isBound(variable.name, index.range))
+          analyzer.scope.hide(variable.name);
       found.domains[&index] = analyzer.domainOf(index).value_or(IndexDomain());
     }
   }

@@ -158,7 +158,8 @@ void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
   SmallVector<StringRef, 8> candidates;
   if (!hasNoVariables())
     for (const Scope::Variable &variable : scope.all())
-      candidates.push_back(variable.name);
+      if (!variable.isHidden)
+        candidates.push_back(variable.name);
   Diagnostic &error =
       diagnostics.error(range, "variable '" + name + "' is not defined here" + suggestion(name, candidates));
   if (hasNoVariables())

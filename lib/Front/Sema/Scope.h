@@ -17,11 +17,12 @@ public:
     bool isParameter = false;
     /// Declared in the label or index list that is being resolved: its value cannot bound a range or a set there.
     bool pending = false;
+    bool isHidden = false;
   };
 
   const Variable *find(llvm::StringRef name, Slot &slot) const {
     for (size_t i = variables.size(); i > 0; --i)
-      if (variables[i - 1].name == name) {
+      if (variables[i - 1].name == name && !variables[i - 1].isHidden) {
         slot = static_cast<Slot>(i - 1);
         return &variables[i - 1];
       }
@@ -32,6 +33,11 @@ public:
     if (variables.size() > highWater)
       highWater = variables.size();
     return static_cast<Slot>(variables.size() - 1);
+  }
+  /// Takes the variables of this name out of sight. They keep their slots.
+  void hide(llvm::StringRef name) {
+    for (Variable &variable : variables)
+      variable.isHidden |= variable.name == name;
   }
   bool empty() const { return variables.empty(); }
   size_t size() const { return variables.size(); }
