@@ -57,7 +57,8 @@ bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
-  return name && (file().model.source.sets.contains(name->name) || file().model.source.ranges.contains(name->name));
+  return name && (isDefinedAt(file().find<ast::SetDefinition>(name->name), name->range.Start) ||
+                  isDefinedAt(file().find<ast::RangeDefinition>(name->name), name->range.Start));
 }
 
 std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
@@ -73,7 +74,8 @@ std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
   std::pair<Integer, Integer> bounds;
   if (index.kind == ast::IndexSpec::Kind::Range) {
     bounds = {compute(*index.low).number.numerator, compute(*index.high).number.numerator};
-  } else if (StringRef name = cast<ast::NameExpr>(index.low)->name; source.sets.contains(name)) {
+  } else if (StringRef name = cast<ast::NameExpr>(index.low)->name;
+             isDefinedAt(file().find<ast::SetDefinition>(name), index.range.Start)) {
     return file().membersOf(source.sets.at(name));
   } else {
     bounds = {Integer(source.ranges.at(name).first), Integer(source.ranges.at(name).second)};
