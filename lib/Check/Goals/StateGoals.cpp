@@ -17,7 +17,7 @@ namespace tenon {
 
 void Checker::translate(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  const ObserverModel *observer = model.findObserver(question.property);
+  const ObserverModel *observer = question.aim == Goal::Kind::Refines ? nullptr : model.findObserver(question.property);
   if (observer && question.isAboutClosedSystem() && !model.hasData(question.system)) {
     lowering.theDiagnostics().error(observer->range, "'" + question.system + "' has no components, " +
                                                          (observer->unbound ? "which '" + observer->name + "' needs"

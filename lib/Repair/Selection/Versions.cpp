@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Selection/Versions.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/Participants.h"
@@ -54,8 +55,11 @@ Mentions::Mentions(const LoadedModel &loaded) {
       if (isa<ast::ComponentDefinition>(other))
         own.erase(other->name.name);
     if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
-      mentioned["DEFAULT"].insert(definition->name.name);
+      mentioned[defaultSystemName(loaded.theModel())].insert(definition->name.name);
   }
+  // The model has another name than the text for a composite that a process hides.
+  for (const CompositeModel &composite : loaded.theModel().composites)
+    mentioned[composite.name.text].insert(spellingOf(composite.name.range));
 }
 
 size_t Mentions::positionOf(StringRef word) const {
