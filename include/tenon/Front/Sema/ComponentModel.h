@@ -61,7 +61,7 @@ struct ChannelModel {
 /// array of records is an array for each member; an array of arrays is one long array.
 struct VariableModel {
   /// As the source writes it. A variable of a function or an inner block has a name that no other of the component has:
-  /// `f.x` for a variable `x` of the function `f`, `x.2` for the second `x`.
+  /// `f_x` for a variable `x` of the function `f`, `x_2` for the second `x`.
   std::string name;
   DataType type;
   llvm::SMRange range; ///< Of the name in the declaration.
@@ -164,9 +164,11 @@ struct Statement {
     Continue, ///< Goes to the end of the innermost loop's body.
     Call,     ///< children[0]: the body of a function, inlined; `callee` is its name.
     Return,   ///< Leaves the innermost Call; outside of a call, the component ends as at END.
-    Assume,   ///< Waits for `test`. If it has a child, that makes the whole test in one step, wherever it waits.
-    Prelude,  ///< children, which end no step. They are part of the steps of what follows, and of one another.
-    Access,   ///< A read or write of a shared variable, a call or a communication follows. A step has only one.
+    /// Waits for `test`. If it has one child, that makes the whole test in one step, wherever it waits. With two, it
+    /// starts over: the first begins each round, and the second follows a round that has found the test false.
+    Assume,
+    Prelude, ///< children, which end no step. They are part of the steps of what follows, and of one another.
+    Access,  ///< A read or write of a shared variable, a call or a communication follows. A step has only one.
     // The parts of a condition that takes several steps.
     Test, ///< The Prelude `before`, and then `action` and the test of `condition`.
     All,  ///< children, as far as they hold.

@@ -266,7 +266,7 @@ struct CompositeBodyModel {
 enum class ControlKind { None, Controller, Heuristic, Director, Compatibility, Plant, Determinized };
 
 struct CompositeModel {
-  Name name;
+  Name name; ///< Its text is `||P` if the name `P` means a process, an import or a component.
   ModifierSet modifiers;
   std::vector<ParameterModel> parameters;
   Slot slotCount = 0;
@@ -496,7 +496,7 @@ public:
   const ComponentModel *findComponent(llvm::StringRef name, llvm::ArrayRef<Value> arguments = {}) const;
   /// A composite with components, or a component by itself, with default parameters.
   const SystemModel *findSystem(llvm::StringRef name) const;
-  /// The same for a composite, which may have the name of a component.
+  /// The same for a composite.
   const SystemModel *systemOf(const CompositeModel &composite) const;
   /// Whether findSystem() finds something. It takes no composite apart.
   bool hasData(llvm::StringRef name) const { return systemNumbers.contains(name); }
