@@ -78,6 +78,13 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   }
 }
 
+/// An index of plain FSP is a label, which means the member of that name in whichever enumeration it meets.
+Datum Machine::asLabel(const Datum &value) {
+  if (value.kind != Datum::Kind::Number || value.type->kind != Type::Kind::Enum)
+    return value;
+  return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
+}
+
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
 /// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
@@ -89,12 +96,14 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     while (expected && expected->kind == Type::Kind::Array)
       expected = &expected->part(0);
     if (own)
-      return yield(own->value);
+      return yield(own->life == Variable::Life::Index ? asLabel(own->value) : own->value);
+    if (expected && expected->kind == Type::Kind::Enum && is_contained(expected->members, root.name))
+      return yield(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
     if (auto constant = file().model.source.constants.find(root.name); constant != file().model.source.constants.end())
       return yield(file().valueOf(constant->second));
-    if (!findShared(root.name) || (expected && expected->kind == Type::Kind::Enum && file().isMemberOfSet(root.name)))
+    if (!findShared(root.name))
       return yield(Datum::ofLabel(root.name));
   }
   // Only the variables of the functions that a constant calls have values.
@@ -106,8 +115,11 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   }
   if (isShared(root) && !beginsAccess())
     return;
-  if (std::optional<Datum> value = load(locate(root, steps, frame.values)))
+  Place place = locate(root, steps, frame.values);
+  if (std::optional<Datum> value = load(place)) {
+    noteReading({*value, place.cell});
     yield(std::move(*value));
+  }
 }
 
 /// "`&&`, `||` … stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
@@ -190,7 +202,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     ++frame.count;
   }
   const ast::IndexSpec &index = e.indices[frame.phase];
-  std::vector<Datum> values = valuesOf(index);
+  std::vector<Datum> values = domainOf(index);
   if (frame.count == values.size())
     return yield(Datum::ofBool(e.isUniversal()));
   if (index.variable)

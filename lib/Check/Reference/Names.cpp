@@ -24,6 +24,23 @@ static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
   return nullptr;
 }
 
+/// Whether a constant, range or set "stands before the function or before the component" that has this place.
+bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
+  if (!sought)
+    return false;
+  bool isPastPlace = false, isPastComponent = !instance->component;
+  for (const ast::Definition *definition : file().model.source.definitions) {
+    if (definition == sought)
+      break;
+    // A function that a condition calls can use what stands before that condition.
+    isPastPlace |= definition->range.Start.getPointer() <= place.getPointer() &&
+                   place.getPointer() < definition->range.End.getPointer() &&
+                   (instance->component || !isa<ast::FunctionDefinition>(definition));
+    isPastComponent |= definition == instance->component;
+  }
+  return !isPastPlace || !isPastComponent;
+}
+
 /// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
 /// blocks of its caller, and one of the file "cannot see the caller's variables" at all.
 const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
@@ -33,6 +50,11 @@ const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
     sight = frame.sight;
+    // "A function of the file can use a parameter of the calling component only if no constant [has] that name."
+    if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr;
+        function && instance->component &&
+        !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
+      return lastNamed(instance->parameters, name);
   }
   if (sight == Frame::Sight::File)
     return nullptr;
@@ -54,14 +76,15 @@ const Variable *Machine::findShared(StringRef name) const {
 }
 
 /// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
-/// that value … The others start with any value."
+/// that value … One with another initializer has the value nearest to zero until that has run."
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value =
       item.initial ? constant(*item.initial, &typeGiven(*item.initial, declared)) : std::nullopt;
   if (value)
     value = convert(*value, declared);
-  return {&item.name, value ? std::move(*value) : Datum::filled(declared, Datum::Kind::Unset)};
+  return {&item.name,
+          value ? std::move(*value) : Datum::filled(declared, item.initial ? Datum::Kind::Number : Datum::Kind::Unset)};
 }
 
 //===----------------------------------------------------------------------===//
@@ -86,6 +109,15 @@ bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t fir
   return true;
 }
 
+static bool hasPath(const Type *type, ArrayRef<ast::PathStep> steps) {
+  for (const ast::PathStep &step : steps) {
+    if (step.index ? type->kind != Type::Kind::Array : !is_contained(type->members, step.name.name))
+      return false;
+    type = &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
+  }
+  return true;
+}
+
 /// Finds the variable at the beginning of a path, and leaves the steps and indices that follow it. "The variable `pw`
 /// of `c[1]:Client` is called `c[1].pw`" in a property.
 Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
@@ -93,8 +125,15 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
     return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
-  if (const Variable *own = find(root.name); own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
+  const Variable *own = find(root.name);
+  if (own && own->life == Variable::Life::Index) // "An index hides a variable only where a single value is read."
+    own = find(root.name, Frame::Sight::Component);
+  if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
+  // "If a shared record and a prefix have the same name, the members of the record come first."
+  const Variable *variable = findShared(root.name);
+  if (variable && hasPath(variable->value.type, steps))
+    return placeOf(variable, Cell::Shared);
   std::string key = root.name.str();
   ArrayRef<Datum> left = indices;
   for (size_t i = 0; surroundings && i < steps.size(); ++i) {
@@ -108,7 +147,6 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
       key += "." + steps[i].name.name.str();
     }
   }
-  const Variable *variable = findShared(root.name);
   return variable ? placeOf(variable, Cell::Shared) : Place();
 }
 
@@ -218,8 +256,15 @@ const Type &Machine::namedType(StringRef name) const {
   return file().intern(std::move(record));
 }
 
+/// A machine that sees the names which the signature of a function sees.
+Machine Machine::atHeadOf(const ast::FunctionStatement &function) const {
+  Machine scope(function.isOperation ? file().outside : *instance);
+  scope.push(&function).sight = instance->defines(function) ? Frame::Sight::Component : Frame::Sight::File;
+  return scope;
+}
+
 const Type &Machine::parametersOf(const ast::FunctionStatement &function) const {
-  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  Machine scope = atHeadOf(function);
   Type parameters{Type::Kind::Record};
   for (const ast::Formal &formal : function.formals)
     parameters.parts.push_back(&scope.typeOf(formal.type));
@@ -227,15 +272,17 @@ const Type &Machine::parametersOf(const ast::FunctionStatement &function) const 
 }
 
 const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
-  Machine scope(instance->defines(function) && !function.isOperation ? *instance : file().outside);
+  Machine scope = atHeadOf(function);
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
 /// Null for a label or a list, which have no type by themselves.
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
-  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
-    return find(name->name) || findShared(name->name) ? typeOf({name->name, e.range}, {}) : compute(e).type;
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
+    const Variable *own = find(name->name), *variable = own ? own : findShared(name->name);
+    return variable && variable->life != Variable::Life::Index ? variable->value.type : compute(e).type;
+  }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
@@ -267,8 +314,6 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
 }
 
 const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {
-  if (const Variable *own = find(root.name); own && steps.empty())
-    return own->value.type;
   // The indices of components are constant, and those of arrays do not matter here.
   std::vector<Datum> values;
   for (const ast::PathStep &step : steps)

@@ -43,6 +43,7 @@ class Analyzer {
   friend class ComponentElaborator;
   friend class ConditionNames;
   friend class ConstantNames;
+  friend class NameSurvey;
   friend class ObserverElaborator;
   friend class SystemFlattener;
 
@@ -118,6 +119,8 @@ private:
   void reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process);
   void resolveTarget(const ast::ReferenceBody &body, const ProcessModel &process, BodyModel &reference);
   const AlternativeModel *resolve(const ast::Alternative &alternative, const ProcessModel &process);
+  /// What the model calls a composite. That is `||P` if the name `P` means another definition.
+  Name compositeName(const ast::CompositeDefinition &definition);
   void defineComposite(const ast::CompositeDefinition &definition);
   const CompositeBodyModel *resolve(const ast::CompositeBody &body);
   void resolveDecoration(const ast::Decoration &decoration, CompositeBodyModel &body);
@@ -174,14 +177,20 @@ private:
   /// As DataNames::domain().
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
   std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
-  /// The value of a constant, parameter or index variable, or of `#S`; null with `found` if it is no number.
+  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
   DataExprRef constantNamed(const ast::Identifier &name, bool &found);
+  /// As DataNames::sizeOf().
+  DataExprRef sizeOf(const ast::SetSizeExpr &size);
   bool isObserver(const ast::ProcessDefinition &definition) const {
     return definition.modifiers.observer ||
            (definition.modifiers.property &&
             hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
+
+  // NameSurvey.cpp
+  /// Remarks on the names without a declaration in a definition that has no errors.
+  void surveyNames(const ast::Definition &definition);
 
   // SharedVariables.cpp
   void collectShared(const ast::SharedDefinition &definition);
@@ -218,6 +227,8 @@ private:
 
   // Conditions.cpp
   void defineConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  /// The name of a target or of a condition in a formula. Two have the same name only if they mean the same.
+  llvm::StringRef nameByText(llvm::StringRef prefix, llvm::SMRange range, bool isCondition);
   void defineInvariant(const ast::InvariantDefinition &definition);
   /// Adds the property that stands for the target, and makes it the goal's. Returns false after an error.
   bool defineTarget(const ast::GoalDefinition &definition, Goal &goal);
@@ -281,13 +292,15 @@ private:
   llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
-  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
-  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers;                      ///< Into Model::channels.
+  llvm::DenseMap<const ast::Definition *, size_t> orders;                ///< Of channels, components and observers.
+  llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders; ///< Of the functions of the file.
   llvm::StringMap<bool> compositeHasComponents;
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< Of the formulas that they stand in.
+  llvm::StringMap<std::vector<size_t>> meaningsOfText;       ///< See nameByText().
   llvm::StringSet<> usedOverrides;
   llvm::StringSet<> propertyNames; ///< The processes that are properties.
 

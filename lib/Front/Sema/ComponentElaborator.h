@@ -9,6 +9,7 @@
 #include "DataValues.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {
 
@@ -28,13 +29,17 @@ public:
   const DataType &declaredType(const VariableRef &variable) const override {
     return component.variable(variable.variable).type;
   }
-  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override;
   DataExprRef onlyIf(DataExprRef &condition, bool when, llvm::function_ref<DataExprRef()> operand) override;
   DataExprRef withoutSteps(llvm::function_ref<DataExprRef()> expression) override;
   void computed(const DataExprRef &value) override;
   std::optional<llvm::StringRef> member(llvm::StringRef name) override {
-    return findSymbol(name) ? std::nullopt : analyzer.memberNamed(name);
+    return findSymbol(name) && !isIndex(name) ? std::nullopt : analyzer.memberNamed(name);
   }
+  bool isShared(llvm::StringRef name) const override {
+    return analyzer.isShared(name) && !findSymbol(name) && !typer.findQuantified(name);
+  }
+  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return analyzer.sizeOf(size); }
 
 private:
   /// A name in scope: a variable or, within a function, the value that stands for it.
@@ -62,6 +67,19 @@ private:
   private:
     ComponentElaborator &owner;
     size_t mark;
+  };
+  /// While it lasts, names mean what they do where a function is defined, and not where it is called.
+  class FunctionScope {
+  public:
+    FunctionScope(ComponentElaborator &owner, const ast::FunctionStatement &function);
+
+  private:
+    llvm::SaveAndRestore<std::vector<Symbol>> symbols;
+    llvm::SaveAndRestore<decltype(DataTyper::quantified)> quantified;
+    llvm::SaveAndRestore<Scope> indices;
+    llvm::SaveAndRestore<Environment> values;
+    llvm::SaveAndRestore<size_t> order;
+    llvm::SaveAndRestore<llvm::SmallVector<const ast::FunctionStatement *, 4>> active;
   };
   /// What `break`, `continue` and `return` refer to.
   struct Loop {
@@ -112,6 +130,16 @@ private:
     bool hasSteps = false;       ///< It has more than initialized declarations, assignments, `if` and `return`.
     bool readsShared = false;    ///< It reads a shared variable.
     bool needsVariables = false; ///< It has ranges, arrays or records of its own.
+    bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
+    bool mayVary =
+        false; ///< A second run may differ although the same shared variables and calls give the same values.
+    unsigned accesses =
+        0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
+  };
+  /// A read of a shared variable or a call, which an `assume` repeats to see whether it should start over.
+  struct Reading {
+    StatementRef forget; ///< It resets the variables that remember the reading.
+    StatementRef repeat; ///< This step is possible if the reading was done, and gives another value now.
   };
   class EffectFinder;
   struct Remainder;
@@ -124,8 +152,10 @@ private:
 
   // ComponentElaborator.cpp: declarations, names, actions.
   const Symbol *findSymbol(llvm::StringRef name) const;
-  bool isShared(llvm::StringRef name) const {
-    return analyzer.isShared(name) && !findSymbol(name) && !typer.findQuantified(name);
+  /// Whether it is a parameter, or an index of the automaton form. That hides a variable where a value is read.
+  bool isIndex(llvm::StringRef name) const {
+    Slot slot;
+    return analyzer.scope.find(name, slot);
   }
   /// As findSymbol(), but it also finds shared variables.
   std::optional<Symbol> findVariable(const ast::Identifier &name);
@@ -141,7 +171,9 @@ private:
     if (!component.extended.isValid())
       component.extended = where;
   }
-  std::string freshName(llvm::StringRef name);
+  void reserveNames();
+  /// The variables for a local, under a name that no other variable of the component has.
+  std::vector<VariableModel> localVariables(llvm::StringRef name, const DataType &type, llvm::SMRange range);
   void addSymbol(const Symbol &symbol);
   void declareFunctions();
   void finishAlphabet();
@@ -159,7 +191,7 @@ private:
   /// `same` is the action for another value of an index, if the place or value must not be evaluated once more.
   bool read(uint32_t channel, const ast::LabelElement &where, DataAction &action, const DataAction *same = nullptr);
   bool write(uint32_t channel, const ast::Expr &value, DataAction &action, const DataAction *same = nullptr);
-  void warnIfOfChannel(llvm::StringRef action, llvm::SMRange range);
+  void warnIfOfChannel(LabelPath action, llvm::SMRange range);
   void warnOutside(const DataExprRef &value, const DataType &type);
 
   // AutomatonElaborator
@@ -190,7 +222,6 @@ private:
   /// Gives a value to the innermost call, whose function has this type, and leaves it.
   StatementRef returnValue(const DataExprRef &value, const DataType &type, llvm::SMRange range);
   Flow claim(const ast::ClaimStatement &statement);
-  StatementRef retest(const ast::ClaimStatement &statement, const llvm::Twine &what);
   Flow simple(const ast::SimpleStatement &step, llvm::SMRange range);
   Flow plainLabel(const ast::SimpleStatement &step);
   Flow communication(const ast::SimpleStatement &step);
@@ -218,6 +249,16 @@ private:
   Flow callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
                      const DataTarget *result);
   void receive(const DataTarget &target);
+
+  // ComponentAssumptions.cpp: an `assume` that takes several steps.
+  StatementRef retest(const ast::ClaimStatement &statement, const llvm::Twine &what);
+  bool needsOldValues(const ast::Expr &condition);
+  StatementRef assumeInRounds(const ast::ClaimStatement &statement, const llvm::Twine &what);
+  DataTarget memory(const DataType &type, std::vector<StatementRef> &resets);
+  /// The statement that notes what a shared place holds.
+  StatementRef notedRead(const DataTarget &place);
+  /// The call, with the statements that note its arguments and its result.
+  StatementRef notedCall(DataAction call, const MessageType &message);
 
   // ComponentLocks.cpp: mutexes and `synchronized`.
   /// The steps are null after an error.
@@ -290,6 +331,8 @@ private:
                llvm::function_ref<Flow()> own);
   void markAccess(Prelude &made) const;
   DataTarget scratch(const DataType &type, llvm::SMRange range, size_t unusedSince = SIZE_MAX);
+  DataTarget newScratch(const DataType &type, llvm::SMRange range);
+  bool isProvider() const;
   bool mayFail(const DataExpr &value) const;
   bool mayChange(const DataExpr &value) const;
   /// The value as it is at this point of an expression, for a use at a later one.
@@ -297,7 +340,6 @@ private:
   /// The value of a place at this point of an expression.
   DataExprRef load(const DataTarget &place);
   DataExprRef valueOfCall(const ast::CallExpr &call, CallForm form);
-  DataExprRef refuseInRetest(const DataType &type);
 
   // ComponentTests.cpp: conditions that take steps.
   /// A Statement::Kind::Test, or a tree of them; null after an error.
@@ -327,11 +369,15 @@ private:
   DataExprRef evaluate(const ast::SimpleStatement &step);
 
   // ComponentFunctions.cpp
+  /// The function of the component that has this name, if the text at work can see it.
+  const ast::FunctionStatement *innerFunction(llvm::StringRef name) const;
+  /// A type in the signature of a function.
+  std::optional<DataType> typeIn(const ast::FunctionStatement &function, const ast::TypeName &type);
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
   const ast::FunctionStatement *findFunction(const ast::LabelElement &callee);
   /// How many of the symbols its body sees.
   size_t visibleIn(const ast::FunctionStatement &function) const {
-    return functions.lookup(function.name.name) == &function ? outermostSymbols : 0;
+    return functions.lookup(function.name.name) == &function ? std::min(outermostSymbols, symbols.size()) : 0;
   }
   bool checkArguments(const ast::Identifier &callee, size_t wanted, llvm::SMRange where, size_t count);
   bool checkResult(const ast::Identifier &callee, const std::optional<DataType> &type, llvm::SMRange where,
@@ -355,11 +401,11 @@ private:
   Flow inlineBody(const ast::FunctionStatement &function, const Invocation &call, llvm::ArrayRef<DataExprRef> values,
                   llvm::ArrayRef<bool> substituted);
   Flow writeOut(const ast::FunctionStatement &function, const Invocation &call, llvm::ArrayRef<DataExprRef> values);
-  bool canSubstitute(const ast::Formal &formal, const DataExpr &value);
+  bool canSubstitute(const ast::FunctionStatement &function, const ast::Formal &formal, const DataExpr &value);
   /// Returns a function that takes back what is added to the component from now on.
   std::function<void()> checkpoint();
   void checkFunction(const ast::FunctionStatement &function);
-  bool enter(const ast::FunctionStatement &function, const ast::Identifier &where);
+  bool canInline(const ast::FunctionStatement &function, const ast::Identifier &where);
   bool checkInlined(llvm::SMRange where);
 
   const ast::ComponentDefinition &definition;
@@ -368,8 +414,9 @@ private:
   DataTyper typer;
 
   std::vector<Symbol> symbols;
-  llvm::StringSet<> symbolNames;                     ///< Of all that addSymbol() has added, in scope or not.
-  llvm::StringMap<size_t> variableNamed;             ///< The variable that freshName() last gave a name to.
+  llvm::StringSet<> symbolNames;   ///< Of all that addSymbol() has added, in scope or not.
+  llvm::StringSet<> reservedNames; ///< Of the variables at the top, which goals can name.
+  llvm::StringMap<std::pair<size_t, std::string>> variableNamed; ///< The first variable that last got a fresh name.
   llvm::DenseMap<const void *, uint32_t> variableOf; ///< Of declarations that are read more than once, in functions.
   llvm::StringSet<> undeclared;                      ///< Names that were reported.
   llvm::StringMap<const ast::FunctionStatement *> functions;
@@ -387,7 +434,9 @@ private:
   std::optional<uint32_t> sharedInStep; ///< The first shared variable that the atomic step at work uses.
   /// The variable that takes the `int` of a call within an expression, and the range of what has been returned.
   std::pair<const DataTarget *, std::optional<DataType>> narrowed;
-  llvm::DenseMap<const ast::CallExpr *, DataType> narrowedResults; ///< The last of these ranges for each call.
+  const ast::ClaimStatement *noting = nullptr; ///< The `assume` at work, if it notes its readings,
+  std::vector<Reading> readings;               ///< which are these so far.
+  std::vector<uint32_t> memories;              ///< The scratch variables that hold readings. Nothing else may use them.
   std::vector<LabelId> labels;
   llvm::DenseSet<const char *> assigned; ///< Where the variables are declared that the call at work changes.
   llvm::SMRange ownCall;                 ///< The innermost call at work that the user has written.
@@ -396,7 +445,6 @@ private:
   llvm::SMLoc lockName;         ///< The name of a mutex may stand here, because it is being taken or released.
   const ast::LabelElement *idleCallee = nullptr; ///< That of the call which stands right behind an `idle`.
   bool followsAccess = false; ///< The step of the statement at work may have had an access before it.
-  bool isRetest = false;      ///< The condition of an `assume` is being read for the second time.
   bool isDeclaring = true;    ///< So far, the component has only declared variables with constant values.
   size_t choices = 1;         ///< The product of the numbers of values of the `choose` statements at work.
   size_t instancesBeforeChoice = 0, flagsBeforeChoice = 0;

@@ -3,7 +3,6 @@
 #include "ComponentElaborator.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -146,6 +145,8 @@ ComponentElaborator::Flow ComponentElaborator::declare(const ast::Declaration &d
     if (StatementRef steps = type && item.initial ? assignInitial(item, target, isKnownAtStart).statement : nullptr)
       result->children.push_back(steps);
     symbols.push_back(own);
+    if (isAtTop && type && item.initial && !isAtomic && !component.variables[target.variable].initial)
+      initialize(component.variables, target, leastOf(*type));
     if (isAtTop)
       outermostSymbols = symbols.size();
   }
@@ -338,6 +339,9 @@ ComponentElaborator::Flow ComponentElaborator::jump(const ast::JumpStatement &st
 ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &statement) {
   const ast::Expr &e = *statement.condition;
   StringRef what = statement.isAssert ? "the condition of 'assert'" : "what 'assume' is given";
+  Effects effects = statement.isAssert || isAtomic ? Effects() : effectsOf(e);
+  if (effects.acts && needsOldValues(e))
+    return {assumeInRounds(statement, what)};
   StatementRef tested = test(e, what);
   if (!tested)
     return {};
@@ -359,7 +363,7 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
       makeStatement(statement.isAssert ? Statement::Kind::If : Statement::Kind::Assume, statement.range);
   setTest(*result, tested);
   if (!statement.isAssert) {
-    if (StatementRef again = effectsOf(e).readsShared ? retest(statement, what) : nullptr)
+    if (StatementRef again = effects.readsShared && !effects.acts ? retest(statement, what) : nullptr)
       result->children = {again};
     return {result};
   }
@@ -369,15 +373,6 @@ ComponentElaborator::Flow ComponentElaborator::claim(const ast::ClaimStatement &
   return {makeStatement(Statement::Kind::Block, statement.range,
                         {makeStatement(Statement::Kind::Prelude, statement.range, {result}),
                          makeAction(makeAtomic(statement.range, {}))})};
-}
-
-/// The whole condition of an `assume` as one step, so that values which were read earlier do not keep it waiting.
-StatementRef ComponentElaborator::retest(const ast::ClaimStatement &statement, const Twine &what) {
-  SaveAndRestore again(isRetest, true);
-  DataAction action =
-      atomically(statement.range, [&] { return Flow{assumption(*statement.condition, what)}; }).statement->action;
-  action.cutsLoops = true;
-  return makeAction(std::move(action));
 }
 
 //===----------------------------------------------------------------------===//
@@ -414,13 +409,13 @@ ComponentElaborator::Flow ComponentElaborator::simple(const ast::SimpleStatement
 
 ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleStatement &step) {
   const ast::LabelPart &first = step.target->parts.front();
-  if (first.kind == ast::LabelPart::Kind::Name) {
+  if (first.kind == ast::LabelPart::Kind::Name && !analyzer.isInLibrary(first.range)) {
     if (findSymbol(first.name) || (isShared(first.name) && !isMutex(first.name))) {
       diagnostics.error(step.target->range, "a variable is no statement")
           .note("an assignment is written `" + first.name + " = …;`");
       return {};
     }
-    if (functions.contains(first.name)) {
+    if (innerFunction(first.name)) {
       diagnostics.error(step.target->range,
                         "'" + first.name + "' is a function: call it with its arguments, `" + first.name + "(…);`");
       return {};
@@ -434,12 +429,12 @@ ComponentElaborator::Flow ComponentElaborator::plainLabel(const ast::SimpleState
 
 /// The label begins with one of the prefixes of a call, if there are any. A shared channel does not keep that prefix.
 static LabelId channelMeant(LabelId label, ArrayRef<LabelId> prefixes, const Model &model) {
-  for (LabelId prefix : prefixes) {
-    StringRef rest = model.labels->text(label);
-    if (LabelId own = 0; rest.consume_front(model.labels->text(prefix)) && rest.consume_front(".") &&
-                         model.labels->lookup(rest, own) && is_contained(model.unprefixed, own))
-      return own;
-  }
+  const LabelTable &table = *model.labels;
+  for (LabelId prefix : prefixes)
+    if (prefix != label && table.covers(prefix, label))
+      if (std::optional<LabelId> own = table.find(table.after(prefix, label));
+          own && is_contained(model.unprefixed, *own))
+        return *own;
   return label;
 }
 
@@ -457,12 +452,12 @@ ComponentElaborator::Flow ComponentElaborator::communication(const ast::SimpleSt
     return one.labels.size() != 1 || analyzer.channelNumbers.contains(one.labels.front());
   };
   auto hasItsName = [&](const ChannelModel &channel) {
-    return is_contained(split(analyzer.model->labels->text(channel.label), '.'), step.target->parts.front().name);
+    return is_contained(analyzer.model->labels->path(channel.label), PathPart(step.target->parts.front().name));
   };
   // A function that is read by itself may name a channel that only the prefix of a call completes.
   auto hasItBehindPrefix = [&](const ChannelModel &channel) {
     return hasItsName(channel) &&
-           !isLabelPrefix(step.target->parts.front().name, analyzer.model->labels->text(channel.label));
+           analyzer.model->labels->path(channel.label).front().text() != step.target->parts.front().name;
   };
   if (any_of(cases, isDeclared) || (isWithoutCaller && any_of(analyzer.model->channels, hasItBehindPrefix)) ||
       (typer.defersFailures &&

@@ -14,6 +14,7 @@ struct UnboundConstraint {
   std::vector<std::pair<std::string, int32_t>> values;         ///< Of constants, parameters and index variables.
   llvm::StringMap<llvm::StringRef> members;                    ///< As DataNames::member() has them.
   llvm::DenseMap<const ast::IndexSpec *, IndexDomain> domains; ///< As DataNames::domain() has them.
+  llvm::DenseMap<const ast::SetSizeExpr *, DataExprRef> sizes; ///< As DataNames::sizeOf() has them.
   std::shared_ptr<const SharedDeclarations> shared;
   llvm::DenseMap<const ast::CallExpr *, const Expression *> macros; ///< The bodies of the `def`s that it calls.
   llvm::StringMap<std::shared_ptr<const UnboundConstraint>> callees;
@@ -27,6 +28,9 @@ struct UnboundConstraint {
 /// the callee while its body is read. `statements` counts the work.
 DataExprRef callInCondition(const ast::CallExpr &call, const UnboundConstraint *&current, DataTyper &typer,
                             size_t &statements, DiagnosticEngine &diagnostics);
+
+/// Whether the paths to the variables of a leaf begin with this name.
+bool isRootOf(const SystemLeaf &leaf, llvm::StringRef name);
 
 /// Lends out a typer in which the names of the condition stand for the variables of the system.
 void withTyperOf(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics,

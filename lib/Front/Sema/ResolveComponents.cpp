@@ -99,14 +99,15 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
 }
 
+DataExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
+  StringRef name = size.set->name.name;
+  if (const Entry *set = lookup(sets, name))
+    return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), size.range);
+  diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
+  return nullptr;
+}
+
 DataExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
-  if (name.name.starts_with("#")) {
-    found = true;
-    if (const Entry *set = lookup(sets, name.name.drop_front()))
-      return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), name.range);
-    diagnostics.error(name.range, "no set named '" + name.name.drop_front() + "' is defined before this");
-    return nullptr;
-  }
   std::optional<Value> value;
   Slot slot;
   if (scope.find(name.name, slot))
@@ -144,8 +145,11 @@ std::optional<uint32_t> Analyzer::arraySize(const ast::Expr &size, DataTyper &ty
   return static_cast<uint32_t>(int64fromDynamicAPInt(*value));
 }
 
-static bool isMemberName(StringRef label) {
-  return !label.contains('.') && label != "undefined" && (isLower(label[0]) || label[0] == '_');
+/// Whether a set has members, and only plain names.
+static bool isEnumeration(ArrayRef<LabelId> set, const LabelTable &table) {
+  return !set.empty() && all_of(set, [&](LabelId label) {
+    return table.path(label).size() == 1 && !table.path(label).front().isNumber();
+  });
 }
 
 /// The type `set<member>`, unless the members are too many for the `user`.
@@ -193,7 +197,7 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
     return IndexDomain{DynamicAPInt(range->low), DynamicAPInt(range->high)};
   } else if (const Entry *set = lookup(sets, type.name.name)) {
     labels = set->labels;
-    if (!labels.empty() && all_of(labels, [&](LabelId label) { return isMemberName(model->labels->text(label)); }))
+    if (isEnumeration(labels, *model->labels))
       enumeration = resolveNamedType(type);
   } else if (lookup(records, type.name.name)) {
     return allValuesOf(*resolveNamedType(type), index.low->range, diagnostics);
@@ -237,12 +241,10 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
     NamedType enumeration{name.str(), {}, {}};
     for (LabelId label : set->labels)
       enumeration.members.push_back(model->labels->text(label).str());
-    if (set->labels.empty() || !all_of(enumeration.members, isMemberName)) {
+    if (!isEnumeration(set->labels, *model->labels)) {
       diagnostics
-          .error(
-              type.range,
-              "the set '" + name +
-                  "' is no type: its members have to be plain names, without dots and indices, other than `undefined`")
+          .error(type.range,
+                 "the set '" + name + "' is no type: its members have to be plain names, without dots and indices")
           .note(set->range, "it is defined here");
       return std::nullopt;
     }
@@ -361,6 +363,7 @@ public:
     return body ? typer.macro(call, *body) : nullptr;
   }
   std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
+  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return analyzer.sizeOf(size); }
   std::optional<StringRef> member(StringRef name) override { return analyzer.memberNamed(name); }
   const DataType &declaredType(const VariableRef &) const override { return type; }
 
@@ -442,16 +445,18 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
 }
 
 bool Analyzer::checkNoValue(LabelId label, SMRange range) {
-  StringRef text = model->labels->text(label);
-  for (size_t dot = text.find('.'); dot != StringRef::npos; dot = text.find('.', dot + 1)) {
+  LabelPath path = model->labels->path(label);
+  for (size_t length = 1; length < path.size(); ++length) {
     ChannelModel channel;
-    channel.message = operations.lookup(text.take_front(dot)).message;
-    if (LabelId name; model->labels->lookup(text.take_front(dot), name) && channelNumbers.contains(name))
-      channel = model->channels[channelNumbers[name]];
-    if ((channel.message || channel.buffer) && channel.valuesNamed(text.substr(dot + 1))) {
+    if (length == 1)
+      channel.message = operations.lookup(path.front().text()).message;
+    if (std::optional<LabelId> name = model->labels->find(path.take_front(length));
+        name && channelNumbers.contains(*name))
+      channel = model->channels[channelNumbers[*name]];
+    if ((channel.message || channel.buffer) && channel.valuesNamed(path.drop_front(length))) {
       diagnostics.error(
-          range, "'" + sourceName(text) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
-                     sourceName(text.take_front(dot)) + "' does with one of its values; choose another name");
+          range, "'" + sourceName(path) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
+                     sourceName(path.take_front(length)) + "' does with one of its values; choose another name");
       return false;
     }
   }
@@ -460,7 +465,7 @@ bool Analyzer::checkNoValue(LabelId label, SMRange range) {
 
 void Analyzer::addChannel(LabelId label, const DataType &type, SMRange range) {
   auto [entry, isNew] = channelNumbers.try_emplace(label, static_cast<uint32_t>(model->channels.size()));
-  std::string text = sourceName(model->labels->text(label));
+  std::string text = sourceName(model->labels->path(label));
   if (!isNew)
     diagnostics.error(range, "duplicate channel '" + text + "'")
         .note(model->channels[entry->second].range, "it is declared here already");
@@ -496,7 +501,7 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
         model->unprefixed.push_back(label);
       if (capacity == 0)
         continue;
-      addChannel(model->labels->intern(model->labels->text(label).str() + ".out"), type, name->range);
+      addChannel(model->labels->extended(label, PathPart("out")), type, name->range);
       model->channels[input].buffer = model->channels.back().buffer =
           makeBuffer(*model, input, input + 1, capacity, definition);
       checkNoValue(model->channels.back().buffer->alphabet.front(), name->range);
@@ -654,8 +659,6 @@ void Analyzer::flattenSystems(bool hasGoals) {
     SystemFlattener(*this, system).run(model->components[i]);
   }
   flattenComposites();
-  if (model->findComposite("DEFAULT"))
-    return;
   SystemModel &system = model->systems.emplace_back();
   SystemFlattener(*this, system).runDefault();
   // Goals take the place of the default checks, and cannot name DEFAULT.
@@ -663,16 +666,13 @@ void Analyzer::flattenSystems(bool hasGoals) {
     checkChannels(system, *model, diagnostics);
 }
 
-/// Formulas are defined after the systems, so DEFAULT is taken apart again if some of them are processes.
+/// Formulas are defined after the systems, so DEFAULT, the last one, is taken apart again if some are processes.
 void Analyzer::addConstraintsToDefault() {
-  if (diagnostics.hasErrors() || model->findDefinition("DEFAULT") ||
+  if (diagnostics.hasErrors() || model->systems.empty() ||
       none_of(model->assertions, std::mem_fn(&AssertionModel::constraint)))
     return;
-  for (SystemModel &system : model->systems)
-    if (system.name == "DEFAULT") {
-      system = {};
-      SystemFlattener(*this, system).runDefault();
-    }
+  SystemFlattener(*this, model->systems.back() = {}).runDefault();
+  model->indexNames();
 }
 
 void Analyzer::warnUnusedChannels() {

@@ -37,8 +37,24 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
 }
 
 bool Analyzer::checkPropertyName(const ast::Identifier &name) {
+  if (const ast::ProcessDefinition *observer = observerDefinitions.lookup(name.name);
+      observer && formulas.contains(name.name)) {
+    diagnostics.error(name.range, "'" + name.name + "' is the name of a formula and of a property; rename one of them")
+        .note(formulas.at(name.name)->name.range, "the formula is defined here")
+        .note(observer->name.range, "the property is defined here");
+    return false;
+  }
   if (observerDefinitions.contains(name.name) || invariants.contains(name.name))
     return true;
+  if (SMRange where;
+      !processes.contains(name.name) && isDefinedProcess(name.name, where) &&
+      (composites.contains(name.name) || progressNames.contains(name.name) || !imports.contains(name.name))) {
+    diagnostics
+        .error(name.range, "'" + name.name + "' is " + (imports.contains(name.name) ? "an import" : "a component") +
+                               ", not a property")
+        .note(where, "it is defined here");
+    return false;
+  }
   auto process = processes.find(name.name);
   auto composite = composites.find(name.name);
   if (process != processes.end() || composite != composites.end()) {
@@ -49,11 +65,6 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
         .note(isProcess ? process->second->name.range : composite->second->name.range,
               "write 'property' in front of its definition; to compare behaviors write 'check … refines " + name.name +
                   "'");
-    return false;
-  }
-  if (auto component = componentDefinitions.find(name.name); component != componentDefinitions.end()) {
-    diagnostics.error(name.range, "'" + name.name + "' is a component, not a property")
-        .note(component->second->name.range, "it is defined here");
     return false;
   }
   if (auto formula = formulas.find(name.name); formula != formulas.end()) {
@@ -163,6 +174,8 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
   if (system && system->isFlat && !system->isAlone && goal.kind != Goal::Kind::Interface &&
       !checkCalls(*system, *model, diagnostics))
     return false;
+  if (goal.kind == Goal::Kind::Refines || goal.kind == Goal::Kind::Simulates)
+    return true;
   // The names of targets are not indexed yet. If the goal's is an observer, it is the last one.
   bool isLast = !model->observers.empty() && model->observers.back().name == goal.property.text;
   const ObserverModel *observer = isLast ? &model->observers.back() : model->findObserver(goal.property.text);
@@ -193,14 +206,14 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
 /// A label of an observer that the system does not have never occurs.
 void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemModel &system, SMRange goal) {
   std::vector<StringRef> known;
-  StringSet<> isKnown;
+  DenseSet<LabelId> isKnown;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       return; // The labels of a process are known when it is lowered.
     auto add = [&](LabelId label) {
       for (LabelId changed : labelsInSystem(label, leaf, *model->labels))
-        if (StringRef text = model->labels->text(changed); !text.contains('#') && isKnown.insert(text).second)
-          known.push_back(text);
+        if (!model->labels->isTagged(changed) && isKnown.insert(changed).second)
+          known.push_back(model->labels->text(changed));
     };
     for (LabelId label : leaf.component->alphabet)
       add(label);
@@ -211,11 +224,11 @@ void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
 
   auto checkLabel = [&](LabelId label, SMRange range) {
     StringRef text = model->labels->text(label);
-    if (none_of(split(text, '.'),
-                [&](StringRef part) { return isKnown.contains(text.take_front(part.end() - text.begin())); }))
+    if (!isKnown.contains(label) &&
+        none_of(model->labels->prefixes(label), [&](LabelId front) { return isKnown.contains(front); }))
       diagnostics
           .warning(Warning::AbsentAction, range,
-                   "'" + sourceName(text) + "' never occurs in '" + system.name + "'" +
+                   "'" + sourceName(model->labels->path(label)) + "' never occurs in '" + system.name + "'" +
                        suggestion(diagnostics, text, known))
           .note(goal, "the goal is here");
   };
