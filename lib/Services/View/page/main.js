@@ -48,7 +48,7 @@ class Page {
     this.data = data;
     this.shortTitles = null;
     this.unpacked = new Map();
-    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run"])
+    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run", "diagnostics"])
       data[list] = data[list] || [];
     for (const number of data.naming_culprits || []) data.results[number].namesCulprit = true;
     for (const number of data.foreign_counts || []) delete data.results[number].states;
