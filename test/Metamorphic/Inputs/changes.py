@@ -124,12 +124,14 @@ def long_buffer(model):
 
 
 def add_large_part(model, dice):
-    """Puts a large independent part beside a system or a specification, so that other algorithms answer."""
+    """Puts a large independent part beside a system or a specification, so that other algorithms answer.
+    Only a model that `may_grow` gets one."""
     places = [(goal, side) for goal in wrappable_goals(model) if goal.kind in COMPARISONS | SAFETY
               for side in (["system", "other"] if goal.kind in COMPARISONS else ["system"])]
     if not places or not model.may_grow:
         return
-    small = max((getattr(*place) for place in places), key=lambda system: sum(getattr(*one) is system for one in places))
+    sides = [getattr(*place) for place in places]
+    small = max(sides, key=sides.count)
     places = [place for place in places if getattr(*place) is small]
     part = dice.choice([many_switches, barred_counter, long_buffer])
     if part is many_switches:  # They cost time in each goal. They also never end, which a simulation would notice.
@@ -139,6 +141,8 @@ def add_large_part(model, dice):
     large.traits.add("large")
     for goal, side in places:
         setattr(goal, side, large)
+    # The actions of an interface depend on whether its component has a partner anywhere.
+    model.goals = [goal for goal in model.goals if goal.kind != "interface"]
 
 
 def add_unrelated(model, dice):

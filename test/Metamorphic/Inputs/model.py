@@ -70,6 +70,7 @@ class Model:
         self.goals = []
         self.kinds = {}       # The kind of each name.
         self.matched = []     # The labels in relabellings, hidings and priorities, which also stand for longer ones.
+        self.mentioned = []   # The channels that processes name. A system may then lack some of their messages.
         self.settings = []    # The declarations of own variables that would mean the same if they were shared.
         self.spellings = {}   # The names that are printed differently.
         self.layouts = []     # Functions through which the printed text goes.

@@ -105,7 +105,7 @@ class ComponentWriter:
             (4 * bool(vocabulary.channels), lambda: self.communication() + ";"),
             (2 + 2 * has("shared"), lambda: self.assignment() + ";"),
             (1.5, self.joined_step),
-            (20 * has("operation"), lambda: self.call(vocabulary.operations)),
+            (8 * has("operation"), lambda: self.call(vocabulary.operations)),
             (10 * has("function"), lambda: self.call(vocabulary.functions)),
             (6 * has("idle"), lambda: f"idle {self.event()};"),
             (2 * has("unfair"), lambda: self.marked("unfair", f"unfair {self.event()};")),
@@ -141,6 +141,8 @@ class ComponentWriter:
         statements = [self.communication(*line) + ";" for line in self.script]
         for _ in range(self.dice.randint(1, 3) - bool(self.script)):
             statements.insert(self.dice.randint(0, len(statements)), self.statement(0))
+        if self.vocabulary.operations and self.dice.chance(0.6):  # So threads often compete for one operation.
+            statements.insert(0, self.call(self.vocabulary.operations[:1]))
         if not self.labels or self.dice.chance(0.2):
             statements.insert(self.dice.randint(0, len(statements)), self.action() + ";")
         is_endless = self.dice.chance(0.4)

@@ -124,7 +124,7 @@ class Vocabulary:
         self.types = dice.some([BOOL] + self.ranges, 1, 2) + self.several("enumeration", self.enumeration)
         self.types += self.several("record", self.record, most=1)
         self.actions = [Label(model.name("action") + dice.choice(["", "", "", "[1]"])) for _ in range(dice.randint(2, 4))]
-        self.channels = self.several("channel", self.channel) + self.several("buffer", self.buffer, most=1)
+        self.channels = self.several("channel", self.channel, most=3) + self.several("buffer", self.buffer, most=1)
         self.shared = self.several("shared", self.shared_variable)
         self.mutexes = self.several("mutex", self.mutex)
         self.functions = self.several("function", self.function)

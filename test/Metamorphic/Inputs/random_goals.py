@@ -68,7 +68,7 @@ class GoalWriter:
 
     def atom(self):
         return self.dice.weighted([(3, self.event), (3, self.fluent),
-                                   (3 * bool(self.system.variables), lambda: f"[{self.expressions.condition()}]")])()
+                                   (4 * bool(self.system.variables), lambda: f"[{self.expressions.condition()}]")])()
 
     def fairness(self):
         return " fair weak" if "unfair" in self.system.traits else self.dice.choice(["", "", " fair weak", " fair off"])

@@ -42,6 +42,7 @@ class SystemWriter:
         dice, vocabulary = self.dice, self.vocabulary
         messages = [replace(label, kind="mention") for channel in vocabulary.channels for label in channel.labels()]
         labels = dice.some(vocabulary.actions, 1, 2) + dice.some(messages, 0, 2)
+        self.model.mentioned += [label.text for label in labels if label.values]
         name, local, index = map(self.model.name, ["Process", "Local", "index"])
         parameters = vocabulary.several("constant", lambda: self.model.name("Parameter"), most=1)
         bound = dice.choice(parameters + vocabulary.constants + ["1"])
@@ -66,9 +67,9 @@ class SystemWriter:
         """Returns the scripts of two components that talk to each other, which random statements seldom do. The second
         may have another channel in the place of one, and the third result is then that pair of labels."""
         dice, channels = self.dice, self.vocabulary.channels
-        lines = [(dice.choice(channels), dice.choice(["!?", "?!"])) for _ in range(dice.randint(1, 2))]
         numeric = [channel for channel in channels if channel.type.kind == "range" and not channel.has_buffer]
         new, old = dice.sample(numeric, 2) if len(numeric) > 1 and dice.chance(0.7) else (None, None)
+        lines = [(channel, dice.choice(["!?", "?!"])) for channel in [new or dice.choice(channels), *dice.some(channels, 0, 1)]]
         return ([(channel, ends[0]) for channel, ends in lines],
                 [(old if channel == new else channel, ends[1]) for channel, ends in lines],
                 new and new.labels() + old.labels())

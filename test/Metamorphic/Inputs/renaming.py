@@ -1,4 +1,4 @@
-"""Renames a random model, so that its names collide as much as "Names" in docs/semantics.md allows."""
+"""Renames a random model, so that its names collide as much as the scopes and namespaces of the language allow."""
 
 import re
 from collections import defaultdict
@@ -83,7 +83,10 @@ class Renamer:
     def continue_labels(self, names):
         """Renames some actions and channels to `other.word`, where no operator takes that for a part of `other`."""
         spellings = self.model.spellings
-        longer = [name for name in names if self.kinds[name] in ("action", "channel") and self.dice.chance(0.35)]
+        # Tenon rightly refuses a property with `c.word`, where `c` is a channel, if the system lacks that label.
+        mentioned = WORD.findall(" ".join(self.model.mentioned))
+        longer = [name for name in names
+                  if self.kinds[name] in ("action", "channel") and name not in mentioned and self.dice.chance(0.35)]
         stems = [name for name in names if self.kinds[name] in LABELS - {"buffer"} and name not in longer]
         # In a component, a label that begins with the name of a variable would be a part of that variable.
         stems = [spellings[name] for name in stems if name not in self.matched and len(self.holders[spellings[name]]) == 1]

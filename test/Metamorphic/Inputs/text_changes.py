@@ -43,10 +43,10 @@ def needs_other_files(path):
 
 
 def add_comments(model, dice):
-    """Puts one comment after each of some signs, so that texts which begin alike still do."""
-    comment = dice.choice(COMMENTS)
-    signs = "|".join(dice.some([r"\[(?!\])", r"\(", r"\{", ";", ",", "->", "==", "&&", r"\|\|"], 2, 6))
-    model.layouts.append(lambda text: re.sub(f'("[^"\n]*")|{signs}', lambda sign: sign[1] or f"{sign[0]} {comment} ", text))
+    """Puts comments after signs. Equal signs get the same, so that texts which begin alike still do."""
+    comments = {sign: " ".join(dice.some(COMMENTS, 0, 4)) for sign in ["[", "(", "{", ";", ",", "->", "==", "&&", "||"]}
+    signs = re.compile(r'("[^"\n]*"|\[\])|' + "|".join(map(re.escape, comments)))
+    model.layouts.append(lambda text: signs.sub(lambda sign: sign[1] or f"{sign[0]} {comments[sign[0]]} ", text))
 
 
 def reorder_goals(model, dice):

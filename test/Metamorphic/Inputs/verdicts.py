@@ -73,7 +73,9 @@ def reason_of(result):
 
 
 def agree(before, after, variant):
-    may_be_unknown = variant.max_states or variant.method in PARTIAL_METHODS
+    # A default check gives up if it meets ERROR before a violation.
+    gives_up = any(result.get("reason", "").endswith("see its safety") for result in (before, after))
+    may_be_unknown = variant.max_states or variant.method in PARTIAL_METHODS or gives_up
     if "unknown" in (before["verdict"], after["verdict"]) and may_be_unknown:
         return True
     if before["verdict"] != after["verdict"]:
