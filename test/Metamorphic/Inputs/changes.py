@@ -1,6 +1,8 @@
 """Changes of a random model that keep its verdicts. Each leaves a goal alone where the manual does not promise that."""
 
-from model import System, braces
+import re
+
+from model import Definition, System, braces
 from random_goals import add_systems
 from random_systems import composition, parallel
 from renaming import rename
@@ -153,6 +155,16 @@ def add_unrelated(model, dice):
         model.goals[:0] = dice.some(goals, 0, 2)
 
 
+def add_similar_formulas(model, dice):
+    """Puts a formula that no goal names before each that compares with a constant. It has another constant."""
+    others = {"0": "1", "1": "0", "2": "0", "true": "false", "false": "true"}
+    for number, definition in reversed(list(enumerate(model.definitions if model.goals else []))):
+        head, _, formula = definition.text.partition(" = ")
+        similar = re.sub(r"(?<== )\w+", lambda value: others.get(value[0], value[0]), formula)
+        if head.startswith("assert ") and similar != formula:
+            model.definitions.insert(number, Definition(f"assert {model.name('Assertion')} = {similar}"))
+
+
 def change_methods(model, dice):
     """Names a method in each goal, or one for all. Not every method gets through a large part."""
     if any("large" in goal.system.traits for goal in model.goals):
@@ -172,4 +184,5 @@ def reorder_definitions(model, dice):
 # A variant has each change with this probability, and they apply in this order.
 CHANGES = [(share_settings, 0.5), (spell_out_values, 0.4), (add_large_part, 1), (wrap, 0.3),
            (wrap_properties, 0.4), (relabel_from_outside, 0.5), (add_unrelated, 0.12), (reorder_goals, 0.6),
-           (change_methods, 0.4), (reorder_definitions, 0.3), (rename, 0.85), (add_comments, 0.25)]
+           (change_methods, 0.4), (reorder_definitions, 0.3), (rename, 0.85), (add_comments, 0.25),
+           (add_similar_formulas, 0.7)]

@@ -92,7 +92,8 @@ def by_question(results, spellings):
     keyed = {}
     for result in sorted(results, key=lambda result: result["verdict"]):
         subject = "" if result["kind"] == "safety" else result["property"] or ""
-        keyed[" ".join([result["kind"], respell(result["system"], spellings), respell(subject, spellings)])] = result
+        system = result["system"].lstrip("|")  # A composition is called `||P` if a process has its name.
+        keyed[f"{result['kind']} {respell(f'{system} {subject}', spellings)}"] = result
     return keyed
 
 
