@@ -104,7 +104,7 @@ bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Mode
                ? level.value()->composite->name.text == name
                : leaf.operandName(*model.labels, level.index() + 1) == name;
   };
-  return name == leaf.name || name == leaf.definition || name == leaf.prefix + ":" + leaf.definition ||
+  return name == leaf.name || name == leaf.definition || name == dottedText(leaf.prefix) + ":" + leaf.definition ||
          llvm::any_of(llvm::enumerate(leaf.operations), encloses) || isPathTo(leaf, name, *model.labels) ||
          (around &&
           llvm::any_of(around->leaves, [&](const SystemLeaf &inner) { return inner.range.Start == leaf.range.Start; }));

@@ -392,7 +392,7 @@ bool SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arra
   if (step.action.label != LabelTable::Tau)
     return addEvents(user, provider, step, halves);
   const SystemLeaf &leaf = system.leaves[user];
-  LabelId rule = newRule(labels.intern((leaf.prefix.empty() ? "" : leaf.prefix + ".") + variables[used.front()].name));
+  LabelId rule = newRule(labels.intern(joinedPath(leaf.prefix, readPath(variables[used.front()].name))));
   programs.hidden.push_back(rule);
   addStep(user, provider, step, rule, std::move(halves));
   return true;

@@ -42,14 +42,4 @@ bool LabelMatcher::matches(LabelId label) const {
          llvm::any_of(table->prefixes(label), [&](LabelId prefix) { return members.contains(prefix); });
 }
 
-std::string nameOfRule(llvm::StringRef label) {
-  std::string name;
-  while (label.contains('#')) {
-    auto [before, after] = label.split('#');
-    name += before.rtrim('.');
-    label = after.substr(after.find_first_of(".#"));
-  }
-  return name + label.str();
-}
-
 } // namespace tenon

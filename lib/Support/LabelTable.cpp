@@ -54,34 +54,9 @@ LabelId LabelTable::intern(const LabelParts &parts) {
   return known->second;
 }
 
-/// Some callers still glue the texts of tagged labels together.
-static std::pair<PathBuffer, SmallVector<LabelTag, 2>> readTagged(StringRef text) {
-  PathBuffer path;
-  SmallVector<LabelTag, 2> tags;
-  if (text.starts_with("#"))
-    return {readPath(text), {}};
-  for (const PathPart &part : readPath(text)) {
-    auto [name, rest] = part.text().split('#');
-    if (!name.empty() || rest.empty())
-      path.emplace_back(name);
-    for (bool isVariant = name.empty(); !rest.empty(); rest = rest.split('#').second, isVariant = false) {
-      StringRef tag = rest.split('#').first;
-      size_t digits = std::min(tag.find_first_of("123456789"), tag.size() - 1);
-      tags.push_back({isVariant ? LabelTag::Kind::Variant : LabelTag::Kind::Scope, 0,
-                      static_cast<uint32_t>(path.size()), tag.take_front(digits)});
-      if (tag.substr(digits).getAsInteger(10, tags.back().number))
-        return {readPath(text), {}};
-    }
-  }
-  return {path, tags};
-}
-
 LabelId LabelTable::intern(StringRef text) {
   LabelId known = Tau;
-  if (lookup(text, known))
-    return known;
-  auto [path, tags] = readTagged(text);
-  return intern(LabelParts{path, tags});
+  return lookup(text, known) ? known : intern(readPath(text));
 }
 
 std::optional<LabelId> LabelTable::find(const LabelParts &parts) const {
@@ -180,15 +155,6 @@ void LabelTable::sortUnique(std::vector<LabelId> &labels) const {
   auto isEarlier = [&](LabelId a, LabelId b) { return isBefore(a, b); };
   if (!is_sorted(labels, isEarlier))
     llvm::sort(labels, isEarlier);
-}
-
-int compareLabels(StringRef a, StringRef b) {
-  auto one = readTagged(a), other = readTagged(b);
-  return compareLabels(LabelParts{one.first, one.second}, LabelParts{other.first, other.second});
-}
-
-bool isLabelPrefix(StringRef prefix, StringRef label) {
-  return label.starts_with(prefix) && (label.size() == prefix.size() || label[prefix.size()] == '.');
 }
 
 } // namespace tenon

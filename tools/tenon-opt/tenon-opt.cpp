@@ -182,7 +182,7 @@ static std::string printChannels(const Model &model) {
   for (auto [number, channel] : enumerate(model.channels))
     if (channel.isOperation()) {
       std::string result = channel.message->result ? use(*channel.message->result) : "void";
-      declare("operation " + result + " " + channel.name.substr(channel.name.rfind('.') + 1) + "(" +
+      declare("operation " + result + " " + lastWordOf(model.labels->path(channel.label)).str() + "(" +
               join(map_range(channel.message->parameters, use), ", ") + ");");
     } else if (!channel.buffer || channel.buffer->reads.front() == number) {
       declare("channel " + channel.name + " : " + use(channel.type) +

@@ -42,10 +42,6 @@ private:
   llvm::DenseSet<LabelId> members;
 };
 
-/// Rules of synchronization that have the same name are told apart by numbers, as in `c#1.3` or `go.#2`. This returns
-/// the name alone, `c.3` or `go`.
-std::string nameOfRule(llvm::StringRef label);
-
 } // namespace tenon
 
 #endif // TENON_SUPPORT_LABELMAPS_H

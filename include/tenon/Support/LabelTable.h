@@ -115,9 +115,6 @@ private:
   llvm::BumpPtrAllocator storage;
 };
 
-int compareLabels(llvm::StringRef a, llvm::StringRef b);
-bool isLabelPrefix(llvm::StringRef prefix, llvm::StringRef label);
-
 } // namespace tenon
 
 #endif // TENON_SUPPORT_LABELTABLE_H

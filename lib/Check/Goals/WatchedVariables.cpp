@@ -59,7 +59,7 @@ private:
   static std::string nameOf(const VariableModel &variable) { return variable.name.substr(0, variable.name.find('.')); }
 
   void addVariables(const SystemLeaf &leaf) {
-    std::string prefix = leaf.prefix.empty() ? "" : leaf.prefix + ".";
+    std::string prefix = leaf.prefix.empty() ? "" : dottedText(leaf.prefix) + ".";
     std::vector<std::string> owners{prefix};
     if (!leaf.component->isBuffer && !leaf.component->isShared)
       owners.insert(owners.end(), {prefix + leaf.component->declaredName + ".", ""});
@@ -105,7 +105,8 @@ private:
     for (LabelPath name = path; !name.empty(); name = name.drop_back())
       if (auto found = variables.find(dottedText(name));
           found != variables.end() && !reported.contains(found->second.variable) &&
-          canFollow(*found->second.variable->declared, path.drop_front(name.size())) && !isAction(name))
+          canFollow(*found->second.variable->declared, path.drop_front(name.size())) && !isAction(name) &&
+          !isAction(path))
         return report(found->second, place());
   }
 

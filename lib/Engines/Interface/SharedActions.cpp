@@ -237,7 +237,8 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
   for (ActionUsers *users : known.containing.lookup(name))
     for (const Occurrence &copy : occurrencesIn(users->system, name)) {
       auto isPartner = [&](const SystemLeaf &leaf) {
-        return !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
+        bool isMemory = leaf.component && leaf.component->isShared;
+        return !isMemory && !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
       };
       bool ignoresNesting = users->system.isFlat || (isMayMust && model.findSystem(users->system.name));
       bool isDirect = !copy.isNested || ignoresNesting;

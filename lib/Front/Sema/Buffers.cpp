@@ -109,7 +109,7 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
   buffer->isAutomaton = buffer->isBuffer = true;
   buffer->reads = {input};
   buffer->writes = {output};
-  buffer->alphabet = {model.labels->intern(model.labels->text(channel.label).str() + ".clear")};
+  buffer->alphabet = {model.labels->extended(channel.label, PathPart(channel.bufferWord("clear")))};
   buffer->states.emplace_back().name = "Buffer";
   buffer->states.front().isIdle = true;
   BufferBuilder builder(*buffer, channel.type, capacity, definition.duplicating);

@@ -529,11 +529,12 @@ void ComponentElaborator::warnIfOfChannel(LabelPath action, SMRange range) {
   if (!name || !analyzer.channelNumbers.contains(*name))
     return;
   const ChannelModel &channel = analyzer.model->channels[analyzer.channelNumbers[*name]];
-  if (verb == "clear" && !channel.buffer)
+  bool clears = verb == channel.bufferWord("clear");
+  if (clears && !channel.buffer)
     diagnostics.warning(Warning::ChannelAction, range,
                         "channel '" + sourceName(owner) +
                             "' has no buffer, so this is a plain action that clears nothing");
-  else if (verb != "clear" && !channel.valuesNamed(action.take_back()))
+  else if (!clears && !channel.valuesNamed(action.take_back()))
     diagnostics
         .warning(Warning::ChannelAction, range,
                  "'" + verb + "' is no operation of channel '" + sourceName(owner) +

@@ -196,9 +196,9 @@ ComponentElaborator::LockSteps ComponentElaborator::providerSteps(const ast::Syn
   steps.take = callProvider(statement, cases, "lock", steps.which);
   LabelTable &table = *analyzer.model->labels;
   for (auto [position, one] : enumerate(cases)) {
-    StringRef prefix = table.text(one.labels.front()).drop_back(StringRef("lock").size());
+    LabelPath prefix = table.path(one.labels.front()).drop_back();
     DataExprRef chosen = DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(position)), statement.head);
-    one.labels = {table.intern(prefix.str() + "unlock")};
+    one.labels = {table.intern(joinedPath(prefix, PathPart("unlock")))};
     one.condition = steps.which ? DataTyper::test(DataOp::Equal, valueAt(*steps.which), chosen) : nullptr;
   }
   steps.release = callProvider(statement, cases, "unlock", std::nullopt);

@@ -54,6 +54,12 @@ std::optional<NamedMessage> ChannelModel::messageNamed(LabelPath suffix) const {
   return std::nullopt;
 }
 
+std::string ChannelModel::bufferWord(std::string word) const {
+  while (valuesNamed(PathPart(word)))
+    word.insert(0, "_");
+  return word;
+}
+
 DynamicAPInt ChannelModel::messageCount() const {
   DynamicAPInt count(1);
   for (const DataType &scalar : message ? message->scalars : type.scalars())

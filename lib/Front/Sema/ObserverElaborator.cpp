@@ -117,8 +117,7 @@ private:
 
 /// The prefixes of a leaf, and then the name of its definition.
 static PathBuffer fullNameOf(const SystemLeaf &leaf) {
-  return joinedPath(leaf.prefix.empty() ? PathBuffer() : readPath(leaf.prefix),
-                    readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
+  return joinedPath(leaf.prefix, readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
 }
 
 bool isRootOf(const SystemLeaf &leaf, StringRef name) {
@@ -129,7 +128,7 @@ bool isRootOf(const SystemLeaf &leaf, StringRef name) {
 bool SystemNames::matches(const SystemLeaf &leaf, LabelPath key) const {
   if (!leaf.component || leaf.component->isShared)
     return false;
-  return key == LabelPath(fullNameOf(leaf)) || (!leaf.prefix.empty() && key == LabelPath(readPath(leaf.prefix)));
+  return key == LabelPath(fullNameOf(leaf)) || (!leaf.prefix.empty() && key == LabelPath(leaf.prefix));
 }
 
 static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {

@@ -454,9 +454,12 @@ bool Analyzer::checkNoValue(LabelId label, SMRange range) {
         name && channelNumbers.contains(*name))
       channel = model->channels[channelNumbers[*name]];
     if ((channel.message || channel.buffer) && channel.valuesNamed(path.drop_front(length))) {
-      diagnostics.error(
+      Diagnostic &error = diagnostics.error(
           range, "'" + sourceName(path) + "' is also what " + (channel.isOperation() ? "operation '" : "channel '") +
                      sourceName(path.take_front(length)) + "' does with one of its values; choose another name");
+      if (channel.buffer && path.drop_front(length).equals(PathPart("clear")))
+        error.note("to empty the buffer, write `" + sourceName(model->labels->path(channel.buffer->alphabet.front())) +
+                   "`");
       return false;
     }
   }
@@ -501,10 +504,9 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
         model->unprefixed.push_back(label);
       if (capacity == 0)
         continue;
-      addChannel(model->labels->extended(label, PathPart("out")), type, name->range);
+      addChannel(model->labels->extended(label, PathPart(model->channels[input].bufferWord("out"))), type, name->range);
       model->channels[input].buffer = model->channels.back().buffer =
           makeBuffer(*model, input, input + 1, capacity, definition);
-      checkNoValue(model->channels.back().buffer->alphabet.front(), name->range);
       model->hasIdle = true;
     }
   }

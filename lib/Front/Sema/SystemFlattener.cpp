@@ -18,10 +18,6 @@ namespace tenon {
 /// A system with data may have this many components and processes.
 static constexpr size_t MaxLeaves = 10000;
 
-std::string sourceName(StringRef label) {
-  return sourceName(readPath(label));
-}
-
 /// A label of a system as a message names it, without the number that a hiding has appended.
 static std::string quotedLabel(LabelId label, const LabelTable &labels) {
   return "'" + sourceName(labels.path(label)) + "'" + (labels.isTagged(label) ? " (hidden)" : "");
@@ -159,7 +155,7 @@ void SystemFlattener::nameLeaves() {
     return leaf.prefix.empty() ? own(leaf) : sourceName(leaf.prefix) + "." + own(leaf);
   };
   for (const SystemLeaf &leaf : system.leaves) {
-    ++prefixes[leaf.prefix];
+    ++prefixes[dottedText(leaf.prefix)];
     ++full[both(leaf)];
   }
   std::map<std::string, unsigned> used, shown;
@@ -170,7 +166,7 @@ void SystemFlattener::nameLeaves() {
         : leaf.kind == DefinitionKind::Composite
             ? model.findComposite(leaf.definition)->modifiers.property
             : leaf.kind == DefinitionKind::Process && model.findProcess(leaf.definition)->modifiers.property;
-    bool isShort = !leaf.prefix.empty() && prefixes[leaf.prefix] == 1;
+    bool isShort = !leaf.prefix.empty() && prefixes[dottedText(leaf.prefix)] == 1;
     leaf.name = isShort ? sourceName(leaf.prefix) : both(leaf);
     if (!isShort && full[leaf.name] > 1) {
       leaf.shownName =
@@ -282,7 +278,7 @@ void SystemFlattener::addBuffers() {
           leaf.prefix.clear();
           followLabel(input, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
             if (leaf.prefix.empty())
-              leaf.prefix = model.labels->text(way[hiddenAt]);
+              leaf.prefix = model.labels->path(way[hiddenAt]);
           });
           leaf.name = sourceName(leaf.prefix);
           if (!taken.insert(leaf.name).second)
@@ -418,8 +414,8 @@ bool SystemFlattener::decorated(const CompositeBodyModel &content, Environment &
       operation.labels.push_back(label);
       apply(begin, operation);
       for (size_t i = begin; i < system.leaves.size(); ++i) {
-        std::string &prefix = system.leaves[i].prefix;
-        prefix.insert(0, labels.text(label).str() + (prefix.empty() ? "" : "."));
+        std::vector<PathPart> &prefix = system.leaves[i].prefix;
+        prefix.insert(prefix.begin(), labels.path(label).begin(), labels.path(label).end());
       }
       return true;
     });

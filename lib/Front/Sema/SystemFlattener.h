@@ -60,9 +60,6 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
 /// Reports the calls that no other component of the system offers; false if there are some.
 bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics);
 
-/// `c.1` as the source writes it: `c[1]`.
-std::string sourceName(llvm::StringRef label);
-
 } // namespace tenon
 
 #endif // TENON_LIB_FRONT_SEMA_SYSTEMFLATTENER_H

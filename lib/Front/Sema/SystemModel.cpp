@@ -122,8 +122,7 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)
         if (label != name && labels.covers(name, label))
-          found.push_back(
-              {operation, label, labels.text(label).substr(labels.text(name).size() + 1), labels.after(name, label)});
+          found.push_back({operation, label, labels.after(name, label)});
     }
   });
   return found;

@@ -45,12 +45,11 @@ std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() co
     return {};
   std::vector<std::vector<ActionPart>> families;
   std::map<std::vector<StringRef>, size_t> positions;
-  for (StringRef label : labels->second) {
+  for (LabelPath label : labels->second) {
     std::vector<ActionPart> parts;
     std::vector<StringRef> names;
-    for (StringRef part : split(label, '.')) {
-      int64_t number = 0;
-      parts.push_back(part.getAsInteger(10, number) ? ActionPart{part, {}} : ActionPart{{}, {number}});
+    for (const PathPart &part : label) {
+      parts.push_back(part.number() ? ActionPart{{}, {*part.number()}} : ActionPart{part.text(), {}});
       names.push_back(parts.back().name);
     }
     auto [entry, isNew] = positions.try_emplace(names, families.size());

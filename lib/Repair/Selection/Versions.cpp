@@ -154,17 +154,17 @@ std::string ModelVersion::firstError() const {
 }
 
 /// Sorts labels by where their words first stand in the text, and by their numbers.
-static std::vector<std::string> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
-                                              const Mentions &mentions) {
-  std::set<std::pair<std::vector<std::pair<size_t, int64_t>>, std::string>> sorted;
+static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
+                                            const Mentions &mentions) {
+  std::map<std::pair<std::vector<std::pair<size_t, int64_t>>, StringRef>, LabelPath> sorted;
   for (LabelId label : actions) {
     std::vector<std::pair<size_t, int64_t>> key;
     for (const PathPart &part : labels.path(label))
       key.emplace_back(part.isNumber() ? 0 : mentions.positionOf(part.text()) + 1, part.number().value_or(0));
-    sorted.emplace(std::move(key), labels.text(label));
+    sorted[{std::move(key), labels.text(label)}] = labels.path(label);
   }
-  auto texts = make_second_range(sorted);
-  return {texts.begin(), texts.end()};
+  auto paths = make_second_range(sorted);
+  return {paths.begin(), paths.end()};
 }
 
 /// The labels that a leaf could write to take part in one of these, or that it has already.
@@ -240,7 +240,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
       for (LabelId label :
            part.isChannel ? std::vector<LabelId>() : labelsInSystem(part.written, who.leaf, *model.labels))
         actions.insert(label);
-    if (named == who.leaf.name || named == who.leaf.prefix + ":" + who.leaf.definition)
+    if (named == who.leaf.name || named == dottedText(who.leaf.prefix) + ":" + who.leaf.definition)
       named = who.leaf.definition;
     if (who.isProperty)
       fixed.insert(who.leaf.definition);

@@ -107,9 +107,11 @@ private:
     // A step that was forgotten everywhere has no name in the submission.
     for (auto &entry : words.labels)
       for (LabelId label : reference.alphabet().labels())
-        if (StringRef word = lastWordOf(loaded.theModel().labels->path(label));
-            none_of(entry.second, [&](StringRef own) { return lastWordOf(readPath(own)) == word; }) && !isRenamed(word))
-          entry.second.push_back(word.str());
+        if (LabelPath word = upToLastWord(loaded.theModel().labels->path(label)).take_back();
+            !word.empty() &&
+            none_of(entry.second, [&](LabelPath own) { return lastWordOf(own) == lastWordOf(word); }) &&
+            !isRenamed(lastWordOf(word)))
+          entry.second.push_back(word);
     std::vector<ModelEdit> edits = editsOf(words), more = editsTowardReference(words);
     edits.insert(find_if(edits, [](const ModelEdit &edit) { return edit.kind != EditKind::Operator; }), more.begin(),
                  more.end());

@@ -50,11 +50,11 @@ struct ChannelModel {
   /// Reads the end of a label, such as `3.ack`, as single values. Returns nullopt unless it names a whole message. A
   /// number may be outside of its range.
   std::optional<std::vector<int64_t>> valuesNamed(LabelPath suffix) const;
-  std::optional<std::vector<int64_t>> valuesNamed(llvm::StringRef suffix) const {
-    return valuesNamed(readPath(suffix));
-  }
   /// The same, but it also reads the ends of communications that fail: `undefined` and `3.failed`.
   std::optional<NamedMessage> messageNamed(LabelPath suffix) const;
+  /// What a buffer calls its output or its clearing behind the name of the channel. That is `word`, with underscores in
+  /// front as long as it would name a message.
+  std::string bufferWord(std::string word) const;
   /// How many different messages it carries, or 0 if they are infinitely many.
   llvm::DynamicAPInt messageCount() const;
   /// Whether it carries finitely many messages, of which one has these single values.

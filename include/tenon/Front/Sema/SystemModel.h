@@ -57,8 +57,8 @@ struct SystemLeaf {
   /// component's name if there are none (`Client`), or both if several leaves have the same prefixes (`c[1].Client`). A
   /// number is appended where that is not unique either (`Client#2`), which no property can write.
   std::string name;
-  std::string shownName; ///< If copies differ only in such a number, people see their arguments: `Client(1)`.
-  std::string prefix;    ///< The prefixes around it as a label, `c.1`; empty if there are none.
+  std::string shownName;        ///< If copies differ only in such a number, people see their arguments: `Client(1)`.
+  std::vector<PathPart> prefix; ///< The prefixes around it, from the outside in.
   /// A component, or a process, import, constraint or composite that is composed first, with its arguments.
   const ComponentModel *component = nullptr; ///< Null for the others; they have no variables.
   DefinitionKind kind{};
@@ -147,7 +147,6 @@ bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_
 struct LongerLabel {
   const LabelOperation *operation = nullptr;
   LabelId label = 0;
-  llvm::StringRef rest;
   LabelPath parts; ///< What follows the action's name.
 };
 std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, LabelTable &labels);

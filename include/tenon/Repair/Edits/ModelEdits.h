@@ -10,6 +10,7 @@
 
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
+#include "tenon/Support/LabelPath.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace tenon {
@@ -119,8 +120,7 @@ struct EditWords {
   std::vector<const ast::Definition *> editable;
   llvm::StringSet<> fixed; ///< The properties and `given` definitions. An edited composition has to keep them, too.
 
-  llvm::StringMap<std::vector<std::string>>
-      labels; ///< Actions of the system, dotted, as each definition would name them.
+  llvm::StringMap<std::vector<LabelPath>> labels; ///< Actions of the system, as each definition would name them.
   /// The conditions that abduction has found, for each definition.
   llvm::StringMap<std::vector<std::string>> conditions;
   std::vector<ModelEdit> computed = {};                   ///< These edits have conditions that a game has found.
