@@ -12,16 +12,16 @@ namespace tenon {
 
 /// In a process that has both `c` and `c[1]`, the plain name stands only for the other values. In a formula it is true
 /// of all of them, so the values that are named are written out beside it.
-static std::optional<Lts> processOf(const Model &model, AssertionModel constraint, const ChannelValues &values,
+static std::optional<Lts> processOf(const Model &model, const AssertionModel &constraint, const ChannelValues &values,
                                     const Budget &budget) {
   if (values.empty())
-    return constraintProcess(model, constraint, budget);
+    return constraintProcess(model, *constraint.formula, constraint.extension, constraint.name.text.str(), budget);
   auto addValues = [&](std::vector<LabelId> &labels) { labels = withValues(labels, values); };
   Model expanded(model.labels);
   for (const Fluent &fluent : model.fluents)
     expanded.fluents.push_back(withLabels(fluent, *model.labels, addValues));
-  constraint.formula = withLabels(constraint.formula.get(), addValues);
-  return constraintProcess(expanded, constraint, budget);
+  return constraintProcess(expanded, *withLabels(constraint.formula.get(), addValues), constraint.extension,
+                           constraint.name.text.str(), budget);
 }
 
 LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments,

@@ -4,6 +4,7 @@
 #define TENON_TEST_UNIT_FORMULATEXT_H
 
 #include "tenon/Core/Ltl/Ltl.h"
+#include "tenon/Front/Sema/Model.h"
 
 namespace tenon {
 

@@ -112,7 +112,7 @@ static std::optional<bool> missesGoal(Network loop, const ControlTask &task, uns
   }
   Model model(loop.table);
   for (const PlantFluent &fluent : problem.fluents) {
-    model.fluents.push_back({"", fluent.starting, fluent.ending, fluent.initially});
+    model.fluents.push_back(Fluent{{"", fluent.starting, fluent.ending, fluent.initially}});
     if (fluent.isInstant)
       copy_if(loop.visibleAlphabet().labels(), std::back_inserter(model.fluents.back().ending),
               [&](LabelId label) { return !is_contained(fluent.starting, label); });

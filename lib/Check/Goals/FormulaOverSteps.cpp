@@ -20,7 +20,7 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
     if (!source.fluents[number].condition)
       continue;
     conditions.push_back(number);
-    model.fluents[number] = {"", {addLabel(UnnamedStep)}, {addLabel(UnnamedStep)}};
+    model.fluents[number] = Fluent{{"", {addLabel(UnnamedStep)}, {addLabel(UnnamedStep)}}};
   }
   std::vector<LabelId> named;
   collectLabels(source, written, named);

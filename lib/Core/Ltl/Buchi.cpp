@@ -200,14 +200,14 @@ std::optional<LetterBuchi> Degeneralization::run(unsigned letterCount, const Bud
 
 } // namespace
 
-std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
-                                             const BuchiOptions &options) {
+std::optional<BuchiAutomaton> buchiAutomaton(const FluentTable &model, const TemporalFormula &formula,
+                                             const Budget &budget, const BuchiOptions &options) {
   return buchiAutomaton(model, formula, budget, options, nullptr, false);
 }
 
-std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
-                                             const BuchiOptions &options, FluentValuations *possible,
-                                             bool acceptsStrays) {
+std::optional<BuchiAutomaton> buchiAutomaton(const FluentTable &model, const TemporalFormula &formula,
+                                             const Budget &budget, const BuchiOptions &options,
+                                             FluentValuations *possible, bool acceptsStrays) {
   StepAlphabet steps(model, formula, options.occurring);
   LtlPool pool(steps);
   LtlId root = pool.normalize(formula, options.negate);

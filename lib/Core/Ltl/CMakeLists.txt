@@ -1,1 +1,1 @@
-tenon_add_library(Ltl OPTIMIZE 1 DEPENDS Support Sema Lts)
+tenon_add_library(Ltl OPTIMIZE 1 DEPENDS Support Formulas Lts)

@@ -153,29 +153,18 @@ std::vector<LabelId> distinguishedLabels(const ProgressionAutomaton &automaton, 
 
 } // namespace
 
-void collectLabels(const Model &model, const TemporalFormula &formula, std::vector<LabelId> &labels) {
-  append_range(labels, formula.labels);
-  if (formula.op == TemporalFormula::Op::Fluent) {
-    append_range(labels, model.fluents[formula.fluent].starting);
-    append_range(labels, model.fluents[formula.fluent].ending);
-  }
-  for (const TemporalFormula *operand : {formula.lhs.get(), formula.rhs.get()})
-    if (operand)
-      collectLabels(model, *operand, labels);
-}
-
-bool isSafety(const Model &model, const TemporalFormula &formula, const Alphabet *occurring) {
+bool isSafety(const FluentTable &model, const TemporalFormula &formula, const Alphabet *occurring) {
   StepAlphabet steps(model, formula, occurring);
   LtlPool pool(steps);
   return pool[pool.normalize(formula)].isSafety;
 }
 
-std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
+std::optional<Lts> safetyMonitor(const FluentTable &model, const TemporalFormula &formula, const Budget &budget,
                                  const Alphabet *occurring) {
   return safetyMonitor(model, formula, budget, occurring, nullptr);
 }
 
-std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &formula, const Budget &budget,
+std::optional<Lts> safetyMonitor(const FluentTable &model, const TemporalFormula &formula, const Budget &budget,
                                  const Alphabet *occurring, FluentValuations *possible) {
   StepAlphabet steps(model, formula, occurring);
   LtlPool pool(steps);
@@ -193,16 +182,17 @@ std::optional<Lts> safetyMonitor(const Model &model, const TemporalFormula &form
   return expectedToStdOptional(minimized(builder.build(""), Equivalence::Strong, budget));
 }
 
-std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &constraint, const Budget &budget) {
-  StepAlphabet steps(model, *constraint.formula);
+std::optional<Lts> constraintProcess(const FluentTable &model, const TemporalFormula &formula,
+                                     ArrayRef<LabelId> extension, const std::string &name, const Budget &budget) {
+  StepAlphabet steps(model, formula);
   LtlPool pool(steps);
-  LtlId root = pool.normalize(*constraint.formula);
+  LtlId root = pool.normalize(formula);
   assert(pool[root].isSafety && "only safety formulas have monitors");
   ProgressionAutomaton automaton(pool, root, budget);
   if (!automaton.explore())
     return std::nullopt;
-  std::vector<LabelId> labels = constraint.extension;
-  collectLabels(model, *constraint.formula, labels);
+  std::vector<LabelId> labels = extension;
+  collectLabels(model, formula, labels);
   Alphabet alphabet(model.labels, std::move(labels));
   LtsBuilder builder(alphabet);
   builder.reserveStates(automaton.stateCount());
@@ -210,7 +200,7 @@ std::optional<Lts> constraintProcess(const Model &model, const AssertionModel &c
     for (Action action = 1; action <= alphabet.size(); ++action)
       if (StateId t = automaton.target(s, steps.letterOf(alphabet.label(action))); t != ErrorState)
         builder.addAction(s, action, t);
-  return expectedToStdOptional(minimized(builder.build(constraint.name.text.str()), Equivalence::Strong, budget));
+  return expectedToStdOptional(minimized(builder.build(name), Equivalence::Strong, budget));
 }
 
 LtsRef asProperty(const Lts &monitor) {

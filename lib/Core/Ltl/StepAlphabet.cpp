@@ -18,7 +18,7 @@ struct Mentioned {
   std::vector<ArrayRef<LabelId>> sets;
   std::vector<uint32_t> fluents;
 
-  Mentioned(const Model &model, const TemporalFormula &formula) {
+  Mentioned(const FluentTable &model, const TemporalFormula &formula) {
     DenseSet<const TemporalFormula *> visited;
     DenseSet<uint32_t> visitedFluents;
     std::vector<const TemporalFormula *> work{&formula};
@@ -36,15 +36,15 @@ struct Mentioned {
           work.push_back(operand);
     }
     for (uint32_t fluent : fluents) {
-      sets.push_back(model.fluents[fluent].starting);
-      sets.push_back(model.fluents[fluent].ending);
+      sets.push_back(model.fluent(fluent).starting);
+      sets.push_back(model.fluent(fluent).ending);
     }
   }
 };
 
 } // namespace
 
-StepAlphabet::StepAlphabet(const Model &model, const TemporalFormula &formula, const Alphabet *occurring) {
+StepAlphabet::StepAlphabet(const FluentTable &model, const TemporalFormula &formula, const Alphabet *occurring) {
   Mentioned mentioned(model, formula);
   // Labels are in one class if the same sets contain them.
   DenseMap<LabelId, uint32_t> positions;
@@ -82,8 +82,8 @@ StepAlphabet::StepAlphabet(const Model &model, const TemporalFormula &formula, c
   }
 }
 
-void StepAlphabet::addFluent(const Model &model, uint32_t fluent) {
-  const Fluent &definition = model.fluents[fluent];
+void StepAlphabet::addFluent(const FluentTable &model, uint32_t fluent) {
+  const ActionFluent &definition = model.fluent(fluent);
   BitVector starts = lettersOf(definition.starting), ends = lettersOf(definition.ending);
   FluentLiteral literal;
   // A fluent that nothing changes away from its initial value is a constant.

@@ -142,4 +142,29 @@ DataExprRef DataTyper::finish(const DataExprRef &value, SMRange range) {
   return result;
 }
 
+std::optional<TermOp> termOpOf(DataOp op) {
+  static constexpr std::pair<DataOp, TermOp> Same[] = {{DataOp::IntToReal, TermOp::IntToReal},
+                                                       {DataOp::IntToBits, TermOp::IntToBits},
+                                                       {DataOp::BitsToInt, TermOp::BitsToInt},
+                                                       {DataOp::Negate, TermOp::Negate},
+                                                       {DataOp::Not, TermOp::Not},
+                                                       {DataOp::Complement, TermOp::BitNot},
+                                                       {DataOp::Or, TermOp::Or},
+                                                       {DataOp::And, TermOp::And},
+                                                       {DataOp::BitOr, TermOp::BitOr},
+                                                       {DataOp::BitXor, TermOp::BitXor},
+                                                       {DataOp::BitAnd, TermOp::BitAnd},
+                                                       {DataOp::Equal, TermOp::Equal},
+                                                       {DataOp::Less, TermOp::Less},
+                                                       {DataOp::LessEqual, TermOp::LessEqual},
+                                                       {DataOp::ShiftLeft, TermOp::ShiftLeft},
+                                                       {DataOp::ShiftRight, TermOp::ShiftRight},
+                                                       {DataOp::Add, TermOp::Add},
+                                                       {DataOp::Multiply, TermOp::Multiply},
+                                                       {DataOp::Divide, TermOp::Divide},
+                                                       {DataOp::Remainder, TermOp::Remainder}};
+  const auto *found = llvm::find_if(Same, [&](const auto &pair) { return pair.first == op; });
+  return found == std::end(Same) ? std::nullopt : std::optional(found->second);
+}
+
 } // namespace tenon

@@ -6,16 +6,6 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string failureName(const MessageType *message, Delivery delivery) {
-  assert(delivery != Delivery::Whole);
-  std::string name = delivery == Delivery::Undefined ? "undefined" : "failed";
-  size_t place = message && delivery == Delivery::Failed ? message->argumentScalars : 0;
-  const NamedType *members = message && place < message->scalars.size() ? message->scalars[place].named.get() : nullptr;
-  while (members && members->find(name))
-    name.insert(0, "_");
-  return name;
-}
-
 static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &type) {
   static const NamedType Truth{"bool", {"false", "true"}, {}};
   const NamedType *names = type.kind == DataType::Kind::Bool ? &Truth : type.named.get();

@@ -11,7 +11,7 @@
 #define TENON_CORE_LTL_BUCHI_H
 
 #include "tenon/Core/Lts/Lts.h"
-#include "tenon/Front/Sema/Model.h"
+#include "tenon/IR/Formulas/TemporalFormula.h"
 #include "tenon/Support/Budget.h"
 
 #include <optional>
@@ -48,15 +48,15 @@ struct BuchiOptions {
 /// states from which an accepting cycle can be reached, and no two that simulate each other directly (bisimilar, for
 /// very large ones). A fluent is tracked only where the rest of the formula depends on it. The cost is exponential in
 /// the formula in the worst case.
-std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
-                                             const BuchiOptions &options = {});
+std::optional<BuchiAutomaton> buchiAutomaton(const FluentTable &model, const TemporalFormula &formula,
+                                             const Budget &budget, const BuchiOptions &options = {});
 
 /// The same for the sequences that keep the fluents within `possible`, if that is not null. It lists no other
 /// combinations of fluents. Where a run of the automaton sees the sequence stray, it ends, or with `acceptsStrays`
 /// accepts whatever follows.
-std::optional<BuchiAutomaton> buchiAutomaton(const Model &model, const TemporalFormula &formula, const Budget &budget,
-                                             const BuchiOptions &options, FluentValuations *possible,
-                                             bool acceptsStrays);
+std::optional<BuchiAutomaton> buchiAutomaton(const FluentTable &model, const TemporalFormula &formula,
+                                             const Budget &budget, const BuchiOptions &options,
+                                             FluentValuations *possible, bool acceptsStrays);
 
 /// Builds an automaton for the same language that is deterministic from every accepting state on, where it also has
 /// exactly one transition for each label of the alphabet and for action 0. Returns nullopt when the budget ends.

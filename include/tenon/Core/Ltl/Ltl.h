@@ -13,7 +13,7 @@
 #define TENON_CORE_LTL_LTL_H
 
 #include "tenon/Core/Lts/Alphabet.h"
-#include "tenon/Front/Sema/Model.h"
+#include "tenon/IR/Formulas/TemporalFormula.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
@@ -35,7 +35,7 @@ class StepAlphabet {
 public:
   /// Labels outside `occurring`, if it is given, are known never to occur and belong to no letter. Linear in the number
   /// of labels that the formula and its fluents mention.
-  StepAlphabet(const Model &model, const TemporalFormula &formula, const Alphabet *occurring = nullptr);
+  StepAlphabet(const FluentTable &model, const TemporalFormula &formula, const Alphabet *occurring = nullptr);
 
   /// The number of letters, OtherLetter included.
   unsigned size() const { return static_cast<unsigned>(members.size()); }
@@ -64,7 +64,7 @@ public:
   }
 
 private:
-  void addFluent(const Model &model, uint32_t fluent);
+  void addFluent(const FluentTable &model, uint32_t fluent);
 
   std::vector<llvm::SmallVector<LabelId, 2>> members;
   llvm::DenseMap<LabelId, Letter> letters;

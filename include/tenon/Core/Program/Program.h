@@ -14,7 +14,7 @@
 
 #include "llvm/Support/SMLoc.h"
 
-#include "tenon/Front/Sema/DataExpr.h"
+#include "tenon/IR/Types/DataType.h"
 #include <functional>
 #include <optional>
 #include <string>

@@ -13,6 +13,7 @@
 
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/Front/Sema/Value.h"
+#include "tenon/IR/Formulas/TemporalFormula.h"
 #include "tenon/Support/Diagnostics.h"
 
 #include "llvm/ADT/ArrayRef.h"
@@ -305,28 +306,13 @@ inline bool isInFamily(llvm::StringRef test, llvm::StringRef name) {
 }
 
 /// One fluent, fully indexed: `F.1`.
-struct Fluent {
-  std::string name;
-  std::vector<LabelId> starting;
-  std::vector<LabelId> ending;
-  bool initially = false;
+struct Fluent : ActionFluent {
   /// With a condition, it has no labels, and is true in the states where that holds. See bindCondition().
   std::shared_ptr<const UnboundConstraint> condition = {};
   /// If a formula has the condition in brackets, this is its text, with the values of the indices that it uses.
   const ast::Expr *written = nullptr;
   std::vector<std::pair<llvm::StringRef, Value>> indices = {};
 };
-
-/// A temporal formula, expanded: no quantifiers, names or parameters left. A tree of shared nodes.
-struct TemporalFormula {
-  enum class Op { True, False, Action, Fluent, Not, Next, Eventually, Always, And, Or, Implies, Iff, Until, WeakUntil };
-  Op op = Op::True;
-  std::vector<LabelId> labels; ///< Action: true at a step with one of these.
-  uint32_t fluent = 0;         ///< Fluent: index into Model::fluents.
-  std::shared_ptr<const TemporalFormula> lhs;
-  std::shared_ptr<const TemporalFormula> rhs;
-};
-using TemporalFormulaRef = std::shared_ptr<const TemporalFormula>;
 
 struct FormulaDeclaration;
 
@@ -457,12 +443,13 @@ struct ModelSource {
 };
 
 /// A whole model: one or several files.
-class Model {
+class Model final : public FluentTable {
 public:
   explicit Model(std::shared_ptr<LabelTable> table = nullptr)
-      : labels(table ? std::move(table) : std::make_shared<LabelTable>()) {}
+      : FluentTable(table ? std::move(table) : std::make_shared<LabelTable>()) {}
 
-  std::shared_ptr<LabelTable> labels;
+  const ActionFluent &fluent(uint32_t number) const override { return fluents[number]; }
+
   std::vector<ProcessModel> processes;
   std::vector<ImportModel> imports;
   std::vector<CompositeModel> composites;

@@ -8,6 +8,7 @@
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Core/Search/Interpreter.h"
 #include "tenon/Core/Search/Liveness.h"
+#include "tenon/Front/Sema/Model.h"
 
 #include "NaivePaths.h"
 #include "RandomFormulas.h"

@@ -1,6 +1,6 @@
-//===- DataTypes.cpp - Types and values of data ---------------------------===//
+//===- DataType.cpp - The types of data and messages ----------------------===//
 
-#include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/IR/Types/DataType.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -37,31 +37,6 @@ Sort sortOf(const DataType &type) {
     break;
   }
   return type.isArray() ? Sort::array(sort, type.size) : sort;
-}
-
-std::optional<TermOp> termOpOf(DataOp op) {
-  static constexpr std::pair<DataOp, TermOp> Same[] = {{DataOp::IntToReal, TermOp::IntToReal},
-                                                       {DataOp::IntToBits, TermOp::IntToBits},
-                                                       {DataOp::BitsToInt, TermOp::BitsToInt},
-                                                       {DataOp::Negate, TermOp::Negate},
-                                                       {DataOp::Not, TermOp::Not},
-                                                       {DataOp::Complement, TermOp::BitNot},
-                                                       {DataOp::Or, TermOp::Or},
-                                                       {DataOp::And, TermOp::And},
-                                                       {DataOp::BitOr, TermOp::BitOr},
-                                                       {DataOp::BitXor, TermOp::BitXor},
-                                                       {DataOp::BitAnd, TermOp::BitAnd},
-                                                       {DataOp::Equal, TermOp::Equal},
-                                                       {DataOp::Less, TermOp::Less},
-                                                       {DataOp::LessEqual, TermOp::LessEqual},
-                                                       {DataOp::ShiftLeft, TermOp::ShiftLeft},
-                                                       {DataOp::ShiftRight, TermOp::ShiftRight},
-                                                       {DataOp::Add, TermOp::Add},
-                                                       {DataOp::Multiply, TermOp::Multiply},
-                                                       {DataOp::Divide, TermOp::Divide},
-                                                       {DataOp::Remainder, TermOp::Remainder}};
-  const auto *found = llvm::find_if(Same, [&](const auto &pair) { return pair.first == op; });
-  return found == std::end(Same) ? std::nullopt : std::optional(found->second);
 }
 
 DataType DataType::element() const {
@@ -105,6 +80,16 @@ MessageType::MessageType(bool isOperation, std::vector<DataType> parameterTypes,
   argumentScalars = scalars.size();
   if (result)
     llvm::append_range(scalars, result->scalars());
+}
+
+std::string failureName(const MessageType *message, Delivery delivery) {
+  assert(delivery != Delivery::Whole);
+  std::string name = delivery == Delivery::Undefined ? "undefined" : "failed";
+  size_t place = message && delivery == Delivery::Failed ? message->argumentScalars : 0;
+  const NamedType *members = message && place < message->scalars.size() ? message->scalars[place].named.get() : nullptr;
+  while (members && members->find(name))
+    name.insert(0, "_");
+  return name;
 }
 
 DataType DataType::valueType() const {

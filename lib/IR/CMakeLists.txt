@@ -1,0 +1,3 @@
+# What the front ends hand on, and what all later groups share.
+add_subdirectory(Types)
+add_subdirectory(Formulas)

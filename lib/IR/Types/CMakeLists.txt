@@ -1,0 +1,1 @@
+tenon_add_library(Types OPTIMIZE 1 DEPENDS Support)
