@@ -21,9 +21,14 @@ def may_have_open_variables(goal):
 
 
 def wrappable_goals(model):
-    """A nested composition with a priority becomes one leaf, which matters to fairness and to the rule for deadlocks."""
+    """A nested composition with a priority becomes one leaf, which matters to fairness and to deadlocks."""
     return [goal for goal in model.goals if not may_have_open_variables(goal)
             and ("priority" not in goal.system.traits or goal.kind in SAFETY)]
+
+
+def drop_interfaces(model):
+    """The actions of an interface depend on the partners of its component, or else on all processes of the file."""
+    model.goals = [goal for goal in model.goals if goal.kind != "interface"]
 
 
 def share_settings(model, dice):
@@ -45,6 +50,7 @@ def spell_out_values(model, dice):
     """Writes the values that a plain channel stands for in a property, a specification or a fluent."""
     for definition in model.definitions if model.goals else []:
         definition.text = definition.spelled_out or definition.text
+    drop_interfaces(model)
 
 
 def wrap(model, dice):
@@ -62,7 +68,8 @@ def wrap_properties(model, dice):
         if goal.kind != "property":
             continue
         parts = [goal.other]
-        events = [label.text + value for label in goal.system.labels for value in ("", *label.values[:3]) if dice.chance(0.6)]
+        events = [label.text + value for label in goal.system.labels for value in ("", *label.values[:3])
+                  if dice.chance(0.6)]
         if events and dice.chance(0.9):
             name = model.name("Process")
             model.define(f"property {name} = ({braces(events)} -> {name}).")
@@ -109,7 +116,8 @@ def barred_counter(model):
     counter, bar, low, high = map(model.name, ["Component", "Process", "own", "own"])
     start, leave, tick, tock = (model.name("action") for _ in range(4))
     model.define(f"component {counter} {{\n  0..599 {low} = 0, {high} = 0;\n"
-                 f"  select {{ {leave}; or {start}; while (true) select {{ when ({low} < 599) atomic {{ {tick}; {low}++; }}"
+                 f"  select {{ {leave}; or {start}; while (true) select {{"
+                 f" when ({low} < 599) atomic {{ {tick}; {low}++; }}"
                  f" or when ({high} < 599) atomic {{ {tock}; {high}++; }} }} }}\n}}")
     model.define(f"{bar} = ({leave} -> END) + {{{start}}}.")
     model.matched.append(leave)
@@ -143,8 +151,7 @@ def add_large_part(model, dice):
     large.traits.add("large")
     for goal, side in places:
         setattr(goal, side, large)
-    # The actions of an interface depend on whether its component has a partner anywhere.
-    model.goals = [goal for goal in model.goals if goal.kind != "interface"]
+    drop_interfaces(model)
 
 
 def add_unrelated(model, dice):

@@ -87,7 +87,8 @@ class Model:
         self.definitions.append(Definition(text, **facts))
 
     def options(self):
-        return [f"--{name}={value}" for name, value in [("method", self.method), ("max-states", self.max_states)] if value]
+        values = {"method": self.method, "max-states": self.max_states}
+        return [f"--{name}={value}" for name, value in values.items() if value]
 
     def text(self):
         lines = [definition.text for definition in self.definitions] + [goal.text() for goal in self.goals]

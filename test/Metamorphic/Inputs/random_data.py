@@ -101,7 +101,8 @@ class Expressions:
             return dice.choice([f"{self.value(BIT)} in {text}", f"#{text} == 1"])
         if kind == "array":
             index = self.vocabulary.model.name("index")
-            return dice.choice(["(forall {})", "(exists {})", "count {} == 1"]).format(f"[{index}:0..1] ({text}[{index}])")
+            form = dice.choice(["(forall {})", "(exists {})", "count {} == 1"])
+            return form.format(f"[{index}:0..1] ({text}[{index}])")
         if kind == "bool" and dice.chance(0.6):
             return dice.choice(["", "!"]) + text
         other = self.value(variable.type)
@@ -123,7 +124,8 @@ class Vocabulary:
         self.ranges = [BIT, self.named_range()]
         self.types = dice.some([BOOL] + self.ranges, 1, 2) + self.several("enumeration", self.enumeration)
         self.types += self.several("record", self.record, most=1)
-        self.actions = [Label(model.name("action") + dice.choice(["", "", "", "[1]"])) for _ in range(dice.randint(2, 4))]
+        self.actions = [Label(model.name("action") + dice.choice(["", "", "", "[1]"]))
+                        for _ in range(dice.randint(2, 4))]
         self.channels = self.several("channel", self.channel, most=3) + self.several("buffer", self.buffer, most=1)
         self.shared = self.several("shared", self.shared_variable)
         self.mutexes = self.several("mutex", self.mutex)

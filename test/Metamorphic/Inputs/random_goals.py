@@ -28,7 +28,8 @@ class GoalWriter:
     def events(self, most):
         """Draws different events. Often they are a channel and one of its values."""
         label = self.label()
-        events = [label.text, label.text + self.dice.choice(label.values)] if label.values and self.dice.chance(0.4) else []
+        has_both = label.values and self.dice.chance(0.4)
+        events = [label.text, label.text + self.dice.choice(label.values)] if has_both else []
         self.dice.shuffle(events)
         return unique(events + [self.event() for _ in range(most - len(events))])
 

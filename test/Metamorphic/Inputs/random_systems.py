@@ -69,7 +69,8 @@ class SystemWriter:
         dice, channels = self.dice, self.vocabulary.channels
         numeric = [channel for channel in channels if channel.type.kind == "range" and not channel.has_buffer]
         new, old = dice.sample(numeric, 2) if len(numeric) > 1 and dice.chance(0.7) else (None, None)
-        lines = [(channel, dice.choice(["!?", "?!"])) for channel in [new or dice.choice(channels), *dice.some(channels, 0, 1)]]
+        lines = [(channel, dice.choice(["!?", "?!"]))
+                 for channel in [new or dice.choice(channels), *dice.some(channels, 0, 1)]]
         return ([(channel, ends[0]) for channel, ends in lines],
                 [(old if channel == new else channel, ends[1]) for channel, ends in lines],
                 new and new.labels() + old.labels())

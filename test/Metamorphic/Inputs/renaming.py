@@ -60,7 +60,7 @@ class Renamer:
     def may_be_called(self, name, spelling):
         if spelling in KEYWORDS:
             return False
-        # The model may use a word in its built-in meaning, as in `or crash`, and every buffer has `c.out` and `c.clear`.
+        # The model may use the built-in meaning of a word, as in `or crash`. Every buffer has `c.out` and `c.clear`.
         if spelling in self.words and self.kinds[name] not in ("member", "field"):
             return False
         if spelling in ("out", "clear") and self.kinds[name] == "member" and "buffer" in self.kinds.values():
@@ -89,7 +89,8 @@ class Renamer:
                   if self.kinds[name] in ("action", "channel") and name not in mentioned and self.dice.chance(0.35)]
         stems = [name for name in names if self.kinds[name] in LABELS - {"buffer"} and name not in longer]
         # In a component, a label that begins with the name of a variable would be a part of that variable.
-        stems = [spellings[name] for name in stems if name not in self.matched and len(self.holders[spellings[name]]) == 1]
+        stems = [spellings[name] for name in stems
+                 if name not in self.matched and len(self.holders[spellings[name]]) == 1]
         # With another word, the label could be that of a message, or of an action under a prefix.
         words = [word for word in INNER_LOWER if word not in BUILT_IN and not self.holders[word]]
         for name, word in zip(longer if stems else [], self.dice.sample(words, len(words))):

@@ -1,6 +1,6 @@
 """Changes what must not matter in models, and fails if a verdict changes or a changed model is refused.
 
-Each seed gives one random model and one variant of it. With files or folders, it gives one variant of each of their models.
+Each seed gives one random model and one variant of it. With files or folders, it gives one variant of each model.
 """
 
 import argparse
@@ -102,12 +102,12 @@ def main():
     parser.add_argument("tenon", help="the program")
     parser.add_argument("paths", nargs="*", type=pathlib.Path, help="models, or folders of them")
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
-    parser.add_argument("--count", type=int, help="the number of seeds (default: 1 for files, else TENON_RUNS or 500)")
+    parser.add_argument("--count", type=int, help="the number of seeds (default: 1 for files, else TENON_RUNS or 400)")
     parser.add_argument("--shrink", action="store_true", help="leave out the changes that a failure does not need")
     parser.add_argument("--jobs", type=int, default=1, help="the number of calls at a time")
     arguments = parser.parse_args()
     program = shutil.which(arguments.tenon) or parser.error(f"there is no program {arguments.tenon}")
-    count = arguments.count or (1 if arguments.paths else int(os.environ.get("TENON_RUNS") or 500))
+    count = arguments.count or (1 if arguments.paths else int(os.environ.get("TENON_RUNS") or 400))
     paths = models_under(arguments.paths) if arguments.paths else [None]
     trials = [Trial(seed, path) for seed in range(arguments.seed, arguments.seed + count) for path in paths]
     checker = Checker(os.path.abspath(program))

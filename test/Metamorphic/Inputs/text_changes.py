@@ -67,7 +67,7 @@ def wrap_systems(model, dice):
 
 
 def add_definitions(model, dice):
-    """Adds declarations. If the model has goals, and so no default checks, it also adds a component with a goal."""
+    """Adds declarations. A model with goals, and so without default checks, also gets a component with a goal."""
     kind, first, second, channel, variable, thread = map(model.name, ["Extra", *["extra"] * 4, "Extra"])
     model.define(f"set {kind} = {{{first}, {second}}}\nchannel {channel} : {kind};\nshared {kind} {variable} = {first};")
     if model.goals:

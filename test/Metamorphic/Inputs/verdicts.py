@@ -62,6 +62,10 @@ class Checker:
         return [reports.get(model) or self.check(model) for model in models]
 
 
+def severity(result):
+    return ["holds", "unknown", "violated"].index(result["verdict"])
+
+
 def summary(result):
     return f"{result['verdict']} ({result['reason']})" if result.get("reason") else result["verdict"]
 
@@ -90,11 +94,26 @@ def agree(before, after, variant):
 def by_question(results, spellings):
     """Keys the results of the default checks. Those on safety name whichever part fails first, so the worst counts."""
     keyed = {}
-    for result in sorted(results, key=lambda result: result["verdict"]):
+    for result in sorted(results, key=severity):
         subject = "" if result["kind"] == "safety" else result["property"] or ""
-        system = result["system"].lstrip("|")  # A composition is called `||P` if a process has its name.
+        system = result["system"].strip("|()")  # It is called `||P` or `(DEFAULT)` if a process has its name.
         keyed[f"{result['kind']} {respell(f'{system} {subject}', spellings)}"] = result
     return keyed
+
+
+def one_for_each_goal(results):
+    """A progress test with indices has a result for each, such as `P.1`. The worst of them stands for the goal."""
+    def test_of(result):
+        return result["kind"] == "progress" and (result["system"], result["property"].split(".")[0])
+
+    groups = []
+    for result in results:
+        first = groups[-1][0] if groups else None
+        if first and test_of(result) and test_of(result) == test_of(first) and result["property"] != first["property"]:
+            groups[-1].append(result)
+        else:
+            groups.append([result])
+    return [max(group, key=severity) for group in groups]
 
 
 def divided(model, report):
@@ -102,7 +121,7 @@ def divided(model, report):
     asked, unasked = [], []
     for result in report.results:
         (asked if model.goals and result["kind"] not in ("controller", "compatibility") else unasked).append(result)
-    return asked, unasked
+    return one_for_each_goal(asked), unasked
 
 
 def paired(original, before, variant, after):

@@ -8,8 +8,8 @@ WORD = re.compile(r"\b[^\W\d]\w*")
 KEYWORDS = set("""
     END ERROR STOP U W X accept actions animation assert assume assumes atomic bits bool break buffer channel check
     checkCompatibility choose component compose const constraint continue contract controlled_det controller
-    controllerSpec controls count deadlockfree def deterministic do duplicating durable else errorfree exists expect fair
-    false fluent for forall given gr guarantees heuristic holds idle if import in include initially int interface
+    controllerSpec controls count deadlockfree def deterministic do duplicating durable else errorfree exists expect
+    fair false fluent for forall given gr guarantees heuristic holds idle if import in include initially int interface
     invariant lossy ltl_property max menu min minimal monolithicDirector mutex observer operation or plant progress
     property range reaches real refines reject reordering repair return rigid satisfies select set shared simulates
     struct stuckfree sum synchronized target tau then true unfair using vacuous violated void when while""".split())
@@ -20,8 +20,8 @@ BUILT_IN = ENDS_OF_LABELS + "length item crash restart lock unlock".split()
 
 # Tenon makes its own labels, variables and definitions from these.
 INNER_LOWER = BUILT_IN + """
-    _ _0 _failed _i _ok _tau _undefined _v _value _x any argument blocked call change done end environment error fate free
-    held hidden i index initial lost message monitor none others position probe_ probe_0 probe_v read received rest
+    _ _0 _failed _i _ok _tau _undefined _v _value _x any argument blocked call change done end environment error fate
+    free held hidden i index initial lost message monitor none others position probe_ probe_0 probe_v read received rest
     result rule side silent state step system trap twice v v0 v1 value write""".split()
 INNER_UPPER = """
     A Anything Assumption Buffer Case DEFAULT Environment Folded G I IDLE Index Input Interface Other Own P Permissive Q
