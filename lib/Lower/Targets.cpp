@@ -2,6 +2,8 @@
 
 #include "tenon/Lower/Targets.h"
 
+#include "tenon/Lower/Participants.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -80,6 +82,8 @@ void suitToMonitor(ProgramSystem &system) {
 
 void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operand> operands) {
   LtsRef seen = network.seenPartOf(property);
+  DenseSet<LabelId> harmless = labelsDoneBy(*seen, /*isProperty=*/true);
+  auto isTarget = [&](LabelId rule) { return seen->alphabet().contains(rule) && !harmless.contains(rule); };
   DenseMap<const Lts *, std::pair<LtsRef, LtsRef>> blocked; // The old one is kept, so that its address stays its own.
   auto block = [&](Component &component) {
     const Lts &lts = *component.lts;
@@ -89,8 +93,7 @@ void blockFailures(Network &network, const Lts &property, MutableArrayRef<Operan
     if (!before) {
       LtsBuilder builder(lts.alphabet());
       builder.copy(lts, [&](StateId, const Transition &t) {
-        bool stays = t.target != ErrorState ||
-                     (t.action != TauAction && seen->alphabet().contains(lts.alphabet().label(t.action)));
+        bool stays = t.target != ErrorState || (t.action != TauAction && isTarget(lts.alphabet().label(t.action)));
         return stays ? std::optional(t.target) : std::nullopt;
       });
       builder.copyMarks(lts);

@@ -138,6 +138,8 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   }
   for (LabelId label : alphabet)
     (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
+  if (isTarget(watcher.name)) // What a target allows is only there to be left out of it.
+    watcher.allowed.clear();
   return watcher;
 }
 

@@ -267,6 +267,45 @@ bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uin
   return formula != nullptr;
 }
 
+/// The labels that start none of the fluents, although a shorter label that may be their channel does.
+static std::vector<LabelId> sparedValues(ArrayRef<uint32_t> wanted, const Model &model) {
+  auto channelStarts = [&](const Fluent &fluent, LabelId value) {
+    return any_of(model.labels->prefixes(value), [&](LabelId name) { return is_contained(fluent.starting, name); });
+  };
+  auto startsAny = [&](LabelId value) {
+    return any_of(wanted, [&](uint32_t number) {
+      const Fluent &fluent = model.fluents[number];
+      return is_contained(fluent.starting, value) ||
+             (channelStarts(fluent, value) && !is_contained(fluent.ending, value));
+    });
+  };
+  SetVector<LabelId, std::vector<LabelId>> spared;
+  for (uint32_t number : wanted)
+    for (LabelId value : model.fluents[number].ending)
+      if (channelStarts(model.fluents[number], value) && !startsAny(value))
+        spared.insert(value);
+  return spared.takeVector();
+}
+
+/// Makes the body of a process do any of these labels, and begin again.
+static void loopOn(ArrayRef<LabelId> labels, BodyModel &body, Model &model) {
+  auto *set = model.create<SetPattern>();
+  set->constant = model.copy(labels);
+  LabelPattern::Part part;
+  part.kind = LabelPattern::Part::Kind::Set;
+  part.set = set;
+  auto *action = model.create<LabelPattern>();
+  action->parts = model.copy(ArrayRef(part));
+  auto *again = model.create<BodyModel>();
+  again->target = BodyModel::Target::Local;
+  set->range = action->range = again->range = body.range;
+  auto *alternative = model.create<AlternativeModel>();
+  alternative->actions = model.copy(ArrayRef<const LabelPattern *>({action}));
+  alternative->body = again;
+  body.kind = BodyModel::Kind::Choice;
+  body.alternatives = model.copy(ArrayRef<const AlternativeModel *>({alternative}));
+}
+
 bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
   scope = Scope();
   environment.clear();
@@ -298,6 +337,9 @@ bool Analyzer::defineTarget(const ast::GoalDefinition &definition, Goal &goal) {
   if (body->target != BodyModel::Target::Error)
     forbidden->constant = model->copy(SetVector<LabelId>(labels.begin(), labels.end()).getArrayRef());
   forbidden->range = body->range = range;
+  if (std::vector<LabelId> spared = sparedValues(wanted.getArrayRef(), *model);
+      !spared.empty() && !forbidden->constant.empty())
+    loopOn(spared, *body, *model);
   ProcessModel &process = model->processes.emplace_back();
   process.name = goal.property;
   process.modifiers.property = true;
@@ -347,7 +389,8 @@ void Analyzer::refuseConditionsIn(const Name &name, StringRef what) {
 void Analyzer::checkConditionsOf(const Goal &goal) {
   if (const ContractModel *contract = goal.contract.get())
     for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
-      refuseConditionsIn(clause.name, "a contract");
+      if (model->findAssertion(clause.name.text))
+        refuseConditionsIn(clause.name, "a contract");
   const AssertionModel *formula = model->findAssertion(goal.property.text);
   const Name &name = goal.kind == Goal::Kind::Repair ? goal.system : goal.subject;
   if (!formula || formula->constraint || goal.kind == Goal::Kind::Interface)

@@ -502,8 +502,8 @@ std::pair<DataExprRef, DataExprRef> DataTyper::typeBoth(const ast::Expr &first, 
   };
   bool isReversed = !expected && lacksType(first) && (!lacksType(second) || (isShared(second) && !isShared(first)));
   const ast::Expr &later = isReversed ? first : second;
-  // A list can have steps in it, which come before those of the operand that gives it its type.
-  if (isReversed && !isa<ast::NameExpr, ast::LabelConstantExpr>(first))
+  // A list or a shared variable can take steps, which come before those of the operand that gives it its type.
+  if (isReversed && (isShared(first) || !isa<ast::NameExpr, ast::LabelConstantExpr>(first)))
     if (DataExprRef model = names.withoutSteps([&] { return type(second); })) {
       DataExprRef left = typed(first, &model->type);
       return {left, typed(second, nullptr)};
