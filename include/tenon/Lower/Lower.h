@@ -155,6 +155,8 @@ public:
 
   const Model &theModel() const { return model; }
   const LanguageOptions &language() const { return options; }
+  /// Whether withoutProperties() has made it.
+  bool isWithoutProperties() const { return ignoresProperties; }
   Evaluator &theEvaluator() { return evaluator; }
   DiagnosticEngine &theDiagnostics() { return diagnostics; }
   const Budget &theBudget() const { return budget; }

@@ -211,7 +211,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   }
 }
 
-void Checker::certifyInSource(Answer &result, const Question &question) const {
+void Checker::certifyInSource(Answer &result, const Question &question, std::optional<DefinitionRef> definition) const {
   const Model &model = lowering.theModel();
   if (result.certified != true)
     return;
@@ -220,7 +220,10 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   case CheckKind::Safety:
   case CheckKind::Invariant:
   case CheckKind::Reachability:
-    if (const SystemModel *data = model.findSystem(question.system))
+    // A composition may have the name of a component.
+    if (const SystemModel *data = definition && definition->kind == DefinitionKind::Composite
+                                      ? model.systemOf(model.composites[definition->index])
+                                      : model.findSystem(question.system))
       noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
     return;
   case CheckKind::Progress:
@@ -406,7 +409,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
   watch = {};
   translate(question, definition);
   for (Answer &result : results)
-    certifyInSource(result, question);
+    certifyInSource(result, question, definition);
   if (options.review)
     review->run(results, question);
   return std::exchange(results, {});
