@@ -3,6 +3,7 @@
 #include "tenon/Check/Goals/Coverage.h"
 
 #include "CoverageGaps.h"
+#include "SourceInput.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -40,14 +41,11 @@ public:
   Coverage finish();
 
 private:
-  /// For each leaf that is a process, where its states are written.
-  using WrittenLeaves = std::vector<std::vector<WrittenState>>;
-
-  WrittenLeaves listDefinitions(const SystemModel &system);
+  void listDefinitions(const SystemModel &system);
   void skip(StringRef definition);
   /// Returns why it has not seen all states, or nothing if it has or need not.
-  std::string search(const SystemModel &system, const WrittenLeaves &written, const Network *prioritized);
-  void note(const reference::Step &step, const WrittenLeaves &written);
+  std::string search(const SystemModel &system, const Network *prioritized);
+  void note(const reference::Step &step);
   std::vector<Coverage::Gap> gaps() const;
 
   Lowering &lowering;
@@ -78,36 +76,26 @@ void CoverageSearch::skip(StringRef definition) {
       skipped.insert(leaf.definition);
 }
 
-CoverageSearch::WrittenLeaves CoverageSearch::listDefinitions(const SystemModel &system) {
-  WrittenLeaves written;
+void CoverageSearch::listDefinitions(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves) {
-    std::vector<WrittenState> &states = written.emplace_back();
     if (leaf.component && !leaf.component->isBuffer && !leaf.component->isShared)
       listed.insert(leaf.component->declaredName);
     if (leaf.component || leaf.isProperty)
       continue;
-    if (LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf) : nullptr)
-      states = writtenStates(lts->name(), lts->stateCount(), lowering);
-    if (states.empty())
+    LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf) : nullptr;
+    if (!lts || writtenStates(lts->name(), lts->stateCount(), lowering).empty())
       skip(leaf.definition);
     else
       listed.insert(leaf.definition);
   }
-  return written;
 }
 
-void CoverageSearch::note(const reference::Step &step, const WrittenLeaves &written) {
+void CoverageSearch::note(const reference::Step &step) {
   for (SMRange range : step.ran)
     places.insert(range.Start.getPointer());
-  for (const reference::ProcessMove &move : step.processMoves)
-    if (move.from < written[move.leaf].size())
-      for (const WrittenState::Offer &offer : written[move.leaf][move.from].offers)
-        if (offer.label == LabelTable::Tau ? move.label.empty() : model.labels->text(offer.label) == move.label)
-          places.insert(offer.range.Start.getPointer());
 }
 
-std::string CoverageSearch::search(const SystemModel &system, const WrittenLeaves &written,
-                                   const Network *prioritized) {
+std::string CoverageSearch::search(const SystemModel &system, const Network *prioritized) {
   constexpr size_t MaxStates = 1'000'000, StatesBetweenLooks = 1024;
   constexpr Work WorkPerStep = 20'000;
   std::unique_ptr<reference::System> source;
@@ -115,8 +103,8 @@ std::string CoverageSearch::search(const SystemModel &system, const WrittenLeave
     return toString(std::move(obstacle));
   Alphabet named = prioritized ? prioritized->alphabet() : Alphabet();
   auto isLow = [&](const reference::Step &step) {
-    LabelId label = LabelTable::Tau;
-    if (!model.labels->lookup(step.name, label) || !named.contains(label))
+    LabelId label = step.name.empty() ? LabelTable::Tau : labelOfWords(step.name, *model.labels);
+    if (!named.contains(label))
       label = LabelTable::Tau;
     return prioritized->priority->isLow(label, model.labels->text(label));
   };
@@ -142,7 +130,7 @@ std::string CoverageSearch::search(const SystemModel &system, const WrittenLeave
       erase_if(expansion.steps, isLow);
     states.insert(expansion.choices.begin(), expansion.choices.end());
     for (const reference::Step &step : expansion.steps) {
-      note(step, written);
+      note(step);
       if (step.target != ErrorState)
         states.insert(step.target);
     }
@@ -162,7 +150,8 @@ void CoverageSearch::addSystem(StringRef name) {
     return skip(name);
   const CompositeModel *composite = model.findComposite(name);
   std::optional<Network> network = composite && composite->prioritySet ? lowering.networkNamed(name) : std::nullopt;
-  std::string obstacle = search(*system, listDefinitions(*system), network && network->priority ? &*network : nullptr);
+  listDefinitions(*system);
+  std::string obstacle = search(*system, network && network->priority ? &*network : nullptr);
   if (!obstacle.empty())
     obstacles.push_back("the search of " + name.str() + " was not complete: " + obstacle);
 }
@@ -202,8 +191,8 @@ Coverage CoverageSearch::finish() {
 }
 
 void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &programs, ArrayRef<BareRun> runs) {
-  WrittenLeaves written = listDefinitions(system);
-  auto noteStep = [&](const reference::Step &step) { note(step, written); };
+  listDefinitions(system);
+  auto noteStep = [&](const reference::Step &step) { note(step); };
   size_t followed = count_if(runs, [&](const BareRun &run) {
     std::optional<reference::Replay> replayed =
         replayInSource(system, lowering, programs, run, {.notesStatements = true}, noteStep);

@@ -379,7 +379,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     noteSourceCheck(result, std::nullopt);
   else if (const SystemModel *data = result.certified == true ? model.findSystem(system) : nullptr)
     noteSourceCheck(result, SourceCertifier(*data, asked, lowering, options)
-                                .certifyFormula(result, *assertion.formula, question.byPrefix, occurring));
+                                .certifyFormula(result, assertion, question.byPrefix, occurring));
   live->qualifyCertificate(result);
   result.system = system.str();
   result.property = assertion.name.text.str();

@@ -61,17 +61,7 @@ std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &a
   StringRef property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
   if (answer.kind == CheckKind::Deadlock || property.empty())
     return sought;
-  if (const ObserverModel *observer = model.findObserver(property)) {
-    sought.options.conditions = reference::conditionsOf(*observer, model);
-    if (!sought.options.conditions.empty())
-      return sought;
-    DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-    sought.options.observer =
-        question.observer() ? question.observer() : bindObserver(*observer, system, model, unheard);
-    return sought.options.observer ? std::optional(sought) : std::nullopt;
-  }
-  std::optional<DefinitionRef> definition = model.findDefinition(property);
-  sought.options.property = definition ? lowering.lts(*definition) : nullptr;
+  sought.options.property = propertyInSource(property, question.goal, model);
   return sought.options.property ? std::optional(sought) : std::nullopt;
 }
 

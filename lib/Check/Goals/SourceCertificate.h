@@ -1,8 +1,8 @@
 //===- SourceCertificate.h - Answers checked against the source -----------===//
 //
 // The certificates of Certify begin at transition systems or programs, so they cannot tell whether components were
-// translated right. These checks ask the reference interpreter, which runs the syntax tree. Each gives true if it
-// confirms the answer, false if it contradicts it, and nothing if the system is beyond it.
+// translated and composed right. These checks ask the reference interpreter, which runs the syntax tree. Each gives
+// true if it confirms the answer, false if it contradicts it, and nothing if the system is beyond it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,8 +29,8 @@ public:
   // `occurring` has the labels of the translated system.
   std::optional<bool> certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                       const Alphabet &occurring) const;
-  /// `formula` is that of the source, before FormulaOverValues.
-  std::optional<bool> certifyFormula(const Answer &answer, const TemporalFormula &formula, bool byPrefix,
+  /// The interpreter reads the formula of the assertion from the syntax tree.
+  std::optional<bool> certifyFormula(const Answer &answer, const AssertionModel &assertion, bool byPrefix,
                                      const Alphabet &occurring) const;
   std::optional<bool> certifyStuck(const Answer &answer) const;
 

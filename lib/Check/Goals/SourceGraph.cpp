@@ -2,9 +2,10 @@
 
 #include "InitialChoice.h"
 #include "SourceCertificate.h"
+#include "SourceInput.h"
 
-#include "tenon/Check/Certify/Lasso.h"
-#include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Lower/FormulaLabels.h"
+#include "tenon/Lower/SystemGraph.h"
 
 using namespace llvm;
 
@@ -15,8 +16,7 @@ struct SourceCertifier::Graph : SystemGraph {
   /// The interpreter may choose an initial value late, and the manual does not say what a step that fails is called. A
   /// formula may see both, so it can contradict an answer only if the graph has neither.
   bool isExact = true;
-  /// The values that the interpreter has seen on each channel. A goal that names the channel sees these steps, even if
-  /// the translation has overlooked them.
+  /// The messages of each channel that the interpreter or the translation has. The interpreter says whose they are.
   ChannelValues values;
   bool beginsWithChoice = false; ///< Its first step only chooses initial values, and shows no conditions.
 };
@@ -66,7 +66,7 @@ LabelId SourceGraphBuilder::changeOf(LabelId plain, const BitVector &started, co
     key.push_back(2 * uint32_t{started[i]} + uint32_t{ended[i]});
   auto [entry, isNew] = changes.try_emplace(std::move(key));
   if (isNew) {
-    entry->second = labels.intern("#change" + std::to_string(changes.size()));
+    entry->second = labels.variant(LabelTable::Tau, changes.size(), "sourceChange");
     graph.changes.push_back({entry->second, plain, started, ended});
     builder.addLabel(entry->second);
   }
@@ -74,7 +74,7 @@ LabelId SourceGraphBuilder::changeOf(LabelId plain, const BitVector &started, co
 }
 
 LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector &before, const BitVector &after) {
-  LabelId seen = step.isHidden || step.label.empty() ? LabelTable::Tau : labels.intern(step.label);
+  LabelId seen = step.isHidden || step.label.empty() ? LabelTable::Tau : labelOfWords(step.label, labels);
   if (before != after)
     seen = changeOf(seen, BitVector(after).reset(before), BitVector(before).reset(after));
   std::vector<uint32_t> key{seen, uint32_t{step.isCrash}, static_cast<uint32_t>(step.movers.size())};
@@ -84,7 +84,7 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   auto [entry, isNew] = rules.try_emplace(std::move(key));
   if (!isNew)
     return entry->second;
-  LabelId rule = entry->second = labels.intern("#rule" + std::to_string(rules.size()));
+  LabelId rule = entry->second = labels.variant(LabelTable::Tau, rules.size(), "sourceRule");
   auto setOf = [&](ArrayRef<uint32_t> threads) {
     BitVector set(leaves);
     for (uint32_t thread : threads)
@@ -107,7 +107,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
   StateId start = builder.addState(), harmless = builder.addState();
   // A formula takes what is outside of the alphabet for a constant.
   for (LabelId label : occurring.labels())
-    if (!labels.text(label).contains('#'))
+    if (!labels.isTagged(label))
       builder.add(harmless, label, harmless);
   BitVector nothing(conditions);
   for (unsigned i = 0; i < conditions; ++i) {
@@ -141,13 +141,16 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
   return std::move(graph);
 }
 
-static ChannelValues valuesSeenIn(ArrayRef<reference::Expansion> states, LabelTable &labels) {
+static ChannelValues messagesIn(const SystemGraph &graph, const reference::System &source) {
+  LabelTable &labels = *graph.network.table;
+  std::vector<LabelId> seen = graph.network.visibleAlphabet().labels();
+  append_range(seen, map_range(graph.changes, std::mem_fn(&SystemGraph::Change::plain)));
+  labels.sortUnique(seen);
   ChannelValues values;
-  DenseSet<std::pair<StringRef, StringRef>> known;
-  for (const reference::Expansion &state : states)
-    for (const reference::Step &step : state.steps)
-      if (!step.isHidden && step.label != step.name && known.insert({step.name, step.label}).second)
-        values[labels.intern(step.name)].push_back(labels.intern(step.label));
+  for (LabelId label : seen)
+    if (LabelId channel = labelOfWords(source.channelOf(wordsOfLabel(label, labels)), labels);
+        channel != label && !labels.isTagged(label))
+      values[channel].push_back(label);
   return values;
 }
 
@@ -171,11 +174,11 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   // ERROR keeps a progress test from holding, but it is no violation of it.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
-  ChannelValues values = valuesSeenIn(states, *occurring.table());
   bool beginsWithChoice = conditionCount == 0 && !states.front().choices.empty();
-  return Graph{SourceGraphBuilder(std::move(states), system.leaves.size(), occurring)
-                   .build(conditionCount, errorIsHarmless, restsAtCrashes),
-               isExact, std::move(values), beginsWithChoice};
+  SystemGraph graph = SourceGraphBuilder(std::move(states), source->leafCount(), occurring)
+                          .build(conditionCount, errorIsHarmless, restsAtCrashes);
+  ChannelValues values = messagesIn(graph, *source);
+  return Graph{std::move(graph), isExact, std::move(values), beginsWithChoice};
 }
 
 static std::optional<bool> agrees(const Answer &answer, std::optional<bool> holds) {
@@ -207,21 +210,99 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
                : std::nullopt;
 }
 
-std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const TemporalFormula &formula, bool byPrefix,
-                                                    const Alphabet &occurring) const {
+namespace {
+
+/// A formula of the interpreter over the labels of its graph.
+class FormulaOverSource {
+public:
+  FormulaOverSource(const reference::Formula &source, const SystemGraph &graph, const ChannelValues &values)
+      : model(graph.network.table), graph(graph), values(values) {
+    size_t condition = 0;
+    for (const reference::Fluent &written : source.fluents) {
+      Fluent &fluent = model.fluents.emplace_back(fluentOf(written));
+      for (const SystemGraph::Change &change : graph.changes)
+        if (written.condition.expression && (change.started[condition] || change.ended[condition]))
+          (change.started[condition] ? fluent.starting : fluent.ending).push_back(change.label);
+      condition += written.condition.expression ? 1 : 0;
+    }
+    formula = formulaOf(source.root);
+  }
+
+  Model model;
+  TemporalFormulaRef formula;
+
+private:
+  using Node = reference::Formula::Node;
+  using Op = TemporalFormula::Op;
+
+  Fluent fluentOf(const reference::Fluent &written) const {
+    std::map<LabelId, bool> effects;
+    for (const reference::Words &name : concat<const reference::Words>(written.starting, written.ending))
+      for (LabelId label : withValues(labelOfWords(name, *model.labels), values))
+        effects[label] = *written.after(wordsOfLabel(label, *model.labels), name);
+    for (const SystemGraph::Change &change : graph.changes)
+      if (effects.contains(change.plain))
+        effects[change.label] = effects[change.plain];
+    Fluent fluent;
+    fluent.initially = written.initially;
+    for (auto [label, starts] : effects)
+      (starts ? fluent.starting : fluent.ending).push_back(label);
+    return fluent;
+  }
+
+  static TemporalFormulaRef make(Op op, TemporalFormulaRef lhs = nullptr, TemporalFormulaRef rhs = nullptr) {
+    return std::make_shared<const TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
+  }
+
+  TemporalFormulaRef joined(Op op, ArrayRef<Node> operands) const {
+    size_t half = operands.size() / 2;
+    return half == 0 ? formulaOf(operands.front())
+                     : make(op, joined(op, operands.take_front(half)), joined(op, operands.drop_front(half)));
+  }
+
+  TemporalFormulaRef formulaOf(const Node &node) const {
+    static constexpr Op Unary[] = {Op::Not, Op::Next, Op::Eventually, Op::Always};
+    static constexpr Op Binary[] = {Op::And, Op::Or, Op::Implies, Op::Iff, Op::Until, Op::WeakUntil};
+    if (node.kind == Node::Kind::Unary)
+      return make(Unary[static_cast<size_t>(node.unary)], formulaOf(node.operands.front()));
+    if (node.kind == Node::Kind::Binary)
+      return joined(Binary[static_cast<size_t>(node.binary)], node.operands);
+    if (node.kind == Node::Kind::True || node.kind == Node::Kind::False)
+      return make(node.kind == Node::Kind::True ? Op::True : Op::False);
+    return std::make_shared<const TemporalFormula>(
+        TemporalFormula{node.kind == Node::Kind::Action ? Op::Action : Op::Fluent,
+                        fluentOf({.starting = node.labels}).starting, node.fluent, nullptr, nullptr});
+  }
+
+  const SystemGraph &graph;
+  const ChannelValues &values;
+};
+
+} // namespace
+
+std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const AssertionModel &assertion,
+                                                    bool byPrefix, const Alphabet &occurring) const {
   if (!mayHaveRun(answer))
     return false;
-  const Model &model = lowering.theModel();
+  const auto *definition =
+      dyn_cast_or_null<ast::FormulaDefinition>(definitionAt(assertion.name.range, lowering.theModel()));
+  reference::Formula written;
+  if (definition && errorToBool(reference::formulaOf(*definition, sourceOf(lowering)).moveInto(written)))
+    return std::nullopt;
   std::vector<reference::Condition> conditions;
-  for (uint32_t number : fluentsOf(formula))
-    if (model.fluents[number].condition)
-      conditions.push_back(reference::conditionOf(model.fluents[number], model));
+  for (const reference::Fluent &fluent : written.fluents)
+    if (fluent.condition.expression)
+      conditions.push_back(fluent.condition);
   std::optional<Graph> graph = graphOf(answer, occurring, std::move(conditions));
   if (!graph)
     return std::nullopt;
-  FormulaOverValues over(graph->beginsWithChoice ? afterInitialChoice(formula) : formula, graph->network, &*graph,
-                         lowering, graph->values);
-  FormulaQuestion asked{over.model, *over.formula, question.meaning.fair, byPrefix, &graph->threads};
+  FormulaOverSource over(written, *graph, graph->values);
+  // The formula for a progress test is written nowhere, and has only actions.
+  if (!definition)
+    over.formula = withLabels(assertion.formula.get(),
+                              [&](std::vector<LabelId> &labels) { labels = withValues(labels, graph->values); });
+  TemporalFormula formula = graph->beginsWithChoice ? afterInitialChoice(*over.formula) : *over.formula;
+  FormulaQuestion asked{over.model, formula, question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
   return isRight == false && !graph->isExact ? std::nullopt : isRight;
 }

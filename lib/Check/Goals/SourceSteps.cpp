@@ -2,8 +2,9 @@
 
 #include "tenon/Check/Goals/SourceSteps.h"
 
+#include "SourceInput.h"
+
 #include "tenon/Core/Program/FiniteValues.h"
-#include "tenon/Support/LabelMaps.h"
 
 using namespace llvm;
 
@@ -11,8 +12,24 @@ namespace tenon {
 
 Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
                                                        reference::SystemOptions options) {
-  options.processOf = [&lowering](const SystemLeaf &leaf) { return lowering.process(leaf); };
-  return reference::System::create(lowering.theModel(), system, std::move(options));
+  const Model &model = lowering.theModel();
+  const ast::Definition *definition = definitionAt(system.range, model);
+  if (!definition && model.findDefinition(system.name))
+    definition = reference::definitionNamed(system.name, model.source.definitions);
+  options.isAlone = system.isAlone;
+  return reference::System::create(sourceOf(lowering), definition, std::move(options));
+}
+
+const ast::Definition *propertyInSource(StringRef property, const Goal *goal, const Model &model) {
+  if (const ast::Definition *named = reference::definitionNamed(property, model.source.definitions))
+    return named;
+  for (const Goal &other : model.goals)
+    if (!goal && other.property.text == property)
+      goal = &other;
+  for (const ast::Definition *definition : model.source.definitions)
+    if (goal && goal->kind == Goal::Kind::Reaches && definition->range.Start == goal->range.Start)
+      return definition;
+  return nullptr;
 }
 
 SourceVariables::SourceVariables(const ProgramSystem &system) {
@@ -58,7 +75,7 @@ reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &st
       message.push_back(evaluate(value, valueOf));
     label = valueLabel(*system.labels, action, message);
   }
-  seen.label = nameOfRule(system.labels->text(label));
+  seen.label = system.labels->plainText(label);
   return seen;
 }
 

@@ -112,6 +112,19 @@ const ast::Expr *Machine::constraintOf(const ast::Action &action) const {
   return action.label->parts.front().index.low;
 }
 
+ast::SimpleStatement statementOf(const ast::Action &action) {
+  using Kind = ast::Action::Kind;
+  ast::SimpleStatement simple;
+  simple.kind = action.kind == Kind::Label   ? ast::SimpleStatement::Kind::Label
+                : action.kind == Kind::Read  ? ast::SimpleStatement::Kind::Read
+                : action.kind == Kind::Write ? ast::SimpleStatement::Kind::Write
+                                             : ast::SimpleStatement::Kind::Assign;
+  simple.target = action.label;
+  simple.place = action.place;
+  simple.value = action.value;
+  return simple;
+}
+
 /// "The other steps are split like the corresponding statements."
 void Machine::run(Frame &frame, const ast::Action &action) {
   using Kind = ast::Action::Kind;
@@ -134,15 +147,7 @@ void Machine::run(Frame &frame, const ast::Action &action) {
     frame.isAtomic = true;
     return evaluate(*constraint);
   }
-  ast::SimpleStatement simple;
-  simple.kind = action.kind == Kind::Label   ? ast::SimpleStatement::Kind::Label
-                : action.kind == Kind::Read  ? ast::SimpleStatement::Kind::Read
-                : action.kind == Kind::Write ? ast::SimpleStatement::Kind::Write
-                                             : ast::SimpleStatement::Kind::Assign;
-  simple.target = action.label;
-  simple.place = action.place;
-  simple.value = action.value;
-  run(frame, simple);
+  run(frame, statementOf(action));
 }
 
 /// "`[else]` [is possible] only if none of the other constraints of that choice [holds]", and "a guard on variables

@@ -11,16 +11,10 @@ namespace {
 /// the number of queued values as `c.length`, and the front of the queue as `c.item[0]`."
 class BufferLeaf final : public Leaf {
 public:
-  BufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store)
-      : file(file), store(store), names{{"length", buffer.range}, {"item", buffer.range}, {"twice", buffer.range}} {
-    const Model &model = file.model;
-    const ChannelModel &channel = model.channels[buffer.reads.front()];
-    definition = cast<ast::ChannelDefinition>(*find_if(model.source.definitions, [&](const ast::Definition *one) {
-      return one->range.Start == buffer.definitionRange.Start;
-    }));
-    input = model.labels->text(channel.label);
-    output = model.labels->text(model.channels[buffer.writes.front()].label);
-    type = &file.typeOf(channel.type);
+  BufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store)
+      : file(file), store(store), names{{"length", channel.range}, {"item", channel.range}, {"twice", channel.range}},
+        definition(channel.definition), input(file.nameOf(channel.name)), output(file.nameOf(channel.output->name)),
+        clear(file.clearingOf(channel)), type(channel.type) {
     capacity = static_cast<int64_t>(Machine(file.outside).compute(*definition->capacity).number.numerator);
   }
 
@@ -38,19 +32,14 @@ public:
       prospect.offers.push_back({Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
                                  [this, queue, i](const Datum &) { return Outcomes{{{stateOf(without(queue, i))}}}; }});
     // "`c.clear;` empties the buffer."
-    prospect.offers.push_back(
-        {Offer::Kind::Action, file.save(input + ".clear"), {}, nullptr, nullptr, false, [this](const Datum &) {
-           return Outcomes{{{stateOf({})}}};
-         }});
+    prospect.offers.push_back({Offer::Kind::Action, clear, {}, nullptr, nullptr, false, [this](const Datum &) {
+                                 return Outcomes{{{stateOf({})}}};
+                               }});
     return prospect;
   }
 
   /// "Values left in a buffer at the end are not a deadlock."
-  RestProfile profile(bool, const Scene &) override {
-    RestProfile profile;
-    profile.hasIdle = true;
-    return profile;
-  }
+  Profile profile(bool, const Scene &) override { return {.hasIdle = true}; }
 
 private:
   struct Item {
@@ -109,15 +98,15 @@ private:
   ThreadStore &store;
   ast::Identifier names[3];
   const ast::ChannelDefinition *definition = nullptr;
-  StringRef input, output;
+  Name input, output, clear;
   const Type *type = nullptr;
   uint32_t capacity = 0;
 };
 
 } // namespace
 
-std::unique_ptr<Leaf> bufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store) {
-  return std::make_unique<BufferLeaf>(buffer, file, store);
+std::unique_ptr<Leaf> bufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store) {
+  return std::make_unique<BufferLeaf>(channel, file, store);
 }
 
 } // namespace tenon::reference

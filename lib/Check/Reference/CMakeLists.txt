@@ -1,1 +1,1 @@
-tenon_add_library(Reference OPTIMIZE 1 DEPENDS Support Syntax Sema Lts)
+tenon_add_library(Reference OPTIMIZE 1 DEPENDS Support Syntax)

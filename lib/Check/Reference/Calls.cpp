@@ -90,7 +90,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     return evaluate(*arguments[given], &type);
   }
   if (frame.values.size() == 1 + arguments.size() && function)
-    return enter(frame, callee, *function, arguments);
+    return enter(frame, *function, arguments);
   if (frame.values.size() == 1 + arguments.size()) {
     // "A component goes to ERROR when it … passes … a value out of range."
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
@@ -118,11 +118,11 @@ bool Machine::mayMeetMark() const {
   return !hasBranched && !hasAccessed && !isOver && !isAtomic();
 }
 
-void Machine::enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
-                    ArrayRef<const ast::Expr *> arguments) {
+void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
   // "If you call it with a prefix, as in `m.f()`, all actions, channels and calls in its body get the prefix `m`."
   Datum prefix = frame.values.front();
-  prefix.label = prefix.label.drop_back(std::min(prefix.label.size(), callee.parts.back().name.size() + 1));
+  if (prefix.kind == Datum::Kind::Label)
+    prefix.label.pop_back();
   Datum values = fitted(Datum::ofParts({frame.values.begin() + 1, frame.values.end()}), parametersOf(function));
   SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
   bool isInExpression = frame.as<ast::Expr>() != nullptr;

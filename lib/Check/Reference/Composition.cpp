@@ -1,156 +1,220 @@
 //===- Composition.cpp - Who takes part in what ---------------------------===//
+//
+// The comments quote docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Composition.h"
-
-#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
 namespace tenon::reference {
+namespace {
 
-/// The channel of which a label names one value, as `c.3` does, or else the label itself.
-static LabelId channelOf(LabelId label, const DenseMap<LabelId, const ChannelModel *> &channels,
-                         const LabelTable &labels) {
-  StringRef text = labels.text(label).split('#').first, scope = labels.text(label).substr(text.size());
-  for (size_t dot = text.rfind('.'); dot != StringRef::npos && !channels.contains(label);
-       dot = text.take_front(dot).rfind('.'))
-    if (LabelId name = 0; labels.lookup((text.take_front(dot) + scope).str(), name) && channels.contains(name)) {
-      StringRef value = text.substr(dot + 1);
-      bool isFailure = value == "undefined" || value == "failed" || value.ends_with(".failed");
-      return isFailure || channels.at(name)->valuesNamed(value) ? name : label;
-    }
-  return label;
-}
+using Members = Composition::Members;
 
-Expected<Composition> Composition::create(const Model &model, const SystemModel &system, ArrayRef<LtsRef> processes) {
-  using Role = LeafAction::Role;
-  LabelTable &labels = *model.labels;
-  std::vector<LeafAction> actions;
-  DenseMap<LabelId, const ChannelModel *> channels;
-  for (auto [position, leaf] : enumerate(system.leaves)) {
-    auto number = static_cast<uint32_t>(position);
-    for (LabelId label : leaf.component ? leaf.component->alphabet : processes[number]->alphabet().labels())
-      actions.push_back({number, label});
-    if (!leaf.component)
-      continue;
-    for (Role role : {Role::Reads, Role::Writes})
-      for (uint32_t used : role == Role::Reads ? leaf.component->reads : leaf.component->writes) {
-        const ChannelModel &channel = model.channels[used];
-        actions.push_back({number, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
-        for (LabelId name : labelsInSystem(channel.label, leaf, labels))
-          channels[name] = &channel;
-        for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
-          if (channel.valuesNamed(longer.rest))
-            return problem("single values of a channel are renamed or hidden");
-      }
+/// Finds the sets of ports that act together.
+class WayFinder {
+public:
+  /// `values` are the words of the message. Without a message, it looks at a channel as a whole.
+  explicit WayFinder(Definitions &file, const Message *message = nullptr, Words values = {})
+      : message(message), values(std::move(values)), file(file) {}
+
+  /// "A plain action happens when every process and component that has it in its alphabet can do it." The ports lie
+  /// within the same `depth` named compositions.
+  std::vector<Members> inParallel(const Members &ports, size_t depth = 0) {
+    std::vector<Members> ways(1);
+    std::map<uint32_t, Members> nested;
+    for (const Composition::Member *port : ports)
+      if (port->borders.size() > depth)
+        nested[borderOf(*port, depth).first].push_back(port);
+      else if (!message || port->carries(*message))
+        ways.front().push_back(port);
+    for (const Members &inner : make_second_range(nested))
+      for (const Rivals &rivals : rivalsAmong(inner, depth))
+        ways = product(ways, oneOf(rivals, depth));
+    return ways;
   }
-  std::optional<SyncRules> resolved = resolveRules(
-      system, actions, labels, [&](LabelId label) { return channelOf(label, channels, labels); }, Budget());
-  if (resolved->tooManyWays)
-    return problem("an action can happen in too many ways");
-  Composition result;
-  result.model = &model;
-  result.labels = &labels;
-  result.byLeaf.resize(system.leaves.size());
-  result.profiles.resize(system.leaves.size());
-  result.images = resolved->byLeaf(system.leaves.size());
-  for (const SyncRule &rule : resolved->all)
-    result.addRule(rule, channels.lookup(rule.name), system);
-  for (const std::unique_ptr<Rule> &rule : result.rules)
-    for (const Member &member : concat<const Member>(rule->ends, rule->joiners))
-      if (auto &known = result.byLeaf[member.leaf][member.label]; !is_contained(known, rule.get()))
-        known.push_back(rule.get());
-  result.findServers(*resolved, system, processes);
-  return result;
-}
 
-void Composition::addRule(const SyncRule &source, const ChannelModel *channel, const SystemModel &system) {
-  StringRef name = labels->text(source.name);
-  Rule rule{source.label, name.split('#').first, source.scope != 0, channel};
-  for (const SyncRule::Part &part : source.parts) {
-    bool joins = part.action.role == LeafAction::Role::Joins;
-    std::string full = nameOfRule(labels->text(part.label));
-    const ComponentModel *component = system.leaves[part.action.leaf].component;
-    bool reads = !joins && is_contained(component->reads, *model->findChannel(part.action.label));
-    (joins ? rule.joiners : rule.ends)
-        .push_back({part.action.leaf, labels->text(part.action.label),
-                    StringRef(full).substr(rule.name.size() + 1).str(), reads});
-    RestProfile &profile = profiles[part.action.leaf];
-    profile.labels.push_back(rule.label);
-    if (joins)
-      profile.awaited.push_back(rule.label);
-  }
-  auto isBuffer = [&](const Member &member) {
-    return system.leaves[member.leaf].component && system.leaves[member.leaf].component->isBuffer;
+private:
+  /// Labels of a named composition, each with its ports. Only one of them happens at a time.
+  struct Rivals {
+    std::vector<Members> labels;
+    std::set<std::pair<Port::Role, std::optional<Message>>> roles = {};
   };
-  if (any_of(rule.joiners, isBuffer))
-    addClearing(std::move(rule), system);
-  else
-    rules.push_back(std::make_unique<Rule>(std::move(rule)));
+
+  static const std::pair<uint32_t, Words> &borderOf(const Port &port, size_t depth) {
+    return port.borders[port.borders.size() - 1 - depth];
+  }
+
+  Words innerLabelOf(const Composition::Member &port, size_t depth) const {
+    WordsRef name = borderOf(port, depth).second;
+    if (message)
+      return port.message || port.only ? name.vec() : followedBy(name, values);
+    for (const std::optional<Message> &one : {port.only, port.message})
+      if (one && name.take_back(one->values.size()).equals(one->values))
+        return name.drop_back(one->values.size());
+    return name;
+  }
+
+  /// "Its own definition has already settled what synchronizes." "Channels behave in the same way if the named
+  /// composition writes to both, or reads from both … If it only writes to one and only reads from the other, the
+  /// common name does connect them."
+  std::vector<Rivals> rivalsAmong(const Members &ports, size_t depth) const {
+    std::map<Words, Members> byLabel;
+    for (const Composition::Member *port : ports)
+      byLabel[innerLabelOf(*port, depth)].push_back(port);
+    std::vector<Rivals> all;
+    for (const Members &label : make_second_range(byLabel)) {
+      Rivals own{{label}};
+      bool isChannel = any_of(label, std::mem_fn(&Port::channel));
+      for (const Composition::Member *port : label)
+        if (port->channel || !isChannel)
+          own.roles.emplace(port->role, isChannel ? std::nullopt : port->message);
+      for (Rivals &other : std::exchange(all, {}))
+        if (none_of(other.roles, [&](const auto &role) { return own.roles.contains(role); })) {
+          all.push_back(std::move(other));
+        } else {
+          append_range(own.labels, other.labels);
+          own.roles.merge(other.roles);
+        }
+      all.push_back(std::move(own));
+    }
+    return all;
+  }
+
+  /// A leaf chooses among its own actions by itself, so those that it does alone need only one way.
+  std::vector<Members> oneOf(const Rivals &rivals, size_t depth) {
+    std::vector<Members> ways;
+    std::map<uint32_t, Members> alone;
+    for (const Members &label : rivals.labels)
+      for (const Members &way : inParallel(label, depth + 1))
+        if (!way.empty())
+          append_range(all_equal(map_range(way, std::mem_fn(&Port::leaf))) ? alone[way.front()->leaf]
+                                                                           : ways.emplace_back(),
+                       way);
+    append_range(ways, make_second_range(alone));
+    return ways.empty() ? std::vector<Members>(1) : ways;
+  }
+
+  std::vector<Members> product(ArrayRef<Members> left, ArrayRef<Members> right) {
+    constexpr size_t MaxWays = 65536;
+    if (!message && left.size() * right.size() > MaxWays) {
+      file.giveUp("an action can happen in too many ways");
+      return left;
+    }
+    std::vector<Members> ways;
+    for (const Members &one : left)
+      for (const Members &other : right)
+        append_range(ways.emplace_back(one), other);
+    return ways;
+  }
+
+  const Message *message;
+  Words values;
+  Definitions &file;
+};
+
+} // namespace
+
+/// A value whose new name is no message of a channel makes a channel of its own if that name ends in a value.
+void Composition::addRenamedValue(const Port &port) {
+  WordsRef name = port.name;
+  size_t count = port.only->values.size();
+  if (labelOf(name, channels[port.scope]).channel || name.size() <= count)
+    return;
+  if (std::optional<Message> end = port.channel->read(name.take_back(count));
+      end && end->failure == Message::Failure::None)
+    channels[port.scope][name.drop_back(count)] = port.channel;
+}
+
+Composition::Composition(const Ports &ports, const Channels &outer, Definitions &file)
+    : file(file), channels{{0, outer}} {
+  for (const Port &port : ports)
+    if (port.channel && !port.only)
+      channels[port.scope][port.name] = port.channel;
+  for (const Port &port : ports)
+    if (port.channel && port.only)
+      addRenamedValue(port);
+  for (const Port &port : ports) {
+    Label label = labelOf(port.name, channels[port.scope]);
+    Junction &junction =
+        junctions.try_emplace({port.scope, label.path}, Junction{file.nameOf(label.path), port.scope, label.channel})
+            .first->second;
+    const Member &member = all.emplace_back(Member{port, &junction, label.message});
+    junction.members.push_back(&member);
+    junction.named.insert(label.message.value_or(Message()));
+    junction.hasEnds |= port.channel != nullptr;
+    byLeaf[{port.leaf, port.own}].push_back(&member);
+    if (label.channel && !label.message && !port.channel && !port.only)
+      joined[port.leaf][*port.own] = label.channel;
+    bool isValue = label.message && label.message->failure == Message::Failure::None;
+    if (port.channel && port.only && (port.channel->isOperation() || (label.channel && !isValue)))
+      file.giveUp("one value takes the place of a whole channel or operation");
+  }
+  for (Junction &junction : make_second_range(junctions))
+    junction.partners = WayFinder(file).inParallel(junction.members);
+  for (Member &end : all)
+    end.isOnlyUser =
+        end.channel && any_of(end.junction->partners, [&](const Members &way) {
+          return none_of(way, [&](const Member *other) { return other->channel && other->leaf != end.leaf; }) &&
+                 is_contained(way, &end);
+        });
+}
+
+ArrayRef<const Composition::Member *> Composition::membersOf(uint32_t leaf, Name own) const {
+  auto found = byLeaf.find({leaf, own});
+  return found == byLeaf.end() ? ArrayRef<const Member *>() : ArrayRef(found->second);
+}
+
+/// "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only the other values."
+static Composition::Way wayOf(const Members &ports) {
+  SmallDenseSet<uint32_t> naming;
+  for (const Composition::Member *port : ports)
+    if (!port->channel && port->message && !port->only)
+      naming.insert(port->leaf);
+  Composition::Way way;
+  for (const Composition::Member *port : ports)
+    if (port->channel)
+      way.ends.push_back(port);
+    else if (port->message || !naming.contains(port->leaf))
+      way.joiners.push_back(port);
+  stable_sort(way.joiners, [](const Port *a, const Port *b) { return a->leaf < b->leaf; });
+  return way;
 }
 
 /// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was
 /// renamed, it synchronizes like any other.
-void Composition::addClearing(Rule rule, const SystemModel &system) {
-  auto isUser = [&](const Member &member) {
-    const SystemLeaf &leaf = system.leaves[member.leaf];
-    return !leaf.isProperty && !(leaf.component && leaf.component->isBuffer);
+static void addWay(const Composition::Way &way, std::vector<Composition::Way> &ways) {
+  auto has = [&](Port::Owner owner) {
+    return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
   };
-  auto isRival = [&](const Member &member) { return isUser(member) && system.leaves[member.leaf].component; };
-  if (none_of(rule.joiners, isUser))
+  if (has(Port::Owner::Buffer) && !has(Port::Owner::Component) && !has(Port::Owner::Process))
     return;
-  if (none_of(rule.joiners, isRival) || !rule.name.ends_with(".clear"))
-    return rules.push_back(std::make_unique<Rule>(std::move(rule)));
-  for (const Member &user : make_filter_range(rule.joiners, isRival))
-    erase_if(rules.emplace_back(std::make_unique<Rule>(rule))->joiners,
-             [&](const Member &other) { return isRival(other) && other.leaf != user.leaf; });
+  if (!has(Port::Owner::Component) || none_of(way.joiners, std::mem_fn(&Port::isClearing)))
+    return ways.push_back(way);
+  for (const Port *user : way.joiners)
+    if (user->owner == Port::Owner::Component)
+      llvm::erase_if(ways.emplace_back(way).joiners, [&](const Port *other) {
+        return other->owner == Port::Owner::Component && other->leaf != user->leaf;
+      });
 }
 
-/// "A server can also consist of several processes." For deadlock, "the actions that a nested composition hides [are
-/// ignored] if all its leaves are FSP processes with no END and no idle state."
-void Composition::findServers(const SyncRules &resolved, const SystemModel &system, ArrayRef<LtsRef> processes) {
-  DenseSet<uint32_t> others{0, system.ownScope};
-  for (auto [leaf, lts] : zip(system.leaves, processes))
-    if (!lts || lts->end() || (lts->hasIdle() && !leaf.isProperty))
-      for (const LabelOperation *operation : leaf.operations)
-        others.insert(operation->scope);
-  for (const SyncRule &rule : resolved.all)
-    for (const SyncRule::Part &part : rule.parts)
-      if (!others.contains(rule.scope) && !processes[part.action.leaf]->hasIdle())
-        profiles[part.action.leaf].inner.push_back(rule.label);
-  for (size_t leaf = 0; leaf < profiles.size(); ++leaf) {
-    RestProfile &profile = profiles[leaf];
-    if (profile.inner.empty() || system.leaves[leaf].isProperty)
-      continue;
-    llvm::sort(profile.inner);
-    const Lts &lts = *processes[leaf];
-    auto isOuter = [&](const Transition &step) {
-      return step.action != TauAction && any_of(images[leaf].at(lts.alphabet().label(step.action)),
-                                                [&](LabelId rule) { return !is_contained(profile.inner, rule); });
-    };
-    for (StateId state = 0; state < lts.stateCount(); ++state)
-      profile.serves.push_back(any_of(lts.successors(state), isOuter));
-  }
-}
-
-ArrayRef<const Composition::Rule *> Composition::rulesOf(uint32_t leaf, StringRef label) const {
-  auto found = byLeaf[leaf].find(label);
-  return found == byLeaf[leaf].end() ? ArrayRef<const Rule *>() : ArrayRef(found->second);
-}
-
-RestProfile Composition::inRules(uint32_t leaf, const RestProfile &own) const {
-  RestProfile profile = profiles[leaf];
-  llvm::sort(profile.inner);
-  profile.hasEnd = own.hasEnd;
-  profile.hasIdle = own.hasIdle;
-  profile.needsMark = own.needsMark;
-  for (LabelId label : own.awaited)
-    for (const Rule *rule : rulesOf(leaf, labels->text(label))) {
-      profile.awaited.push_back(rule->label);
-      bool isEnd = any_of(rule->ends, [&](const Member &member) { return member.leaf == leaf; });
-      profile.needsMark |= isEnd && (rule->channel->buffer || rule->channel->isOperation());
-    }
-  return profile;
+/// "A process or property that has the action `ch[v]` takes part only in the communications of that value."
+const Composition::Event &Composition::eventOf(Junction &junction, const Message &message) {
+  auto [entry, isNew] = junction.events.try_emplace(message);
+  Event &event = entry->second;
+  if (!isNew)
+    return event;
+  Words values = junction.channel ? junction.channel->spell(message) : Words();
+  event = {&junction, file.nameOf(followedBy(*junction.name, values))};
+  // An end that has lost this value to another name still says whether its composition reads or writes the channel.
+  Members ports;
+  copy_if(junction.members, std::back_inserter(ports),
+          [&](const Member *port) { return port->carries(message) || (port->channel && !port->only); });
+  for (const Members &way : WayFinder(file, &message, values).inParallel(ports))
+    addWay(wayOf(way), event.ways);
+  return event;
 }
 
 } // namespace tenon::reference

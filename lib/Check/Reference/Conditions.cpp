@@ -1,73 +1,208 @@
-//===- Conditions.cpp - Invariants, targets and fluents as written --------===//
+//===- Conditions.cpp - Targets, fluents and formulas as written ----------===//
 
 #include "Conditions.h"
 
 #include "Machine.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon::reference {
 
-Condition conditionOf(const Fluent &fluent, const Model &model) {
-  if (fluent.written)
-    return {.unnamed = &fluent};
-  auto [name, indices] = StringRef(fluent.name).split('.');
-  auto isSought = [name = name](const ast::Definition *definition) {
-    return isa<ast::FluentDefinition>(definition) && definition->name.name == name;
-  };
-  return {*find_if(model.source.definitions, isSought), indices};
+//===----------------------------------------------------------------------===//
+// Conditions in the place of labels
+//===----------------------------------------------------------------------===//
+
+using IndexNames = SmallVector<StringRef, 4>;
+
+static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Definitions &file) {
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
+    return !isUpper(name->name.front()) && !is_contained(indices, name->name);
+  const auto *call = dyn_cast<ast::CallExpr>(&e);
+  return isa<ast::PathExpr, ast::QuantifierExpr>(e) || (call && !file.find<ast::MacroDefinition>(call->callee.name)) ||
+         any_of(operandsOf(e), [&](const ast::Expr *operand) { return isAboutData(*operand, indices, file); });
 }
 
-std::vector<Condition> conditionsOf(const ObserverModel &observer, const Model &model) {
-  std::vector<Condition> conditions;
-  for (const Fluent &fluent : model.fluents)
-    if (fluent.condition && is_contained(observer.conditions, fluent.condition))
-      conditions.push_back(conditionOf(fluent, model));
-  for (const ast::Definition *definition : model.source.definitions) {
-    const auto *goal = dyn_cast<ast::GoalDefinition>(definition);
-    if (goal ? goal->condition && goal->condition->range.Start == observer.range.Start
-             : isa<ast::InvariantDefinition>(definition) && definition->name.range.Start == observer.range.Start)
-      conditions.push_back({definition});
+/// "`[e]` is a constraint if it mentions a shared variable or that of a component." The result is e, or else null.
+static const ast::Expr *conditionIn(const ast::LabelElement &label, const IndexNames &indices,
+                                    const Definitions &file) {
+  const ast::IndexSpec &index = label.parts.front().index;
+  bool isBracket = label.parts.size() == 1 && index.low && !index.high && !index.variable;
+  return isBracket && isAboutData(*index.low, indices, file) ? index.low : nullptr;
+}
+
+static bool testsData(const ast::ProcessBody *body, const IndexNames &around, const Definitions &file) {
+  if (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body))
+    return testsData(conditional->otherwise, around, file) ||
+           any_of(conditional->branches, [&](const auto &branch) { return testsData(branch.body, around, file); });
+  const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body);
+  return choice && any_of(choice->alternatives, [&](const ast::Alternative *alternative) {
+           IndexNames indices = around;
+           for (const ast::Action *action : alternative->actions) {
+             if (!action->label || conditionIn(*action->label, indices, file))
+               return true;
+             for (const ast::LabelPart &part : action->label->parts)
+               if (part.index.variable)
+                 indices.push_back(part.index.variable->name);
+           }
+           return (alternative->guard && isAboutData(*alternative->guard, around, file)) ||
+                  testsData(alternative->body, indices, file);
+         });
+}
+
+bool watchesData(const ast::ProcessDefinition &definition, const Definitions &file) {
+  return definition.modifiers.observer || any_of(definition.locals, [&](const ast::LocalProcess &local) {
+           IndexNames indices;
+           for (const ast::IndexSpec &index : local.indices)
+             if (index.variable)
+               indices.push_back(index.variable->name);
+           return local.mark != ast::LocalProcess::Mark::None || testsData(local.body, indices, file);
+         });
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas
+//===----------------------------------------------------------------------===//
+
+std::optional<bool> Fluent::after(const Words &label, const Words &name) const {
+  for (const Words *sought : {&label, &name})
+    if (is_contained(starting, *sought) || is_contained(ending, *sought))
+      return is_contained(starting, *sought);
+  return std::nullopt;
+}
+
+namespace {
+
+class FormulaWriter {
+public:
+  using Node = Formula::Node;
+
+  explicit FormulaWriter(Definitions &file) : file(file) {}
+
+  Node nodeOf(const ast::FormulaNode &formula, const PlainScope &scope) {
+    if (const auto *paren = dyn_cast<ast::ParenFormula>(&formula))
+      return nodeOf(*paren->inner, scope);
+    if (const auto *unary = dyn_cast<ast::UnaryFormula>(&formula))
+      return {Node::Kind::Unary, unary->op, {}, {nodeOf(*unary->operand, scope)}};
+    if (const auto *binary = dyn_cast<ast::BinaryFormula>(&formula))
+      return {Node::Kind::Binary, {}, binary->op, {nodeOf(*binary->lhs, scope), nodeOf(*binary->rhs, scope)}};
+    if (const auto *rigid = dyn_cast<ast::RigidFormula>(&formula))
+      return {scope.numberOf(*rigid->value) > 0 ? Node::Kind::True : Node::Kind::False};
+    if (const auto *quantifier = dyn_cast<ast::QuantifierFormula>(&formula))
+      return overAll(quantifier->indices, quantifier->universal, scope,
+                     [&](const Words &, const PlainScope &within) { return nodeOf(*quantifier->operand, within); });
+    if (const auto *action = dyn_cast<ast::ActionFormula>(&formula))
+      return nodeOf(*action->label, scope);
+    // In a formula, a name is looked up as "fluent, assertion".
+    const auto &name = cast<ast::NameFormula>(formula);
+    if (const auto *fluent = file.find<ast::FluentDefinition>(name.name.name))
+      return overAll(name.indices, /*isUniversal=*/false, scope,
+                     [&](const Words &indices, const PlainScope &) { return nodeOf(*fluent, indices); });
+    const auto &other = *file.find<ast::FormulaDefinition>(name.name.name);
+    return nodeOf(*other.formula, {file, other, other.parameters, scope.valuesOf(name.arguments)});
   }
-  return conditions;
-}
 
-/// Gives the indices the values that `text` spells.
-static bool bindIndices(ArrayRef<ast::IndexSpec> indices, StringRef text, Instance &instance) {
-  if (indices.empty())
-    return text.empty();
-  const ast::IndexSpec &index = indices.front();
-  for (const Datum &value : Machine(instance).valuesOf(index)) {
-    std::string own = value.text();
-    if (!isLabelPrefix(own, text))
-      continue;
-    if (index.variable)
-      instance.parameters.push_back({&*index.variable, value, Variable::Life::Index});
-    if (bindIndices(indices.drop_front(), text.substr(own.size() + 1), instance))
-      return true;
-    if (index.variable)
-      instance.parameters.pop_back();
+  std::vector<Fluent> fluents;
+
+private:
+  static Node overAll(ArrayRef<ast::IndexSpec> indices, bool isUniversal, const PlainScope &scope,
+                      function_ref<Node(const Words &, const PlainScope &)> operand) {
+    Node node{Node::Kind::Binary, {}, isUniversal ? ast::TemporalBinary::And : ast::TemporalBinary::Or};
+    scope.forEach(indices, [&](const Words &values, const PlainScope &within) {
+      node.operands.push_back(operand(values, within));
+    });
+    if (node.operands.empty())
+      node.kind = isUniversal ? Node::Kind::True : Node::Kind::False;
+    return node;
   }
-  return false;
-}
 
-BoundCondition bind(const Condition &condition, Definitions &file) {
-  BoundCondition bound{nullptr, Instance(file)};
-  if (condition.unnamed) {
-    bound.expression = condition.unnamed->written;
-    for (const auto &[name, value] : condition.unnamed->indices) {
-      bound.names.push_back(std::make_unique<ast::Identifier>(ast::Identifier{name, {}}));
-      bound.instance.parameters.push_back({bound.names.back().get(), file.valueOf(value), Variable::Life::Index});
+  Node nodeOf(const ast::LabelElement &label, const PlainScope &scope) {
+    IndexNames indices;
+    for (const ast::Identifier *index : make_first_range(scope.bindings))
+      indices.push_back(index->name);
+    if (const ast::Expr *condition = conditionIn(label, indices, file))
+      return add(condition, {{condition, scope.bindings}});
+    return {.kind = Node::Kind::Action, .labels = scope.labelsOf(label)};
+  }
+
+  Node nodeOf(const ast::FluentDefinition &definition, const Words &indices) {
+    auto [family, isNew] = families.try_emplace(&definition);
+    std::map<Words, PlainScope> &scopes = family->second;
+    if (isNew)
+      PlainScope(file, definition).forEach(definition.indices, [&](const Words &values, const PlainScope &within) {
+        scopes.emplace(values, within);
+      });
+    if (!scopes.contains(indices)) {
+      file.giveUp("a fluent lacks one of its indices");
+      return {};
     }
-  } else if (const auto *fluent = dyn_cast<ast::FluentDefinition>(condition.definition)) {
-    bound.expression = fluent->condition;
-    bindIndices(fluent->indices, condition.indices, bound.instance);
-  } else if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(condition.definition)) {
-    bound.expression = invariant->condition;
-  } else {
-    bound.expression = cast<ast::GoalDefinition>(condition.definition)->condition;
+    const PlainScope &scope = scopes.at(indices);
+    Fluent fluent{{definition.condition, scope.bindings}};
+    if (!definition.condition) {
+      fluent.starting = scope.labelsOf(*definition.starting);
+      fluent.ending = scope.labelsOf(*definition.ending);
+      fluent.initially = definition.initially && scope.numberOf(*definition.initially) > 0;
+    }
+    return add(&definition, std::move(fluent), indices);
   }
-  return bound;
+
+  Node add(const void *declaration, Fluent fluent, const Words &indices = {}) {
+    auto [entry, isNew] = numbers.try_emplace({declaration, fluent.condition.bindings, indices}, fluents.size());
+    if (isNew)
+      fluents.push_back(std::move(fluent));
+    return {.kind = Node::Kind::Fluent, .fluent = entry->second};
+  }
+
+  Definitions &file;
+  std::map<const ast::FluentDefinition *, std::map<Words, PlainScope>> families;
+  std::map<std::tuple<const void *, Bindings, Words>, uint32_t> numbers;
+};
+
+} // namespace
+
+Expected<Formula> formulaOf(const ast::FormulaDefinition &assertion, const Source &source) {
+  Definitions file(source);
+  FormulaWriter writer(file);
+  Formula::Node root = writer.nodeOf(*assertion.formula, {file, assertion, assertion.parameters});
+  if (Error obstacle = file.takeObstacle())
+    return obstacle;
+  return Formula{std::move(root), std::move(writer.fluents)};
+}
+
+//===----------------------------------------------------------------------===//
+// Targets
+//===----------------------------------------------------------------------===//
+
+std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file) {
+  if (goal.condition)
+    return {Fluent{{goal.condition}}};
+  if (const auto *name = dyn_cast<ast::NameFormula>(goal.target);
+      name && !file.find<ast::FluentDefinition>(name->name.name))
+    return {Fluent{.starting = file.source.sets.at(name->name.name)}};
+  FormulaWriter writer(file);
+  Formula::Node root = writer.nodeOf(*goal.target, {file, goal});
+  if (root.kind == Formula::Node::Kind::Action)
+    return {Fluent{.starting = root.labels}};
+  return std::move(writer.fluents);
+}
+
+Process watcherOf(ArrayRef<Fluent> targets, const Channels &channels) {
+  std::set<Words> named;
+  for (const Fluent &target : targets)
+    for (const Words &label : concat<const Words>(target.starting, target.ending))
+      named.insert(label);
+  Process watcher;
+  std::vector<Process::Transition> &transitions = watcher.states.emplace_back().transitions;
+  if (any_of(targets, std::mem_fn(&Fluent::initially)))
+    transitions.push_back({Process::Silent, ErrorState});
+  for (const Words &label : named) {
+    Words name = labelOf(label, channels).path;
+    bool starts = any_of(targets, [&](const Fluent &target) { return target.after(label, name) == true; });
+    transitions.push_back({static_cast<uint32_t>(watcher.alphabet.size()), starts ? ErrorState : 0});
+    watcher.alphabet.push_back(label);
+  }
+  return watcher;
 }
 
 } // namespace tenon::reference

@@ -1,21 +1,20 @@
-//===- Conditions.h - Invariants, targets and fluents as they are written -===//
+//===- Conditions.h - Targets, fluents and formulas as they are written ---===//
 
 #ifndef TENON_LIB_CHECK_REFERENCE_CONDITIONS_H
 #define TENON_LIB_CHECK_REFERENCE_CONDITIONS_H
 
-#include "Definitions.h"
-
-#include "tenon/Check/Reference/System.h"
+#include "PlainScope.h"
 
 namespace tenon::reference {
 
-struct BoundCondition {
-  const ast::Expr *expression = nullptr;
-  Instance instance;                                        ///< Its parameters are the indices of a fluent.
-  std::vector<std::unique_ptr<ast::Identifier>> names = {}; ///< Of the indices of a condition in a formula.
-};
+/// Whether it is an observer, or a property that tests variables or has the marks `accept` or `reject`.
+bool watchesData(const ast::ProcessDefinition &definition, const Definitions &file);
 
-BoundCondition bind(const Condition &condition, Definitions &file);
+/// A goal with `reaches` wants one of these to become true.
+std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file);
+
+/// A process that goes to ERROR as soon as one of these fluents of actions is true, in a system with these channels.
+Process watcherOf(llvm::ArrayRef<Fluent> targets, const Channels &channels);
 
 } // namespace tenon::reference
 

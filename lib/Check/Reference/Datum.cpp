@@ -3,10 +3,23 @@
 #include "tenon/Check/Reference/Datum.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::reference {
+
+Words followedBy(WordsRef front, WordsRef back) {
+  Words all;
+  all.reserve(front.size() + back.size());
+  append_range(all, front);
+  append_range(all, back);
+  return all;
+}
+
+std::string textOf(WordsRef label) {
+  return join(label, ".");
+}
 
 const Type &intType() {
   static const Type Int{Type::Kind::Int};
@@ -36,16 +49,23 @@ bool Datum::has(Kind sought) const {
   return kind == sought || any_of(parts, [&](const Datum &part) { return part.has(sought); });
 }
 
+Datum Datum::ofIndex(WordsRef label) {
+  int64_t number = 0;
+  return label.size() != 1 || StringRef(label.front()).getAsInteger(10, number) ? ofPath(label) : ofInt(number);
+}
+
+Words Datum::words() const {
+  if (kind != Kind::Label && kind != Kind::Parts)
+    return {text()};
+  Words all = label;
+  for (const Datum &part : parts)
+    append_range(all, part.words());
+  return all;
+}
+
 std::string Datum::text() const {
-  if (kind == Kind::Label)
-    return label.str();
-  if (kind == Kind::Parts) {
-    std::string all;
-    for (const Datum &part : parts)
-      if (std::string own = part.text(); !own.empty())
-        all += (all.empty() ? "" : ".") + own;
-    return all;
-  }
+  if (kind == Kind::Label || kind == Kind::Parts)
+    return textOf(words());
   if (kind != Kind::Number)
     return "undefined";
   if (type->kind == Type::Kind::Bool)
@@ -93,7 +113,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   }
   Rational number = value.number;
   if (value.kind == Datum::Kind::Label)
-    number = Integer(find(type.members, value.label) - type.members.begin());
+    number = Integer(find(type.members, textOf(value.label)) - type.members.begin());
   if (type.bounds && (number.numerator < type.bounds->first || number.numerator > type.bounds->second))
     return std::nullopt;
   return Datum::ofNumber(number, type);

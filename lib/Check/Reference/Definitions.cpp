@@ -4,7 +4,7 @@
 
 #include "Steps.h"
 
-#include "llvm/ADT/StringExtras.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
@@ -24,9 +24,29 @@ bool Instance::defines(const ast::FunctionStatement &function) const {
   return (function.isOperation ? operations : functions).lookup(function.name.name) == &function;
 }
 
-Definitions::Definitions(const Model &model) : model(model), outside(*this) {
-  for (const ast::Definition *definition : model.source.definitions) {
+const ast::Definition *definitionNamed(StringRef name, ArrayRef<const ast::Definition *> definitions) {
+  const ast::Definition *other = nullptr;
+  for (const ast::Definition *definition : definitions) {
+    const auto *formula = dyn_cast<ast::FormulaDefinition>(definition);
+    bool isComposition = isa<ast::CompositeDefinition>(definition);
+    bool isLeaf =
+        formula
+            ? formula->constraint
+            : isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::ImportDefinition, ast::InvariantDefinition>(
+                  definition);
+    if (definition->name.name != name || (!isComposition && !isLeaf))
+      continue;
+    if (isLeaf)
+      return definition;
+    other = definition;
+  }
+  return other;
+}
+
+Definitions::Definitions(const Source &source) : source(source), outside(*this) {
+  for (const ast::Definition *definition : source.definitions) {
     byName[definition->name.name].push_back(definition);
+    positions.try_emplace(definition, positions.size());
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
       for (const ast::Declarator &item : shared->declaration.items)
         mutexes.insert(item.name.name);
@@ -37,39 +57,103 @@ Definitions::Definitions(const Model &model) : model(model), outside(*this) {
         if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->isOperation)
           operations[function->name.name] = function;
   }
-  for (const ast::Definition *definition : model.source.queues)
+  for (const ast::Definition *definition : source.queues)
     for (const auto *channel = cast<ast::ChannelDefinition>(definition);
          const ast::LabelElement *label : channel->names) {
       const ast::LabelPart &root = label->parts.front();
       queues[root.name] = {{root.name, root.range}, label->parts.drop_front(), channel};
     }
-  for (const auto &set : model.source.sets)
-    for (LabelId label : set.second)
-      members.insert(model.labels->text(label));
+  for (const auto &set : source.sets)
+    for (const Words &label : set.second)
+      if (label.size() == 1)
+        members.insert(label.front());
+  for (const ast::Definition *definition : source.definitions)
+    if (isa<ast::ChannelDefinition>(definition) && !is_contained(source.queues, definition))
+      addChannels(cast<ast::ChannelDefinition>(*definition));
+  for (const auto &[name, operation] : operations)
+    signatures[name] = {
+        {name.str()}, &Machine(outside).parametersOf(*operation), Machine(outside).resultOf(*operation)};
+  addSharedVariables();
 }
 
-const ChannelModel *Definitions::channel(StringRef label) const {
-  LabelId id = LabelTable::Tau;
-  std::optional<uint32_t> number = model.labels->lookup(label, id) ? model.findChannel(id) : std::nullopt;
-  return number ? &model.channels[*number] : nullptr;
+/// "Properties see a write [to a buffer] as `c` and a read as `c.out`."
+void Definitions::addChannels(const ast::ChannelDefinition &definition) {
+  const Type &type = Machine(outside).typeOf(definition.type);
+  for (const ast::LabelElement *label : definition.names)
+    for (const Words &name : PlainScope(*this, definition).labelsOf(*label)) {
+      auto add = [&](const Words &end) {
+        return &(channels[end] = {end, &type, nullptr, &definition, label->range, channels.size()});
+      };
+      Channel *input = add(name);
+      if (definition.isShared)
+        sharedChannels[name] = input;
+      if (!definition.capacity)
+        continue;
+      Channel *output = add(followedBy(name, {"out"}));
+      input->input = output->input = input;
+      input->output = output->output = output;
+    }
 }
 
-Datum Definitions::valueOf(const Value &value) const {
-  return value.isNumber() ? Datum::ofInt(value.number()) : Datum::ofLabel(model.labels->text(value.label()));
+/// "A system has only one copy of it." "Its initializer is a constant; without one, it starts with any value."
+void Definitions::addSharedVariables() {
+  shared = std::make_shared<Variables>();
+  for (const ast::Definition *definition : source.definitions)
+    if (const auto *declared = dyn_cast<ast::SharedDefinition>(definition))
+      for (const ast::Declarator &item : declared->declaration.items) {
+        Variable &variable = shared->emplace_back(Machine(outside).initially(declared->declaration.type, item));
+        if (declared->isMutex) // It "is free at first".
+          variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
+      }
+  for (const SharedChannel &channel : make_second_range(queues))
+    shared->push_back(Machine(outside).initially(channel));
 }
 
-Datum Definitions::valueOf(StringRef label) {
-  int64_t number = 0;
-  return label.getAsInteger(10, number) ? Datum::ofLabel(save(label)) : Datum::ofInt(number);
+const Channel *Definitions::channel(const Words &name) const {
+  auto found = channels.find(name);
+  return found == channels.end() ? nullptr : &found->second;
 }
 
-std::vector<Datum> Definitions::membersOf(ArrayRef<LabelId> set) {
+const ast::Definition *Definitions::operand(StringRef name) {
+  const ast::Definition *named = definitionNamed(name, byName.lookup(name));
+  if (!named)
+    giveUp("a process is not defined");
+  return named;
+}
+
+Process Definitions::translate(const ast::Definition &definition, ArrayRef<Words> arguments, const Messages &named) {
+  if (std::optional<Process> process = source.translate(definition, arguments, named))
+    return std::move(*process);
+  giveUp("a process has no transition system");
+  return {{}, {Process::Place()}};
+}
+
+void Definitions::giveUp(StringRef reason) {
+  if (obstacle.empty())
+    obstacle = reason;
+}
+
+bool Definitions::goesOn(size_t size) {
+  constexpr size_t MaxSize = 4'000'000, MaxDepth = 2048, PollsBetweenLooks = 4096;
+  if (size > MaxSize || depth > MaxDepth)
+    giveUp("a definition is too large to be written out");
+  if (source.budget && ++polls % PollsBetweenLooks == 0)
+    if (Budget::Limit limit = source.budget->exceeded(); limit != Budget::Limit::None)
+      giveUp(source.budget->describe(limit));
+  return obstacle.empty();
+}
+
+Error Definitions::takeObstacle() {
+  return obstacle.empty() ? Error::success() : problem(std::exchange(obstacle, {}));
+}
+
+std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
   std::vector<StringRef> names;
   std::vector<Datum> values;
-  for (LabelId label : set)
-    values.push_back(valueOf(names.emplace_back(model.labels->text(label))));
-  auto isPlain = [](const Datum &value) { return value.kind == Datum::Kind::Label && !value.label.contains('.'); };
-  if (!all_of(values, isPlain))
+  for (const Words &label : set)
+    if (values.emplace_back(Datum::ofIndex(label)).label.size() == 1)
+      names.emplace_back(label.front());
+  if (names.size() != values.size())
     return values;
   const Type &type = enumType(std::move(names));
   for (auto [position, value] : enumerate(values))
@@ -104,34 +188,6 @@ const Type &Definitions::setType(const Type &member) {
 const Type &Definitions::enumType(std::vector<StringRef> names) {
   std::pair bounds(Integer(0), Integer(std::ssize(names) - 1));
   return intern({Type::Kind::Enum, bounds, 0, std::move(names)});
-}
-
-const Type &Definitions::typeOf(const DataType &type) {
-  if (type.isArray())
-    return arrayType(typeOf(type.element()), type.size);
-  if (type.isSet())
-    return setType(typeOf(*type.named->setOf));
-  switch (type.kind) {
-  case DataType::Kind::Int:
-    return intType();
-  case DataType::Kind::Real:
-    return realType();
-  case DataType::Kind::Bool:
-    return boolType();
-  case DataType::Kind::Bits:
-    return bitsType(type.width);
-  case DataType::Kind::Range:
-    return rangeType(type.low, type.high);
-  case DataType::Kind::Enum:
-    return enumType({type.named->members.begin(), type.named->members.end()});
-  case DataType::Kind::Record:
-    break;
-  }
-  Type record{Type::Kind::Record};
-  append_range(record.members, type.named->members);
-  for (const DataType &member : type.named->types)
-    record.parts.push_back(&typeOf(member));
-  return intern(std::move(record));
 }
 
 } // namespace tenon::reference

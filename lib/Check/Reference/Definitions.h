@@ -3,17 +3,32 @@
 #ifndef TENON_LIB_CHECK_REFERENCE_DEFINITIONS_H
 #define TENON_LIB_CHECK_REFERENCE_DEFINITIONS_H
 
+#include "Messages.h"
 #include "Thread.h"
 
-#include "tenon/Front/Sema/Model.h"
+#include "tenon/Check/Reference/Source.h"
 
-#include "llvm/Support/StringSaver.h"
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/Support/Error.h"
 
+#include <deque>
 #include <set>
 
 namespace tenon::reference {
 
 class Definitions;
+
+/// A label that the Definitions keep. Equal labels have the same address.
+using Name = const Words *;
+
+/// What the text of a component or an observer names, whether or not a run gets there.
+struct Uses {
+  llvm::SetVector<Name> actions;
+  llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
+  llvm::StringSet<> shared;
+  bool hasAccept = false;
+};
 
 /// What a function does, with all that it calls (docs/semantics.md, Functions).
 struct Effects {
@@ -22,6 +37,7 @@ struct Effects {
   bool readsShared = false; ///< It reads a shared variable.
   bool hasRanges = false;   ///< It has ranges, arrays or records of its own.
   llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Those of its own variables that it assigns.
+  std::set<llvm::StringRef> changed = {};              ///< The other variables that it assigns.
 
   bool onlyComputes() const { return !acts && !hasSteps; }
 };
@@ -48,10 +64,10 @@ struct SharedChannel {
   const ast::ChannelDefinition *definition;
 };
 
-/// The definitions of a model by their names. It also owns the types and the texts that values refer to.
+/// The definitions of a model by their names. It also owns the types and the labels that others refer to.
 class Definitions {
 public:
-  explicit Definitions(const Model &model);
+  explicit Definitions(const Source &source);
   Definitions(const Definitions &) = delete;
 
   template <typename Kind> const Kind *find(llvm::StringRef name) const {
@@ -66,15 +82,20 @@ public:
   const ast::FunctionStatement *function(llvm::StringRef name) const { return functions.lookup(name); }
   /// Some operation with this name, or null. All of them have the same types.
   const ast::FunctionStatement *operation(llvm::StringRef name) const { return operations.lookup(name); }
-  const ChannelModel *channel(llvm::StringRef label) const;
+  const Channel &signature(llvm::StringRef operation) const { return signatures.at(operation); }
+  /// It is null for an operation, and for a shared channel with a buffer.
+  const Channel *channel(const Words &name) const;
+  /// What a name means in a composition. If it means nothing, that is an obstacle.
+  const ast::Definition *operand(llvm::StringRef name);
+  /// A definition sees the constants, ranges and sets before it. `earlier` may be null.
+  bool isBefore(const ast::Definition *earlier, const ast::Definition &user) const {
+    return earlier && positions.at(earlier) < positions.at(&user);
+  }
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
   bool isMemberOfSet(llvm::StringRef name) const { return members.contains(name); }
 
-  Datum valueOf(const Value &value) const;
-  /// A label as a value, which is a number if it is written like one.
-  Datum valueOf(llvm::StringRef label);
   /// The members of a named set. They are values of an enumeration if all of them are plain names.
-  std::vector<Datum> membersOf(llvm::ArrayRef<LabelId> set);
+  std::vector<Datum> membersOf(llvm::ArrayRef<Words> set);
 
   const Type &intern(Type type) { return *types.insert(std::move(type)).first; }
   const Type &rangeType(const Integer &low, const Integer &high);
@@ -83,16 +104,32 @@ public:
   const Type &setType(const Type &member);
   /// The values that a set can hold, in the order of its flags.
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
-  const Type &typeOf(const DataType &type);
-  llvm::StringRef save(const llvm::Twine &text) { return texts.save(text); }
+  Name nameOf(const Words &label) { return &*labels.insert(label).first; }
+  /// `c.clear`, for either end of a buffer.
+  Name clearingOf(const Channel &channel) { return nameOf(followedBy(channel.input->name, {"clear"})); }
+  const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
+  /// Calls Source::translate. If that fails, there is an obstacle.
+  Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});
 
-  const Model &model;
+  /// Notes why the interpreter cannot take a system. The first reason counts.
+  void giveUp(llvm::StringRef reason);
+  /// Whether there is no obstacle. It makes one of the end of the budget, and of too great a `size` or depth.
+  bool goesOn(size_t size = 0);
+  llvm::Error takeObstacle();
+
+  const Source &source;
+  Channels sharedChannels;           ///< Those without buffers.
+  std::shared_ptr<Variables> shared; ///< The shared variables as they start.
+  std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
+  size_t depth = 0; ///< So many definitions are being written out within each other.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.
   /// The statements that have run for the value of a constant, by their beginnings.
   llvm::DenseMap<const char *, llvm::SMRange> computed;
 
 private:
+  void addChannels(const ast::ChannelDefinition &definition);
+  void addSharedVariables();
   const Type &enumType(std::vector<llvm::StringRef> names);
 
   struct TypeOrder {
@@ -103,8 +140,13 @@ private:
   llvm::StringSet<> members, mutexes;
   std::set<Type, TypeOrder> types;
   std::map<const Type *, std::vector<Datum>> candidates;
-  llvm::BumpPtrAllocator memory;
-  llvm::UniqueStringSaver texts{memory};
+  llvm::DenseMap<const ast::Definition *, size_t> positions;
+  std::map<Words, Channel> channels;
+  llvm::StringMap<Channel> signatures;
+  std::set<Words> labels;
+  std::deque<Process> kept;
+  std::string obstacle;
+  size_t polls = 0;
 };
 
 } // namespace tenon::reference

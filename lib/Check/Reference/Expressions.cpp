@@ -66,7 +66,7 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   }
   case Kind::LabelConstant: { // "`'red` is a label as a value."
     std::vector<Datum> labels;
-    expand(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofLabel(""), labels);
+    expand(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofPath({}), labels);
     return yield(labels.front());
   }
   case Kind::SetSize: // "`#S` is the size of a set."
@@ -92,8 +92,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
       return yield(own->value);
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
-    if (auto constant = file().model.source.constants.find(root.name); constant != file().model.source.constants.end())
-      return yield(file().valueOf(constant->second));
+    if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
+      return yield(Datum::ofIndex(constant->second));
     if (!findShared(root.name) || (expected && expected->kind == Type::Kind::Enum && file().isMemberOfSet(root.name)))
       return yield(Datum::ofLabel(root.name));
   }

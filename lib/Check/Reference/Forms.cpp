@@ -15,8 +15,7 @@ static void appendIndices(const ast::LabelElement &label, SmallVectorImpl<const 
       operands.push_back(part.index.low);
 }
 
-/// The expressions right within one. The bounds of quantifiers are left out, since they are constant.
-static SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
+SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
   SmallVector<const ast::Expr *, 4> operands;
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
     operands = {unary->operand};
@@ -42,8 +41,7 @@ static SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
   return operands;
 }
 
-/// The label of a call of a function or an operation, and null for anything else.
-static const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
+const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && !file.find<ast::MacroDefinition>(call->callee.name) ? call->label : nullptr;
 }
@@ -137,6 +135,7 @@ private:
         isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
     Effects more = function ? machine.effectsOf(*function, callers) : Effects{.acts = true};
     found.acts |= more.acts;
+    found.changed.merge(more.changed);
     found.hasSteps |= more.hasSteps;
     found.readsShared |= more.readsShared;
     found.hasRanges |= more.hasRanges;
@@ -175,6 +174,8 @@ private:
     bool isOwn = changed && is_contained(locals, changed->parts.front().name);
     if (isOwn)
       found.assigned.push_back(changed->parts.front().name);
+    else if (changed)
+      found.changed.insert(changed->parts.front().name);
     found.acts |= !assigns || !isOwn;
   }
 

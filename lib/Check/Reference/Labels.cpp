@@ -13,18 +13,18 @@ static Datum asIndex(const Datum &constant) {
   return constant.type == &boolType() ? Datum::ofNumber(constant.number, intType()) : constant;
 }
 
-Datum Machine::joined(const Datum &before, const Datum &after) const {
+Datum Machine::joined(const Datum &before, const Datum &after) {
   if (before.kind == Datum::Kind::Undefined || after.kind == Datum::Kind::Undefined)
     return {};
-  return Datum::ofLabel(file().save(before.label + (before.label.empty() ? "" : ".") + after.text()));
+  return Datum::ofPath(followedBy(before.label, after.words()));
 }
 
 /// "A label consists of names and indices." "The index of a channel, action or call can depend on variables." The frame
-/// has the text so far, and then the value of the index at hand.
+/// has the words so far, and then the value of the index at hand.
 void Machine::run(Frame &frame, const ast::LabelElement &label) {
   if (frame.values.empty()) {
     const Frame *called = activation();
-    frame.values.push_back(called ? called->values.front() : Datum::ofLabel(""));
+    frame.values.push_back(called ? called->values.front() : Datum::ofPath({}));
     return;
   }
   if (frame.values.size() == 2) {
@@ -57,7 +57,7 @@ bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
-  return name && (file().model.source.sets.contains(name->name) || file().model.source.ranges.contains(name->name));
+  return name && (file().source.sets.contains(name->name) || file().source.ranges.contains(name->name));
 }
 
 std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
@@ -69,7 +69,7 @@ std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
     return {asIndex(compute(*index.low))};
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
-  const ModelSource &source = file().model.source;
+  const Source &source = file().source;
   std::pair<Integer, Integer> bounds;
   if (index.kind == ast::IndexSpec::Kind::Range) {
     bounds = {compute(*index.low).number.numerator, compute(*index.high).number.numerator};
@@ -93,7 +93,7 @@ std::vector<Datum> Machine::valuesOf(const ast::LabelPart &part) const {
 /// A set has its labels in the order in which they are written, each once.
 std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
-    return file().membersOf(file().model.source.sets.at(set.name.name));
+    return file().membersOf(file().source.sets.at(set.name.name));
   std::vector<Datum> labels;
   StringSet<> known;
   if (set.kind == ast::LabelSet::Kind::Difference) {
@@ -102,7 +102,7 @@ std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
       known.insert(removed.text());
   }
   for (const ast::LabelElement *element : set.elements)
-    expand(element->parts, Datum::ofLabel(""), labels);
+    expand(element->parts, Datum::ofPath({}), labels);
   erase_if(labels, [&](const Datum &label) { return !known.insert(label.text()).second; });
   return labels;
 }
@@ -110,7 +110,7 @@ std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
 /// Appends all labels that begin with `before` and go on with these parts, which are constant.
 void Machine::expand(ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const {
   if (parts.empty())
-    return labels.push_back(file().valueOf(before.label));
+    return labels.push_back(Datum::ofIndex(before.label));
   const ast::LabelPart &part = parts.front();
   for (const Datum &value : valuesOf(part)) {
     Machine within = inner();

@@ -58,7 +58,7 @@ public:
       Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
       prospect.offers.push_back(
           {Offer::Kind::Action,
-           "crash",
+           instance.file->nameOf({"crash"}),
            {},
            nullptr,
            nullptr,
@@ -67,13 +67,13 @@ public:
     }
     if (canRestart() && (isProvider || !ways.hasStopped))
       prospect.offers.push_back(
-          {.kind = Offer::Kind::Action, .label = "restart", .finish = [this, state, &scene](const Datum &) {
-             return restarted(store[state], scene);
-           }});
+          {.kind = Offer::Kind::Action,
+           .label = instance.file->nameOf({"restart"}),
+           .finish = [this, state, &scene](const Datum &) { return restarted(store[state], scene); }});
     return prospect;
   }
 
-  RestProfile profile(bool isSure, const Scene &scene) override;
+  Profile profile(bool isSure, const Scene &scene) override;
 
 private:
   /// "It can also restart after its last statement, where it counts as idle."
@@ -141,12 +141,10 @@ private:
   }
 
   /// "Properties see … a read [from a buffer] as `c.out`."
-  StringRef labelOf(const Communication &wanted) const {
-    const ChannelModel *channel = instance.file->channel(wanted.label.label);
-    if (wanted.kind != Communication::Kind::Read || !channel || !channel->buffer)
-      return wanted.label.label;
-    const Model &model = instance.file->model;
-    return model.labels->text(model.channels[channel->buffer->writes.front()].label);
+  Name labelOf(const Communication &wanted) const {
+    const Words &label = wanted.label.label;
+    const Channel *read = wanted.kind == Communication::Kind::Read ? instance.file->channel(label) : nullptr;
+    return label.empty() ? nullptr : instance.file->nameOf(read && read->output ? read->output->name : label);
   }
 
   Offer offerOf(Machine machine) {
@@ -156,9 +154,8 @@ private:
                 : wanted.kind == Communication::Kind::Read  ? Offer::Kind::Read
                                                             : Offer::Kind::Call,
                 labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.takes};
-    if (const ChannelModel *called = offer.kind == Offer::Kind::Call ? instance.file->channel(offer.label) : nullptr;
-        called && called->message->result)
-      offer.gives = &instance.file->typeOf(*called->message->result);
+    if (offer.kind == Offer::Kind::Call && offer.label)
+      offer.gives = instance.file->signature(offer.label->back()).result;
     offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value) {
       return outcomesOf(machine->resume(value));
     };
@@ -173,7 +170,7 @@ private:
             function && function->isOperation && function->body) {
           Machine machine = machineAt(store[state], scene);
           operations.emplace_back(function, Offer{Offer::Kind::Answer,
-                                                  function->name.name,
+                                                  instance.file->nameOf({function->name.name.str()}),
                                                   {},
                                                   &machine.parametersOf(*function),
                                                   machine.resultOf(*function),
@@ -196,13 +193,12 @@ private:
 /// "A component without `or crash` has no END if its code cannot get to the end, as after `while (true)` or
 /// `assume(false);`." "It needs the mark if it … calls or provides an operation, or uses a buffer or a shared
 /// variable." So its code is run without values.
-RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
-  RestProfile profile;
+Profile ThreadLeaf::profile(bool isSure, const Scene &scene) {
+  Profile profile;
   ThreadStore places;
   SetVector<uint32_t> reached;
-  SetVector<LabelId> channels;
   auto arrive = [&](Machine &machine) {
-    profile.needsMark |= machine.hasReadShared || machine.hasWrittenShared;
+    profile.usesShared |= machine.hasReadShared || machine.hasWrittenShared;
     if (!machine.entersError && !(isSure && machine.hasGuessed))
       reached.insert(places.numberOf(std::move(machine.thread)));
   };
@@ -222,15 +218,13 @@ RestProfile ThreadLeaf::profile(bool isSure, const Scene &scene) {
     profile.hasIdle |= ways.isIdle || (thread.frames.empty() && staysOn);
     for (const Machine &waiting : ways.waiting) {
       Ways rest = waiting.resume({});
-      if (const ChannelModel *channel = instance.file->channel(labelOf(waiting.communication));
-          channel && !(isSure && all_of(rest.done, std::mem_fn(&Machine::hasGuessed))))
-        channels.insert(channel->label);
+      if (!isSure || !all_of(rest.done, std::mem_fn(&Machine::hasGuessed)))
+        profile.channels.insert(labelOf(waiting.communication));
       llvm::move(rest.done, std::back_inserter(ways.done));
     }
     for_each(ways.done, arrive);
   }
   profile.hasEnd |= canCrash() && !instance.operations.empty();
-  profile.awaited = {channels.begin(), channels.end()};
   return profile;
 }
 
@@ -240,37 +234,47 @@ std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore 
 
 namespace {
 
-/// Plain FSP is taken from its transition system.
 class ProcessLeaf final : public Leaf {
 public:
-  explicit ProcessLeaf(LtsRef lts) : lts(std::move(lts)) {}
+  ProcessLeaf(const Process &process, bool isIdle, Definitions &file) : process(process), isIdle(isIdle) {
+    for (const Words &label : process.alphabet)
+      names.push_back(file.nameOf(label));
+  }
 
-  Outcome start(const Scene &) override { return {Lts::initial()}; }
+  Outcome start(const Scene &) override { return {0}; }
 
-  Prospect prospectOf(uint32_t state, const Scene &) override {
-    Prospect prospect{{}, std::nullopt, lts->end() == state, lts->isIdle(state)};
-    for (const Transition &transition : lts->successors(state)) {
+  Prospect prospectOf(uint32_t state, const Scene &scene) override {
+    const Process::Place &place = process.states[state];
+    Prospect prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
+    for (const Process::Transition &transition : place.transitions) {
       Offer &offer = prospect.offers.emplace_back();
-      offer.finish = always({transition.target});
-      if (transition.action == TauAction)
+      offer.finish = [&transition, notes = scene.notesStatements && transition.range.isValid()](const Datum &) {
+        return Outcomes{{{.state = transition.target, .ran = std::vector<SMRange>(notes ? 1 : 0, transition.range)}}};
+      };
+      if (transition.action == Process::Silent)
         continue;
       offer.kind = Offer::Kind::Action;
-      offer.label = lts->alphabet().table()->text(lts->alphabet().label(transition.action));
+      offer.label = names[transition.action];
     }
     return prospect;
   }
 
-  RestProfile profile(bool, const Scene &) override { return restProfileOf(*lts); }
+  Profile profile(bool, const Scene &) override {
+    return {any_of(process.states, std::mem_fn(&Process::Place::isEnd)),
+            isIdle || any_of(process.states, std::mem_fn(&Process::Place::isIdle))};
+  }
   bool hasThreads() const override { return false; }
 
 private:
-  LtsRef lts;
+  const Process &process;
+  bool isIdle;
+  std::vector<Name> names;
 };
 
 } // namespace
 
-std::unique_ptr<Leaf> processLeaf(LtsRef lts) {
-  return std::make_unique<ProcessLeaf>(std::move(lts));
+std::unique_ptr<Leaf> processLeaf(const Process &process, bool isIdle, Definitions &file) {
+  return std::make_unique<ProcessLeaf>(process, isIdle, file);
 }
 
 } // namespace tenon::reference

@@ -10,8 +10,6 @@
 
 #include "Machine.h"
 
-#include "tenon/Core/Lts/RestRule.h"
-
 #include <deque>
 
 namespace tenon::reference {
@@ -49,7 +47,7 @@ struct Outcomes {
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
-  llvm::StringRef label = {};  ///< It is empty for a step that is taken alone, and if an index is undefined.
+  Name label = nullptr;        ///< It is null for a step that is taken alone, and if an index is undefined.
   Datum message = {};          ///< What is written, or the arguments. It is Undefined if the step has failed before.
   const Type *takes = nullptr; ///< The values that a Read can store, or the parameters of an operation.
   const Type *gives = nullptr; ///< The result of an operation, if it has one.
@@ -65,6 +63,12 @@ struct Prospect {
   bool hasEnded = false, isIdle = false, accepts = true;
 };
 
+/// What a leaf may get to, in any state.
+struct Profile {
+  bool hasEnd = false, hasIdle = false, usesShared = false;
+  llvm::DenseSet<Name> channels = {}; ///< The channels and operations at which it may wait.
+};
+
 /// What a leaf can see of the others.
 struct Scene {
   std::shared_ptr<Variables> shared;
@@ -78,17 +82,17 @@ public:
   /// It may be ErrorState.
   virtual Outcome start(const Scene &scene) = 0;
   virtual Prospect prospectOf(uint32_t state, const Scene &scene) = 0;
-  /// What the rule of rest has to know. Its labels are the leaf's own. With `isSure`, it has only what the leaf gets to
-  /// whatever the values of its variables are.
-  virtual RestProfile profile(bool isSure, const Scene &scene) = 0;
+  /// With `isSure`, it has only what the leaf gets to whatever the values of its variables are.
+  virtual Profile profile(bool isSure, const Scene &scene) = 0;
   /// The states of a process have no thread.
   virtual bool hasThreads() const { return true; }
 };
 
 /// A component, or a property or observer with data. `hasAccept` says that it accepts only at its marks.
 std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store);
-std::unique_ptr<Leaf> bufferLeaf(const ComponentModel &buffer, Definitions &file, ThreadStore &store);
-std::unique_ptr<Leaf> processLeaf(LtsRef lts);
+std::unique_ptr<Leaf> bufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store);
+/// With `isIdle`, all its states count as idle.
+std::unique_ptr<Leaf> processLeaf(const Process &process, bool isIdle, Definitions &file);
 
 } // namespace tenon::reference
 

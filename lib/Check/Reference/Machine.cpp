@@ -68,7 +68,7 @@ Ways Machine::answer(const ast::FunctionStatement &operation, const Datum &argum
   hasCommunicated = true;
   Frame &frame = push(&operation);
   frame.isAtomic = true;
-  frame.values = {Datum::ofLabel("")};
+  frame.values = {Datum::ofPath({})};
   Datum values = *convert(arguments, parametersOf(operation));
   for (auto [formal, value] : zip(operation.formals, values.parts))
     frame.locals.push_back({&formal.name, std::move(value)});

@@ -6,7 +6,7 @@
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), the automaton form
 // (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks (Locks.cpp), labels and sets (Labels.cpp),
 // names and types (Names.cpp), `set<T>`, aggregates and `choose` (Sets.cpp), shared channels (Queues.cpp), and what can
-// be told without running (Forms.cpp).
+// be told without running (Forms.cpp, UseFinder.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,7 +44,7 @@ class Surroundings {
 public:
   virtual ~Surroundings() = default;
   /// The variable at the top of the component that `key` names, such as `t.0`, and the number of that component.
-  virtual std::optional<std::pair<Variable *, uint32_t>> find(llvm::StringRef key, llvm::StringRef name) const = 0;
+  virtual std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, llvm::StringRef name) const = 0;
 };
 
 class Machine {
@@ -63,6 +63,9 @@ public:
   /// Evaluates a condition in one step. Each machine that is done has its result.
   Ways test(const ast::Expr &condition) &&;
 
+  /// Finds the alphabet of its instance, which has this extension or null. The file may get an obstacle.
+  Uses uses(const ast::LabelSet *extension) &&;
+
   /// The value of an expression without variables.
   Datum compute(const ast::Expr &e) const;
   /// The values that an index takes.
@@ -76,6 +79,7 @@ public:
   Variable initially(const SharedChannel &channel) const;
   /// The types of the parameters of a function or an operation, as those of a record.
   const Type &parametersOf(const ast::FunctionStatement &function) const;
+  const Type &typeOf(const ast::TypeName &name, llvm::ArrayRef<const ast::Expr *> sizes = {}) const;
   /// Null for `void`.
   const Type *resultOf(const ast::FunctionStatement &function) const;
 
@@ -190,8 +194,7 @@ private:
   const Frame *activation() const;
   bool mayMeetMark() const;
   void noteBranch(const ast::Expr &condition, const Effects &dependent);
-  void enter(Frame &frame, const ast::LabelElement &callee, const ast::FunctionStatement &function,
-             llvm::ArrayRef<const ast::Expr *> arguments);
+  void enter(Frame &frame, const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments);
   llvm::SmallVector<bool, 4> constantsAmong(llvm::ArrayRef<const ast::Expr *> arguments,
                                             const ast::FunctionStatement &function) const;
   llvm::SmallVector<const ast::FunctionStatement *, 4> callers() const;
@@ -229,7 +232,7 @@ private:
   std::vector<Datum> valuesOf(const ast::LabelPart &part) const;
   std::vector<Datum> membersOf(const ast::LabelSet &set) const;
   void expand(llvm::ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const;
-  Datum joined(const Datum &before, const Datum &after) const;
+  static Datum joined(const Datum &before, const Datum &after);
 
   // Names.cpp
   Machine inner() const;
@@ -244,13 +247,13 @@ private:
   std::optional<Datum> load(const Place &place);
   void store(const Place &place, const Datum &value);
   Datum fitted(const Datum &value, const Type &type);
-  const Type &typeOf(const ast::TypeName &name, llvm::ArrayRef<const ast::Expr *> sizes = {}) const;
   const Type &namedType(llvm::StringRef name) const;
   const Type *typeOf(const ast::Expr &e) const;
   const Type *typeOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps) const;
 
   // Forms.cpp
   class EffectFinder;
+  class UseFinder;
   std::optional<Datum> constant(const ast::Expr &e, const Type *expected = nullptr) const;
   bool isPlain(const ast::Expr &e) const;
   bool isPlain(const ast::LabelElement &label) const;
@@ -285,6 +288,13 @@ private:
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              llvm::ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance);
+
+/// The expressions right within one. The bounds of quantifiers are left out, since they are constant.
+llvm::SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e);
+/// The label of a call of a function or an operation, and null for anything else.
+const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file);
+/// The statement that corresponds to an action with a label.
+ast::SimpleStatement statementOf(const ast::Action &action);
 
 } // namespace tenon::reference
 

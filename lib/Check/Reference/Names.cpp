@@ -95,17 +95,17 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   };
   if (const Variable *own = find(root.name); own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
-  std::string key = root.name.str();
+  Words key{root.name.str()};
   ArrayRef<Datum> left = indices;
   for (size_t i = 0; surroundings && i < steps.size(); ++i) {
     if (steps[i].index) {
-      key += "." + std::exchange(left, left.drop_front()).front().text();
+      append_range(key, std::exchange(left, left.drop_front()).front().words());
     } else if (auto other = surroundings->find(key, steps[i].name.name)) {
       steps = steps.drop_front(i + 1);
       indices = left;
       return placeOf(other->first, other->second);
     } else {
-      key += "." + steps[i].name.name.str();
+      key.push_back(steps[i].name.name.str());
     }
   }
   const Variable *variable = findShared(root.name);
@@ -203,7 +203,7 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
 
 /// A name is a range, a record, or "a set of plain names".
 const Type &Machine::namedType(StringRef name) const {
-  const ModelSource &source = file().model.source;
+  const Source &source = file().source;
   if (auto range = source.ranges.find(name); range != source.ranges.end())
     return file().rangeType(Integer(range->second.first), Integer(range->second.second));
   const auto *definition = file().find<ast::StructDefinition>(name);

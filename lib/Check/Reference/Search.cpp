@@ -51,7 +51,7 @@ static std::optional<std::vector<Expansion>> closureOf(System &system, Arrivals 
 static bool fits(System &system, const Step &step, const SeenStep &seen) {
   if (seen.fails || step.target == ErrorState)
     return seen.fails && step.target == ErrorState;
-  bool isSame = step.leaves == seen.leaves && (step.isHidden ? "" : step.label) == seen.label;
+  bool isSame = step.leaves == seen.leaves && (step.isHidden ? "" : textOf(step.label)) == seen.label;
   if (isSame)
     system.forEachValue(step.target,
                         [&](const Slot &slot, const Rational &value) { isSame &= seen.hasValue(slot, value); });

@@ -440,11 +440,10 @@ void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
 /// "All actions, channels and calls in its body get the prefix `m`, except for shared channels." The label has been
 /// worked out within the call `called`, if that is not null.
 static Datum channelNamed(const Datum &label, const Frame *called, Definitions &file) {
-  StringRef own = label.label;
-  if (!called || !own.consume_front(called->values.front().label) || !own.consume_front("."))
+  if (!called || label.kind != Datum::Kind::Label)
     return label;
-  const ChannelModel *channel = file.channel(own);
-  return channel && is_contained(file.model.unprefixed, channel->label) ? Datum::ofLabel(file.save(own)) : label;
+  Words own = WordsRef(label.label).drop_front(called->values.front().label.size());
+  return file.sharedChannels.contains(own) ? Datum::ofPath(std::move(own)) : label;
 }
 
 /// "A component goes to ERROR when it sends a value out of range."
@@ -454,8 +453,8 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   }
   Datum name = channelNamed(frame.values.front(), activation(), file());
-  const ChannelModel *channel = file().channel(name.label);
-  const Type *type = channel ? &file().typeOf(channel->type) : nullptr;
+  const Channel *channel = file().channel(name.label);
+  const Type *type = channel ? channel->type : nullptr;
   if (frame.values.size() == 1)
     return evaluate(*simple.value, type);
   // The value has to fit in the step of the communication, and no sooner.

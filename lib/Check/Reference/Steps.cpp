@@ -42,9 +42,9 @@ namespace {
 
 class Matchmaker {
 public:
-  Matchmaker(ArrayRef<Prospect> prospects, const Composition &composition, Definitions &file, bool isAlone,
+  Matchmaker(ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
              std::optional<ArrayRef<Rational>> inputs)
-      : prospects(prospects), composition(composition), file(file), isAlone(isAlone), inputs(inputs) {}
+      : prospects(prospects), composition(composition), isAlone(isAlone), inputs(inputs) {}
 
   Meetings run() {
     for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
@@ -54,11 +54,12 @@ public:
   }
 
 private:
-  using Rule = Composition::Rule;
+  using Member = Composition::Member;
   using Kind = Offer::Kind;
   struct Party {
     uint32_t leaf;
     const Offer *offer;
+    const Member *port = nullptr;
   };
 
   Outcomes finish(const Party &party, const Datum &value) {
@@ -72,23 +73,41 @@ private:
   void lead(const Party &party) {
     const Offer &offer = *party.offer;
     if (offer.kind == Kind::Alone)
-      return takeAlone(party, nullptr);
-    ArrayRef<const Rule *> rules = composition.rulesOf(party.leaf, offer.label);
+      return act(party, nullptr, {});
+    ArrayRef<const Member *> ports = composition.membersOf(party.leaf, offer.label);
     // "If no channel or provider has the index that comes out, the component goes to ERROR."
-    if (offer.kind != Kind::Action && offer.kind != Kind::Answer && rules.empty())
-      return failAlone(party, /*isDoubtful=*/offer.label.empty());
-    if (offer.label.empty())
-      return failAlone(party, /*isDoubtful=*/true);
-    for (const Rule *rule : rules)
-      if (offer.kind != Kind::Action)
-        communicate(party, *rule);
-      else if (!rule->channel && rule->joiners.front().leaf == party.leaf)
-        takeAlone(party, rule);
+    if (!offer.label || (offer.kind != Kind::Action && none_of(ports, std::mem_fn(&Port::channel))))
+      return failAlone(party, /*isDoubtful=*/!offer.label);
+    assert(!ports.empty() && "the alphabet has every action");
+    for (const Member *port : ports) {
+      if (port->role != roleOf(offer))
+        continue;
+      if (port->channel)
+        communicate({party.leaf, &offer, port});
+      else if (!port->junction->hasEnds)
+        synchronize({party.leaf, &offer, port});
+    }
   }
 
-  void takeAlone(const Party &party, const Rule *rule) {
+  /// Within what is composed first, the messages of a channel are actions like any other.
+  void synchronize(const Party &party) {
+    for (const Message &message : party.port->junction->named) {
+      const Composition::Event &event = composition.eventOf(*party.port->junction, message);
+      for (const Composition::Way &way : event.ways)
+        if (way.joiners.front()->leaf == party.leaf && is_contained(way.joiners, party.port))
+          act(party, &event, way.joiners);
+    }
+  }
+
+  static Port::Role roleOf(const Offer &offer) {
+    if (offer.kind == Kind::Write || offer.kind == Kind::Call)
+      return Port::Role::Writes;
+    return offer.kind == Kind::Action ? Port::Role::Joins : Port::Role::Reads;
+  }
+
+  void act(const Party &party, const Composition::Event *event, ArrayRef<const Member *> joiners) {
     for (Outcome &outcome : finish(party, {}).all)
-      join({rule, {}, {{party.leaf, party.offer, std::move(outcome)}}});
+      join({event, {{party.leaf, party.offer, std::move(outcome)}}}, joiners);
   }
 
   void failAlone(const Party &party, bool isDoubtful) {
@@ -96,36 +115,40 @@ private:
     Outcome failed{ErrorState, /*hasFailed=*/true, isDoubtful};
     if (!outcomes.all.empty())
       failed.ran = outcomes.all.front().ran;
-    found.all.push_back({nullptr, {}, {{party.leaf, party.offer, failed}}, outcomes.all.empty()});
+    found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.all.empty()});
   }
 
   /// "`c!e` sends a value to one reader." "The only user of a channel without a buffer has the environment as its
   /// partner." An operation has the environment for a partner only if "you check a component alone".
-  void communicate(const Party &party, const Rule &rule) {
-    Kind kind = party.offer->kind;
-    bool writes = kind == Kind::Write || kind == Kind::Call, isOperation = kind == Kind::Call || kind == Kind::Answer;
-    bool hasOthers = any_of(rule.ends, [&](const Composition::Member &end) { return end.leaf != party.leaf; });
-    if (!hasOthers && (!isOperation || isAlone))
-      return writes ? pass(rule, party, std::nullopt, party.offer->message) : takeFromEnvironment(party, rule);
-    if (!writes)
+  void communicate(const Party &party) {
+    const Member &port = *party.port;
+    bool isOperation = port.channel->isOperation(), isOpen = port.isOnlyUser && (!isOperation || isAlone);
+    if (port.role == Port::Role::Reads)
+      return isOpen ? takeFromEnvironment(party) : void();
+    const Datum &value = party.offer->message;
+    Message message = messageOf(value);
+    if (!port.passes(message))
       return;
-    bool isProvided = false;
-    for (const Composition::Member &end : rule.ends) {
-      if (end.leaf == party.leaf || !end.reads || !isFirstWith(end, rule.ends))
+    if (port.only)
+      message = port.message.value_or(Message());
+    if (isOpen)
+      pass(party, std::nullopt, value, message);
+    bool isProvided = isOpen;
+    for (const Member *end : port.junction->members) {
+      if (end->leaf == party.leaf || end->role != Port::Role::Reads || !end->carries(message))
         continue;
       isProvided = true;
-      for (const Offer &other : prospects[end.leaf].offers)
-        if (other.label == end.label && other.kind == (isOperation ? Kind::Answer : Kind::Read))
-          pass(rule, party, Party{end.leaf, &other}, party.offer->message);
+      for (const Offer &other : prospects[end->leaf].offers)
+        if (other.label == end->own && roleOf(other) == Port::Role::Reads)
+          pass(party, Party{end->leaf, &other, end},
+               port.only || end->only ? end->channel->valueOf(end->only.value_or(message)) : value, message);
     }
     if (isOperation && !isProvided)
       failAlone(party, /*isDoubtful=*/false);
   }
 
-  static bool isFirstWith(const Composition::Member &member, ArrayRef<Composition::Member> all) {
-    return &member == find_if(all, [&](const Composition::Member &other) {
-      return other.leaf == member.leaf && other.label == member.label;
-    });
+  static Message messageOf(const Datum &value) {
+    return value.has(Datum::Kind::Undefined) ? Message{{}, Message::Failure::Undefined} : Message{value.words()};
   }
 
   /// "The environment … may send any [value] that fits both `c` and `x`" in `c?x`.
@@ -142,19 +165,26 @@ private:
     return convert(value, type) && convert(value, other) ? std::vector{value} : std::vector<Datum>();
   }
 
-  void takeFromEnvironment(const Party &reader, const Rule &rule) {
-    const Type &takes = *reader.offer->takes;
-    for (const Datum &value : sentBy(rule.channel->isOperation() ? takes : file.typeOf(rule.channel->type), takes))
-      pass(rule, std::nullopt, reader, value);
+  void takeFromEnvironment(const Party &reader) {
+    const Member &port = *reader.port;
+    const Type &type = *port.channel->type, &takes = *reader.offer->takes;
+    if (port.only) {
+      if (Datum value = port.channel->valueOf(*port.only); convert(value, type) && convert(value, takes))
+        pass(std::nullopt, reader, value, port.message.value_or(Message()));
+      return;
+    }
+    for (const Datum &value : sentBy(type, takes))
+      if (Message message = messageOf(value); port.passes(message))
+        pass(std::nullopt, reader, value, message);
   }
 
   /// The environment stands in for the one that is missing. A writer that has failed needs a reader that is ready, but
-  /// there is no value for it to be ready for.
-  void pass(const Rule &rule, std::optional<Party> writer, std::optional<Party> reader, const Datum &message) {
-    bool isUndefined = message.has(Datum::Kind::Undefined);
+  /// there is no value for it to be ready for. The reader gets `value`, and the system sees `message`.
+  void pass(std::optional<Party> writer, std::optional<Party> reader, const Datum &value, const Message &message) {
+    bool isUndefined = message.failure == Message::Failure::Undefined;
     Outcomes read;
     if (reader)
-      read = finish(*reader, message);
+      read = finish(*reader, value);
     else if (writer->offer->gives && !isUndefined)
       for (Datum &result : sentBy(*writer->offer->gives, *writer->offer->gives))
         read.all.push_back({.state = 0, .result = std::move(result)});
@@ -162,24 +192,36 @@ private:
       read.all.push_back({.state = 0});
     if (isUndefined && read.all.empty() && read.isBlocked)
       read.all.push_back({.state = 0, .isDoubtful = true});
+    const Party &either = reader ? *reader : *writer;
+    bool givesResult = either.offer->gives != nullptr;
     for (Outcome &answer : read.all) {
-      bool givesResult = (reader ? reader->offer : writer->offer)->gives != nullptr;
+      Message whole = message;
+      if (!isUndefined && givesResult && answer.hasFailed)
+        whole.failure = Message::Failure::NoResult;
+      else if (!isUndefined && givesResult)
+        append_range(whole.values, answer.result.words());
       Meeting meeting{
-          &rule, isUndefined ? "undefined" : message.text(), {}, isUndefined && (read.isBlocked || read.mayWait)};
-      if (!isUndefined && givesResult)
-        meeting.value += (meeting.value.empty() ? "" : ".") + (answer.hasFailed ? "failed" : answer.result.text());
-      Datum result = answer.hasFailed ? Datum() : answer.result;
+          &composition.eventOf(*either.port->junction, whole), {}, isUndefined && (read.isBlocked || read.mayWait)};
       if (reader)
         meeting.parts.push_back({reader->leaf, reader->offer, answer});
-      if (writer)
-        reply(*writer, result, answer.hasFailed && givesResult, std::move(meeting));
-      else
-        join(std::move(meeting));
+      for (const Composition::Way &way : meeting.event->ways) {
+        if (!connects(way, either, reader ? writer : std::nullopt))
+          continue;
+        if (writer)
+          reply(*writer, answer.hasFailed ? Datum() : answer.result, answer.hasFailed && givesResult, meeting, way);
+        else
+          join(meeting, way.joiners);
+      }
     }
   }
 
+  static bool connects(const Composition::Way &way, const Party &party, const std::optional<Party> &partner) {
+    return is_contained(way.ends, party.port) &&
+           (partner ? is_contained(way.ends, partner->port) : all_equal(map_range(way.ends, std::mem_fn(&Port::leaf))));
+  }
+
   /// Likewise, an operation that has failed has no result for its caller to wait for.
-  void reply(const Party &writer, const Datum &result, bool lacksResult, Meeting meeting) {
+  void reply(const Party &writer, const Datum &result, bool lacksResult, Meeting meeting, const Composition::Way &way) {
     Outcomes written = finish(writer, result);
     meeting.isDoubtful |= lacksResult && (written.isBlocked || written.mayWait);
     if (lacksResult && written.all.empty())
@@ -187,33 +229,25 @@ private:
     for (Outcome &outcome : written.all) {
       Meeting whole = meeting;
       whole.parts.insert(whole.parts.begin(), {writer.leaf, writer.offer, std::move(outcome)});
-      join(std::move(whole));
+      join(std::move(whole), way.joiners);
     }
   }
 
   /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
-  /// of a channel joins every communication on that channel." "A process that names only `c[1]` takes no part in the
-  /// communications of other values. If it has both `c[1]` and a plain `c`, the plain `c` matches the other values."
-  void join(Meeting meeting, size_t next = 0) {
-    ArrayRef<Composition::Member> joiners =
-        meeting.rule ? ArrayRef(meeting.rule->joiners) : ArrayRef<Composition::Member>();
-    for (; next < joiners.size(); ++next) {
-      uint32_t leaf = joiners[next].leaf;
-      auto has = [&](StringRef value, std::optional<StringRef> label) {
-        return any_of(joiners, [&](const Composition::Member &member) {
-          return member.leaf == leaf && member.value == value && label.value_or(member.label) == member.label;
-        });
-      };
-      StringRef value = has(meeting.value, std::nullopt) ? StringRef(meeting.value) : "";
-      if (!has(value, std::nullopt) ||
-          any_of(meeting.parts, [&](const Meeting::Part &part) { return part.leaf == leaf; }))
+  /// of a channel joins every communication on that channel."
+  void join(Meeting meeting, ArrayRef<const Member *> joiners) {
+    while (!joiners.empty()) {
+      uint32_t leaf = joiners.front()->leaf;
+      ArrayRef<const Member *> own = joiners.take_while([&](const Port *port) { return port->leaf == leaf; });
+      joiners = joiners.drop_front(own.size());
+      if (any_of(meeting.parts, [&](const Meeting::Part &part) { return part.leaf == leaf; }))
         continue;
       for (const Offer &offer : prospects[leaf].offers)
-        if (offer.kind == Kind::Action && has(value, offer.label))
+        if (offer.kind == Kind::Action && any_of(own, [&](const Port *port) { return port->own == offer.label; }))
           for (Outcome &outcome : finish({leaf, &offer}, {}).all) {
             Meeting longer = meeting;
             longer.parts.push_back({leaf, &offer, std::move(outcome)});
-            join(std::move(longer), next + 1);
+            join(std::move(longer), joiners);
           }
       return;
     }
@@ -221,8 +255,7 @@ private:
   }
 
   ArrayRef<Prospect> prospects;
-  const Composition &composition;
-  Definitions &file;
+  Composition &composition;
   bool isAlone;
   std::optional<ArrayRef<Rational>> inputs;
   Meetings found;
@@ -230,9 +263,9 @@ private:
 
 } // namespace
 
-Meetings meet(ArrayRef<Prospect> prospects, const Composition &composition, Definitions &file, bool isAlone,
+Meetings meet(ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
               std::optional<ArrayRef<Rational>> inputs) {
-  return Matchmaker(prospects, composition, file, isAlone, inputs).run();
+  return Matchmaker(prospects, composition, isAlone, inputs).run();
 }
 
 } // namespace tenon::reference

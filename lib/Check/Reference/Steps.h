@@ -15,9 +15,8 @@ struct Meeting {
     const Offer *offer = nullptr;
     Outcome outcome;
   };
-  const Composition::Rule *rule = nullptr; ///< It is null for a step that a leaf takes alone.
-  std::string value = {};                  ///< The message, as it stands in a label.
-  llvm::SmallVector<Part, 2> parts = {};   ///< A writer comes first, then its reader.
+  const Composition::Event *event = nullptr; ///< It is null for a step that a leaf takes alone.
+  llvm::SmallVector<Part, 2> parts = {};     ///< A writer comes first, then its reader.
   bool isDoubtful = false;
 };
 
@@ -29,7 +28,7 @@ struct Meetings {
 
 /// Puts the offers of the leaves together (docs/semantics.md). With `isAlone`, the system is one component,
 /// whose operations the environment calls and answers. With `inputs`, the environment sends only these single values.
-Meetings meet(llvm::ArrayRef<Prospect> prospects, const Composition &composition, Definitions &file, bool isAlone,
+Meetings meet(llvm::ArrayRef<Prospect> prospects, Composition &composition, bool isAlone,
               std::optional<llvm::ArrayRef<Rational>> inputs);
 
 /// The values of a type, in as far as they also fit `other`, which has the same shape. If they are too many, there is

@@ -2,10 +2,10 @@
 
 #include "tenon/Check/Reference/System.h"
 
+#include "ComposedFirst.h"
 #include "Conditions.h"
+#include "Rest.h"
 #include "Steps.h"
-
-#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
@@ -44,14 +44,17 @@ namespace {
 
 class Interpreter final : public System, private Surroundings {
 public:
-  Interpreter(const Model &model, const SystemModel &system, SystemOptions given)
-      : system(system), options(std::move(given)), file(model), watcherPosition(system.leaves.size()),
-        sharedPosition(watcherPosition + 1) {}
+  Interpreter(Source text, const ast::Definition *definition, SystemOptions given)
+      : source(std::move(text)), options(std::move(given)), file(source),
+        system(assemble(definition, options.isAlone, file)), watcherPosition(system.parts.size()),
+        sharedPosition(watcherPosition + 1), composition(system.ports, {}, file) {}
 
   Error begin();
 
   State initial() const override { return rows.empty() ? ErrorState : 0; }
   std::vector<SMRange> ranOutsideOfSteps() const override;
+  Words channelOf(WordsRef label) const override { return labelOf(label, composition.visibleChannels()).path; }
+  size_t leafCount() const override { return system.parts.size(); }
   size_t size() const override { return rows.size(); }
   Expansion expand(State state, std::optional<ArrayRef<Rational>> inputs) override;
   void forEachValue(State state, function_ref<void(const Slot &, const Rational &)> visit) override;
@@ -60,10 +63,10 @@ private:
   /// The state of each leaf, that of the watcher, and that of a thread whose variables are the shared ones.
   using Row = SmallVector<uint32_t, 8>;
 
-  std::optional<std::pair<Variable *, uint32_t>> find(StringRef key, StringRef name) const override;
-  std::unique_ptr<Leaf> leafOf(uint32_t position, const LtsRef &process);
-  void addWatcher();
-  Thread sharedVariables();
+  std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, StringRef name) const override;
+  std::unique_ptr<Leaf> leafOf(uint32_t position);
+  std::unique_ptr<Leaf> watcherFor(const ast::Definition &property);
+  std::unique_ptr<Leaf> watcherFor(const Process &process);
   State numberOf(const Row &row);
   Row rowOf(State state) const;
   void forEachScalar(const Row &row, function_ref<void(const Datum &, const Slot &, const Cell &)> visit);
@@ -72,21 +75,23 @@ private:
   bool isThread(uint32_t leaf) const;
   Step stepOf(const Meeting &meeting);
   void add(const Meeting &meeting, const Prospect &watcher, Expansion &expansion, std::optional<Cell> &missing);
-  std::vector<uint32_t> watch(const Step &step, const Prospect &watcher, std::optional<Cell> &missing);
+  std::vector<uint32_t> watch(const Composition::Event *event, const Prospect &watcher, std::optional<Cell> &missing);
   bool isDeadlock(ArrayRef<Prospect> prospects, bool isSure);
 
-  const SystemModel &system;
+  const Source source;
   SystemOptions options;
   Definitions file;
+  const Assembly system;
   const uint32_t watcherPosition, sharedPosition;
   mutable ThreadStore store;
   Composition composition;
-  std::vector<std::unique_ptr<Leaf>> leaves; ///< A provider of shared variables has none, and there may be no watcher.
-  StringMap<SmallVector<uint32_t, 1>> leavesNamed;
-  StringSet<> watched, usedShared;
+  std::vector<std::unique_ptr<Leaf>> leaves; ///< The last is the watcher, or null.
+  std::multimap<Words, uint32_t> leavesNamed;
+  DenseSet<Name> watched;
+  StringSet<> usedShared;
   bool watcherBlocks = false;
-  std::deque<BoundCondition> conditions;
-  std::vector<RestProfile> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
+  std::vector<Instance> conditionScopes;
+  std::vector<Profile> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
   std::vector<SMRange> passed;
   StringMap<State> numbers;
   std::vector<StringRef> rows;
@@ -102,92 +107,71 @@ private:
 // The initial state
 //===----------------------------------------------------------------------===//
 
-static Variables parametersOf(ArrayRef<ast::Parameter> parameters, ArrayRef<Value> values, const Definitions &file) {
-  Variables variables;
-  for (auto [parameter, value] : zip(parameters, values))
-    variables.push_back({&parameter.name, file.valueOf(value), Variable::Life::Index});
-  return variables;
+std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
+  const Assembly::Part &part = system.parts[position];
+  if (!part.component && !part.buffered)
+    return processLeaf(part, composition.channelsJoinedBy(position), file);
+  // "The variable `pw` of `c[1]:Client` is called `c[1].pw`, or `c[1].Client.pw`."
+  leavesNamed.emplace(part.prefix, position);
+  leavesNamed.emplace(
+      followedBy(part.prefix, part.buffered ? part.buffered->name : Words{part.component->name.name.str()}), position);
+  if (part.buffered)
+    return bufferLeaf(*part.buffered, file, store);
+  for (StringRef name : part.uses.shared.keys())
+    usedShared.insert(name);
+  Instance instance(file, position, part.component);
+  instance.parameters = variablesOf(part.parameters);
+  return threadLeaf(std::move(instance), part.uses.hasAccept, store);
 }
 
-std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position, const LtsRef &process) {
-  const SystemLeaf &leaf = system.leaves[position];
-  if (process)
-    return processLeaf(process);
-  const ComponentModel &component = *leaf.component;
-  if (component.isShared) {
-    for (const VariableModel &variable : component.variables)
-      usedShared.insert(StringRef(variable.name).split('.').first);
+std::unique_ptr<Leaf> Interpreter::watcherFor(const Process &process) {
+  for (const Words &label : process.alphabet)
+    watched.insert(file.nameOf(label));
+  return processLeaf(process, /*isIdle=*/false, file);
+}
+
+/// It is null for a property that only adds conditions.
+std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
+  if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(&property)) {
+    options.conditions.push_back({invariant->condition});
     return nullptr;
   }
-  // "The variable `pw` of `c[1]:Client` is called `c[1].pw`, or `c[1].Client.pw`."
-  leavesNamed[leaf.prefix.empty() ? component.declaredName : leaf.prefix].push_back(position);
-  leavesNamed[leaf.prefix + "." + component.declaredName].push_back(position);
-  if (component.isBuffer)
-    return bufferLeaf(component, file, store);
-  const auto *definition = file.find<ast::ComponentDefinition>(component.declaredName);
-  Instance instance(file, position, definition);
-  instance.parameters = parametersOf(definition->parameters, component.arguments, file);
-  bool hasAccept =
-      component.hasAccept || is_contained(map_range(definition->locals, std::mem_fn(&ast::LocalProcess::mark)),
-                                          ast::LocalProcess::Mark::Accept);
-  return threadLeaf(std::move(instance), hasAccept, store);
-}
-
-void Interpreter::addWatcher() {
-  const BoundObserver *observer = options.observer.get();
-  if (!observer && !options.property)
-    return leaves.push_back(nullptr);
-  for (LabelId label : observer ? observer->alphabet : options.property->alphabet().labels())
-    watched.insert(file.model.labels->text(label));
-  if (!observer)
-    return leaves.push_back(processLeaf(options.property));
-  const auto *definition = file.find<ast::ProcessDefinition>(observer->name);
+  if (const auto *goal = dyn_cast<ast::GoalDefinition>(&property)) {
+    std::vector<Fluent> targets = targetsOf(*goal, file);
+    if (targets.empty() || !targets.front().condition.expression)
+      return watcherFor(file.keep(watcherOf(targets, composition.visibleChannels())));
+    append_range(options.conditions, map_range(targets, std::mem_fn(&Fluent::condition)));
+    return nullptr;
+  }
+  const auto *observer = dyn_cast<ast::ProcessDefinition>(&property);
+  if (!observer || !watchesData(*observer, file))
+    return watcherFor(processOf(propertyPart(property, file), composition.visibleChannels(), file));
   Instance instance(file, watcherPosition);
-  instance.locals = definition->locals;
-  instance.parameters = parametersOf(definition->parameters, file.model.source.defaults.at(observer->name), file);
-  watcherBlocks = definition->modifiers.observer;
-  bool hasAccept = is_contained(map_range(definition->locals, std::mem_fn(&ast::LocalProcess::mark)),
-                                ast::LocalProcess::Mark::Accept);
-  leaves.push_back(threadLeaf(std::move(instance), hasAccept, store));
-}
-
-/// "A system has only one copy of it." "Its initializer is a constant; without one, it starts with any value."
-Thread Interpreter::sharedVariables() {
-  Thread thread;
-  for (const ast::Definition *definition : file.model.source.definitions)
-    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
-      for (const ast::Declarator &item : shared->declaration.items) {
-        Variable variable = Machine(file.outside).initially(shared->declaration.type, item);
-        if (shared->isMutex) // It "is free at first".
-          variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
-        thread.variables.push_back(std::move(variable));
-      }
-  for (const SharedChannel &channel : make_second_range(file.queues))
-    thread.variables.push_back(Machine(file.outside).initially(channel));
-  return thread;
+  instance.locals = observer->locals;
+  instance.parameters = variablesOf(PlainScope(file, property, observer->parameters).bindings);
+  Uses uses = Machine(instance, {}, file.shared).uses(observer->extension);
+  watched.insert(uses.actions.begin(), uses.actions.end());
+  watcherBlocks = observer->modifiers.observer;
+  return threadLeaf(std::move(instance), uses.hasAccept, store);
 }
 
 Error Interpreter::begin() {
-  std::vector<LtsRef> processes;
-  for (const SystemLeaf &leaf : system.leaves)
-    if (processes.push_back(leaf.component ? nullptr : options.processOf(leaf)); !leaf.component && !processes.back())
-      return problem("a process has no transition system");
-  if (Error obstacle = Composition::create(file.model, system, processes).moveInto(composition))
+  for (uint32_t position = 0; position < watcherPosition && file.goesOn(); ++position)
+    leaves.push_back(leafOf(position));
+  leaves.push_back(options.property ? watcherFor(*options.property) : nullptr);
+  if (Error obstacle = file.takeObstacle())
     return obstacle;
-  for (uint32_t position = 0; position < system.leaves.size(); ++position)
-    leaves.push_back(leafOf(position, processes[position]));
-  addWatcher();
+  file.computed.clear(); // No run has needed the constants in the alphabets yet.
   for (const Condition &condition : options.conditions)
-    conditions.push_back(bind(condition, file));
-  Thread shared = sharedVariables();
-  scene = {std::make_shared<Variables>(shared.variables), this, options.notesStatements};
+    conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
+  scene = {file.shared, this, options.notesStatements};
   Row row;
   for (const std::unique_ptr<Leaf> &leaf : leaves) {
     Outcome first = leaf ? leaf->start(scene) : Outcome{0};
     append_range(passed, first.ran);
     row.push_back(first.state);
   }
-  row.push_back(store.numberOf(std::move(shared)));
+  row.push_back(store.numberOf({.variables = *file.shared}));
   numberOf(row);
   return Error::success();
 }
@@ -198,8 +182,9 @@ std::vector<SMRange> Interpreter::ranOutsideOfSteps() const {
   return all;
 }
 
-Expected<std::unique_ptr<System>> System::create(const Model &model, const SystemModel &system, SystemOptions options) {
-  auto interpreter = std::make_unique<Interpreter>(model, system, std::move(options));
+Expected<std::unique_ptr<System>> System::create(Source source, const ast::Definition *definition,
+                                                 SystemOptions options) {
+  auto interpreter = std::make_unique<Interpreter>(std::move(source), definition, std::move(options));
   if (Error obstacle = interpreter->begin())
     return obstacle;
   return interpreter;
@@ -226,8 +211,8 @@ Interpreter::Row Interpreter::rowOf(State state) const {
   return row;
 }
 
-std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(StringRef key, StringRef name) const {
-  for (uint32_t leaf : leavesNamed.lookup(key))
+std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Words &key, StringRef name) const {
+  for (uint32_t leaf : make_second_range(make_range(leavesNamed.equal_range(key))))
     for (Variable &variable : store[now[leaf]].variables)
       if (variable.name->name == name)
         return std::pair(&variable, leaf);
@@ -288,8 +273,8 @@ Expansion Interpreter::choose(const Cell &cell) {
 
 /// "A condition counts as false where the values of its variables make it divide by zero or index outside of an array."
 std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
-  for (const BoundCondition &condition : conditions) {
-    Machine machine(condition.instance, {}, scene.shared);
+  for (auto [condition, scope] : zip(options.conditions, conditionScopes)) {
+    Machine machine(scope, {}, scene.shared);
     machine.surroundings = this;
     Ways ways = std::move(machine).test(*condition.expression);
     if (ways.missing)
@@ -305,8 +290,7 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
 
 /// "Each component and process is a thread, except for buffers and properties."
 bool Interpreter::isThread(uint32_t leaf) const {
-  const SystemLeaf &source = system.leaves[leaf];
-  return leaves[leaf] && !source.isProperty && !(source.component && source.component->isBuffer);
+  return system.parts[leaf].kind == Port::Owner::Component || system.parts[leaf].kind == Port::Owner::Process;
 }
 
 /// "A step is a move of all threads that take part. A call is a move of its caller, and not of the provider." "To read
@@ -314,17 +298,17 @@ bool Interpreter::isThread(uint32_t leaf) const {
 /// that returns a value and leaves its provider as it was is a read, too."
 Step Interpreter::stepOf(const Meeting &meeting) {
   Step step;
-  if (const Composition::Rule *rule = meeting.rule) {
-    step.name = rule->name;
-    step.label = meeting.value.empty() ? rule->name : file.save(rule->name + "." + meeting.value);
-    step.isHidden = rule->isHidden;
+  const Composition::Event *event = meeting.event;
+  step.isHidden = event && event->junction->scope != 0;
+  if (event && (!step.isHidden || event->junction->scope == system.ownScope)) {
+    step.name = *event->junction->name;
+    step.label = *event->label;
   }
   step.isDoubtful = meeting.isDoubtful;
-  bool acts = meeting.rule != nullptr, onlyReads = false;
+  bool acts = event != nullptr, onlyReads = false;
   for (const auto &[leaf, offer, outcome] : meeting.parts) {
     step.leaves.push_back(leaf);
     step.isDoubtful |= outcome.isDoubtful;
-    const ComponentModel *component = system.leaves[leaf].component;
     step.isCrash |= outcome.isCrash;
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
@@ -336,8 +320,6 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     if (outcome.shared)
       acts |= !outcome.hasReadShared || store.numberOf({.variables = *outcome.shared}) != now[sharedPosition];
     append_range(step.ran, outcome.ran);
-    if (options.notesStatements && !component)
-      step.processMoves.push_back({leaf, now[leaf], offer->label});
   }
   // "The environment is fair, too."
   if (step.movers.empty())
@@ -354,9 +336,10 @@ Step Interpreter::stepOf(const Meeting &meeting) {
 
 /// The states that the watcher can be in after a step. "A state omits an action of the alphabet: [in a property] the
 /// action leads to ERROR; [in an observer] the action is blocked."
-std::vector<uint32_t> Interpreter::watch(const Step &step, const Prospect &watcher, std::optional<Cell> &missing) {
-  StringRef seen = watched.contains(step.label) ? step.label : step.name;
-  if (step.isHidden || !watched.contains(seen))
+std::vector<uint32_t> Interpreter::watch(const Composition::Event *event, const Prospect &watcher,
+                                         std::optional<Cell> &missing) {
+  Name seen = !event ? nullptr : watched.contains(event->label) ? event->label : event->junction->name;
+  if (!event || event->junction->scope != 0 || !watched.contains(seen))
     return {now[watcherPosition]};
   std::vector<uint32_t> states;
   for (const Offer &offer : watcher.offers) {
@@ -382,7 +365,7 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
     if (outcome.shared)
       next[sharedPosition] = store.numberOf({.variables = *outcome.shared});
   }
-  for (uint32_t state : watch(step, watcher, missing)) {
+  for (uint32_t state : watch(meeting.event, watcher, missing)) {
     next[watcherPosition] = state;
     step.target = numberOf(next);
     step.breaksWatcher = step.target == ErrorState && !hasFailed && state == ErrorState;
@@ -390,29 +373,19 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   }
 }
 
-/// Whether a state without steps is a deadlock. A leaf that stands at its END, or idle, surely has such a place.
+/// Whether a state without steps is a deadlock.
 bool Interpreter::isDeadlock(ArrayRef<Prospect> prospects, bool isSure) {
-  std::vector<RestProfile> &known = profiles[isSure ? 1 : 0];
+  std::vector<Profile> &known = profiles[isSure ? 1 : 0];
   for (uint32_t leaf = known.size(); leaf < watcherPosition; ++leaf) {
-    RestProfile own;
-    own.hasIdle = true;
-    if (leaves[leaf])
-      own = leaves[leaf]->profile(isSure, scene);
-    if (const ComponentModel *component = system.leaves[leaf].component; component && !isSure) {
-      own.needsMark |= !component->shared.empty();
-      for (uint32_t channel : concat<const uint32_t>(component->reads, component->writes))
-        own.awaited.push_back(file.model.channels[channel].label);
+    Profile &profile = known.emplace_back(leaves[leaf]->profile(isSure, scene));
+    if (const Uses &uses = system.parts[leaf].uses; !isSure) {
+      profile.usesShared |= !uses.shared.empty();
+      for (const auto *used : {&uses.reads, &uses.writes})
+        for (Name channel : make_first_range(*used))
+          profile.channels.insert(channel);
     }
-    known.push_back(composition.inRules(leaf, own));
   }
-  std::vector<RestProfile> present = known;
-  for (auto [profile, prospect] : zip(present, prospects)) {
-    profile.hasEnd |= prospect.hasEnded;
-    profile.hasIdle |= prospect.isIdle;
-  }
-  RestRule rule(present);
-  return !rule.mayRest(
-      [&](size_t leaf) { return rule.standing(leaf, now[leaf], prospects[leaf].hasEnded, prospects[leaf].isIdle); });
+  return !mayRest(system, composition, known, prospects);
 }
 
 Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inputs) {
@@ -452,7 +425,7 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   if (!expansion.steps.empty() && options.areConstraintsUrgent && now[watcherPosition] != rowOf(0)[watcherPosition])
     return expansion;
 
-  Meetings meetings = meet(prospects, composition, file, system.isAlone, inputs);
+  Meetings meetings = meet(prospects, composition, system.isAlone, inputs);
   missing = meetings.missing;
   for (const Meeting &meeting : meetings.all)
     if (!missing)

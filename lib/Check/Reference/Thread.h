@@ -40,7 +40,7 @@ struct Cell {
 };
 
 struct Frame {
-  /// A FunctionStatement stands for a call of it, and a LabelElement for working out its text.
+  /// A FunctionStatement stands for a call of it, and a LabelElement for working out its words.
   using Node = std::variant<const ast::ComponentDefinition *, const ast::Statement *, const ast::SimpleStatement *,
                             const ast::Declaration *, const ast::FunctionStatement *, const ast::Expr *,
                             const ast::LabelElement *, const ast::LocalProcess *, const ast::ProcessBody *,

@@ -16,9 +16,12 @@
 
 namespace tenon {
 
-/// The reference interpreter for a system with data. `lowering` gives it the transition systems of plain processes.
+/// The reference interpreter for the definition that `system` was made of. It gets none of the leaves.
 llvm::Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
                                                              reference::SystemOptions options = {});
+
+/// The definition or goal for SystemOptions::property, or null. `goal` asks about the property, if it is not null.
+const ast::Definition *propertyInSource(llvm::StringRef property, const Goal *goal, const Model &model);
 
 /// Finds the variables of the source among those of a translated system.
 class SourceVariables {

@@ -16,6 +16,14 @@
 
 namespace tenon::reference {
 
+/// The names and numbers of a label: `phil[0].eat` has `phil`, `0` and `eat`.
+using Words = std::vector<std::string>;
+using WordsRef = llvm::ArrayRef<std::string>;
+
+Words followedBy(WordsRef front, WordsRef back);
+/// Prints a label as a trace does: `phil.0.eat`.
+std::string textOf(WordsRef label);
+
 struct Type {
   enum class Kind { Int, Real, Bool, Bits, Enum, Record, Array };
   Kind kind = Kind::Int;
@@ -46,13 +54,16 @@ struct Datum {
   Kind kind = Kind::Undefined;
   const Type *type = nullptr; ///< It is null for a label, and for a list that has not been stored yet.
   Rational number = {};
-  llvm::StringRef label = {};
+  Words label = {};
   std::vector<Datum> parts = {};
 
   static Datum ofNumber(Rational number, const Type &type) { return {Kind::Number, &type, std::move(number)}; }
   static Datum ofInt(int64_t number) { return ofNumber(Integer(number), intType()); }
   static Datum ofBool(bool value) { return ofNumber(truth(value), boolType()); }
-  static Datum ofLabel(llvm::StringRef label) { return {Kind::Label, nullptr, {}, label}; }
+  static Datum ofPath(Words label) { return {Kind::Label, nullptr, {}, std::move(label)}; }
+  static Datum ofLabel(llvm::StringRef name) { return ofPath({name.str()}); }
+  /// A label as a value, which is a number if it is written like one.
+  static Datum ofIndex(WordsRef label);
   static Datum ofParts(std::vector<Datum> parts) { return {Kind::Parts, nullptr, {}, {}, std::move(parts)}; }
   /// A value of the type whose single values are all of this kind. Numbers are those nearest to zero.
   static Datum filled(const Type &type, Kind kind);
@@ -60,6 +71,7 @@ struct Datum {
   /// Whether it, or a part of it, is of this kind.
   bool has(Kind sought) const;
   /// What it is called in a label: `3`, `true`, `ack`, or `3.ack` for a record.
+  Words words() const;
   std::string text() const;
   /// Its single values, in the order in which they are written.
   void appendScalars(std::vector<Datum *> &scalars);

@@ -22,7 +22,7 @@ Explored explore(System &system, size_t maxStates, const Budget &budget,
 /// What can be seen of one step of a run.
 struct SeenStep {
   llvm::SmallVector<uint32_t, 2> leaves; ///< As in Step.
-  std::string label;                     ///< As in Step, but it is empty for a hidden one.
+  std::string label;                     ///< The text of that in Step, but it is empty for a hidden one.
   std::vector<Rational> inputs;          ///< What the environment sends.
   bool fails = false;                    ///< It goes to ERROR. Then its leaves and its label are not compared.
   /// Whether a variable has this value afterwards.

@@ -1,9 +1,9 @@
 //===- tenon/Check/Reference/System.h - The reference interpreter ---------===//
 //
 // This is docs/semantics.md and docs/components.md as code. It walks the syntax tree of each component, one statement
-// at a time, with plain values and a stack of calls. From Sema it takes constants, the types of channels, the alphabets
-// and the resolved composition. It uses nothing that turns statements into steps, so it can tell whether that is done
-// right. It decides what a construct means: a new one goes here first.
+// at a time, with plain values and a stack of calls. It puts the system together from the syntax tree, too, and
+// has no more in common with the translation than Source.h lists. So it can tell whether that is done right. It decides
+// what a construct means: a new one goes here first.
 //
 // It is much slower than the engines, and keeps all states that it has found.
 //
@@ -12,16 +12,12 @@
 #ifndef TENON_CHECK_REFERENCE_SYSTEM_H
 #define TENON_CHECK_REFERENCE_SYSTEM_H
 
-#include "tenon/Core/Lts/RestRule.h"
-#include "tenon/Front/Sema/Model.h"
+#include "tenon/Check/Reference/Formula.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/Support/Error.h"
 
 namespace tenon::reference {
-
-/// The states of a system are numbered as they are found, from 0 for the initial one. ErrorState stands for ERROR.
-using State = uint32_t;
 
 /// One single value of a variable.
 struct Slot {
@@ -31,22 +27,11 @@ struct Slot {
   uint32_t element = 0;         ///< It counts the elements of all arrays around that member, the last index fastest.
 };
 
-/// An invariant, a target or a fluent in brackets.
-struct Condition {
-  const ast::Definition *definition = nullptr;
-  llvm::StringRef indices = {};    ///< Those of a fluent, as in its name: `1.red`.
-  const Fluent *unnamed = nullptr; ///< It stands in a formula, and has no definition.
-};
-Condition conditionOf(const Fluent &fluent, const Model &model);
-/// Those of an invariant or a target. It has none if it is a property or an observer.
-std::vector<Condition> conditionsOf(const ObserverModel &observer, const Model &model);
-
 struct SystemOptions {
-  /// Gives the transition system of a leaf that is no component, or null after an error.
-  std::function<LtsRef(const SystemLeaf &)> processOf = {};
-  /// At most one of these watches the system: a property or an observer with data, or a property of plain FSP.
-  std::shared_ptr<const BoundObserver> observer = nullptr;
-  LtsRef property = nullptr;
+  /// A property or an observer that watches the system, an invariant, or a goal with `reaches`. The conditions of the
+  /// last two follow `conditions`. A target of actions is a watcher that fails when it is reached.
+  const ast::Definition *property = nullptr;
+  bool isAlone = false; ///< The environment answers calls even in a composition, as it does for one component.
   bool areConstraintsUrgent = true;
   std::vector<Condition> conditions = {}; ///< They are evaluated in each state.
   /// The values that a variable may start with, if its declaration does not say. Without this, it takes all.
@@ -56,17 +41,10 @@ struct SystemOptions {
   bool notesStatements = false; ///< Steps say what they have run.
 };
 
-/// A process of plain FSP takes a transition from one of its states.
-struct ProcessMove {
-  uint32_t leaf = 0;
-  StateId from = 0;
-  llvm::StringRef label; ///< As the process calls it. It is empty for a silent one.
-};
-
 struct Step {
   /// The action, channel or operation, and the same with the values, such as `c` and `c.3`. Both are empty for a step
-  /// without a name.
-  llvm::StringRef name, label;
+  /// without a name, and for one that a nested composition hides. They last as long as the system.
+  WordsRef name, label;
   bool isHidden = false;
   State target = 0;
   /// With the target ErrorState: the action itself has been done, and the watcher has seen it and failed, too.
@@ -78,9 +56,7 @@ struct Step {
   llvm::SmallVector<uint32_t, 2> movers, actors;
   bool isCrash = false;
   llvm::SmallVector<uint32_t, 2> unfair; ///< The leaves for which it belongs to an `unfair` statement.
-  /// With `notesStatements`, these say which statements and actions of components have run, and what processes did.
-  std::vector<llvm::SMRange> ran;
-  std::vector<ProcessMove> processMoves;
+  std::vector<llvm::SMRange> ran;        ///< With `notesStatements`, the statements and actions that have run.
 };
 
 /// All that is true of one state.
@@ -100,8 +76,10 @@ struct Expansion {
 
 class System {
 public:
-  /// It fails with a clause such as "single values of a channel are renamed or hidden" if it cannot take the system.
-  static llvm::Expected<std::unique_ptr<System>> create(const Model &model, const SystemModel &system,
+  /// The system of a definition with its default parameters, or DEFAULT if it is null. The priority and the modifiers
+  /// of that composition itself are left out. The leaves are numbered in the order of the text, with the buffers last.
+  /// It writes out all processes, and fails with a clause such as "a definition is too large to be written out".
+  static llvm::Expected<std::unique_ptr<System>> create(Source source, const ast::Definition *definition,
                                                         SystemOptions options);
   virtual ~System() = default;
 
@@ -110,6 +88,9 @@ public:
   /// With `notesStatements`, what has run on the way to the initial state, and for the constants that were needed so
   /// far.
   virtual std::vector<llvm::SMRange> ranOutsideOfSteps() const = 0;
+  /// The visible channel or operation of which the label is a message, or else the label itself.
+  virtual Words channelOf(WordsRef label) const = 0;
+  virtual size_t leafCount() const = 0;
   /// How many states have been found.
   virtual size_t size() const = 0;
   /// If there are `inputs`, the environment sends nothing but these single values.

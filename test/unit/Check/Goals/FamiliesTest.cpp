@@ -3,7 +3,7 @@
 #include "Lower/LoweredText.h"
 #include "TextGrammar.h"
 
-#include "tenon/Check/Reference/System.h"
+#include "tenon/Check/Goals/SourceSteps.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -25,8 +25,8 @@ static const TextGrammar Families = {
       "when (m[I][J] && m[J][I]) atomic { assert(a[I]); }", "when (m[I][J] && I < J) a[J] = false;"}},
 };
 
-static bool failsInReference(const Model &model, const SystemModel &source) {
-  auto system = llvm::cantFail(reference::System::create(model, source, {}));
+static bool failsInReference(Lowering &lowering, const SystemModel &source) {
+  auto system = llvm::cantFail(interpret(source, lowering));
   for (reference::State state = 0; state < system->size(); ++state)
     if (llvm::any_of(system->expand(state).steps,
                      [](const reference::Step &step) { return step.target == ErrorState; }))
@@ -68,7 +68,7 @@ TEST(Families, SymmetryKeepsTheVerdicts) {
     EXPECT_EQ(reducedLength, length);
     EXPECT_EQ(searchError(*system, StepPasses::all()).first != 0, length != 0);
     if (states < 300) {
-      EXPECT_EQ(failsInReference(text.model(), model), reducedLength != 0);
+      EXPECT_EQ(failsInReference(*text.lowering, model), reducedLength != 0);
     }
     smaller += reducedStates < states;
     failing += length != 0;

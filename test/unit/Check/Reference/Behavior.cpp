@@ -100,7 +100,8 @@ private:
       if (step.target == ErrorState)
         sight.error = std::max(sight.error, step.isDoubtful ? Happens::Maybe : Happens::Yes);
       else
-        addStep(sight, stepText(step.leaves, step.isHidden ? "" : step.label), !step.unfair.empty(), step.target);
+        addStep(sight, stepText(step.leaves, step.isHidden ? "" : reference::textOf(step.label)), !step.unfair.empty(),
+                step.target);
     sight.deadlock = expansion.isDeadlock ? Happens::Yes : expansion.mayBeDeadlock ? Happens::Maybe : Happens::No;
     return sight;
   }
@@ -362,20 +363,19 @@ BehaviorComparison compareBehavior(const SystemModel &system, StringRef property
     return {.isComplete = false};
   reference::SystemOptions options{.choosesAtOnce = true};
   std::optional<Program> invariant;
+  std::shared_ptr<const BoundObserver> bound;
   if (const ObserverModel *observer = model.findObserver(property)) {
-    std::shared_ptr<const BoundObserver> bound = bindObserver(*observer, system, model, lowering.theDiagnostics());
-    if (options.conditions = reference::conditionsOf(*observer, model); options.conditions.empty())
-      options.observer = bound;
-    else
+    bound = bindObserver(*observer, system, model, lowering.theDiagnostics());
+    if (!observer->conditions.empty())
       invariant = lowerMonitor(*bound, system, *programs).program;
-  } else if (!property.empty()) {
-    options.property = lowering.lts(*model.findDefinition(property));
   }
-  if (!property.empty() && !invariant && !addMonitor(*programs, system, property, options.observer, lowering))
+  if (!property.empty())
+    options.property = propertyInSource(property, nullptr, model);
+  if (!property.empty() && !invariant && !addMonitor(*programs, system, property, bound, lowering))
     return {.isComplete = false};
   std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(system, lowering, options).moveInto(source)))
-    return {.isComplete = false};
+  if (Error obstacle = interpret(system, lowering, options).moveInto(source))
+    return {"the interpreter declines: " + toString(std::move(obstacle))};
 
   Place place = initialPlace(*programs);
   bool startsBroken = is_contained(ArrayRef(place).take_front(system.leaves.size()), ErrorLocation);

@@ -1,0 +1,127 @@
+//===- SourceInput.cpp - What the reference interpreter gets of a model ---===//
+
+#include "SourceInput.h"
+
+#include "tenon/Core/Formats/Formats.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static_assert(reference::ErrorState == ErrorState);
+
+reference::Words wordsOfLabel(LabelId label, const LabelTable &labels) {
+  reference::Words words;
+  for (const PathPart &part : labels.path(label))
+    words.emplace_back(part.text());
+  return words;
+}
+
+LabelId labelOfWords(reference::WordsRef words, LabelTable &labels) {
+  PathBuffer path;
+  for (const std::string &word : words)
+    path.emplace_back(word);
+  return labels.intern(LabelPath(path));
+}
+
+static reference::Words wordsOfValue(const Value &value, const LabelTable &labels) {
+  return value.isLabel() ? wordsOfLabel(value.label(), labels) : reference::Words{std::to_string(value.number())};
+}
+
+const ast::Definition *definitionAt(SMRange name, const Model &model) {
+  for (const ast::Definition *definition : model.source.definitions)
+    if (name.isValid() && definition->name.range.Start == name.Start)
+      return definition;
+  return nullptr;
+}
+
+static reference::Process sourceProcessOf(const Lts &lts) {
+  reference::Process process;
+  for (LabelId label : lts.alphabet().labels())
+    process.alphabet.push_back(wordsOfLabel(label, *lts.alphabet().table()));
+  for (StateId state = 0; state < lts.stateCount(); ++state) {
+    process.states.push_back({{}, lts.end() == state, lts.isIdle(state)});
+    for (const Transition &step : lts.successors(state))
+      process.states.back().transitions.push_back(
+          {step.action == TauAction ? reference::Process::Silent : step.action - 1, step.target});
+  }
+  return process;
+}
+
+static std::optional<reference::Process> translateForSource(Lowering &lowering, const ast::Definition &definition,
+                                                            ArrayRef<reference::Words> arguments,
+                                                            const reference::Messages &messages) {
+  const Model &model = lowering.theModel();
+  LabelTable &labels = *model.labels;
+  SystemLeaf leaf;
+  leaf.kind = isa<ast::ProcessDefinition>(definition)   ? DefinitionKind::Process
+              : isa<ast::ImportDefinition>(definition)  ? DefinitionKind::Import
+              : isa<ast::FormulaDefinition>(definition) ? DefinitionKind::Constraint
+                                                        : DefinitionKind::Composite;
+  leaf.definition = definition.name.name;
+  for (const CompositeModel &composite : model.composites)
+    if (composite.name.range.Start == definition.name.range.Start)
+      leaf.definition = composite.name.text;
+  for (const reference::Words &argument : arguments)
+    leaf.arguments.push_back(Value::ofLabel(labelOfWords(argument, labels), labels));
+  ChannelValues values;
+  for (const auto &[channel, named] : messages)
+    for (const reference::Words &message : named)
+      values[labelOfWords(channel, labels)].push_back(labelOfWords(message, labels));
+  LtsRef lts = lowering.process(leaf, values);
+  return lts ? std::optional(sourceProcessOf(*lts)) : std::nullopt;
+}
+
+/// The defaults of parameters count as constants, since `-D` can change them.
+static void addParameterDefaults(const Model &model, reference::Source &source) {
+  auto add = [&](SMRange name, const Value &value) {
+    source.defaults[name.Start.getPointer()] = wordsOfValue(value, *model.labels);
+  };
+  auto addResolved = [&](ArrayRef<ParameterModel> parameters) {
+    for (const ParameterModel &parameter : parameters)
+      add(parameter.name.range, parameter.defaultValue);
+  };
+  auto addWritten = [&](ArrayRef<ast::Parameter> parameters, ArrayRef<Value> values) {
+    for (auto [parameter, value] : zip(parameters, values))
+      add(parameter.name.range, value);
+  };
+  for (const ProcessModel &process : model.processes)
+    addResolved(process.parameters);
+  for (const CompositeModel &composite : model.composites)
+    addResolved(composite.parameters);
+  for (const AssertionModel &assertion : model.assertions)
+    addResolved(assertion.declaration->parameters);
+  for (const ast::Definition *definition : source.definitions) {
+    std::string name = definition->name.name.str();
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      addWritten(component->parameters, model.findComponent(name)->arguments);
+    if (const auto *observer = dyn_cast<ast::ProcessDefinition>(definition);
+        observer && model.source.defaults.contains(name))
+      addWritten(observer->parameters, model.source.defaults.at(name));
+  }
+}
+
+reference::Source sourceOf(Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  reference::Source source;
+  source.definitions = model.source.definitions;
+  for (const auto &[name, value] : model.source.constants)
+    source.constants[name] = wordsOfValue(value, *model.labels);
+  addParameterDefaults(model, source);
+  source.ranges = model.source.ranges;
+  for (const auto &[name, set] : model.source.sets)
+    for (std::vector<reference::Words> &members = source.sets[name]; LabelId member : set)
+      members.push_back(wordsOfLabel(member, *model.labels));
+  source.queues = model.source.queues;
+  source.library = model.library;
+  source.hasIdle = model.hasIdle || any_of(model.imports, [](const ImportModel &one) {
+                     return StringRef(one.text).contains(IdleStateMark);
+                   });
+  source.isLikeLtsa = lowering.language().ltsa;
+  source.ignoresProperties = lowering.isWithoutProperties();
+  source.budget = &lowering.theBudget();
+  source.translate = std::bind_front(translateForSource, std::ref(lowering));
+  return source;
+}
+
+} // namespace tenon

@@ -1,0 +1,285 @@
+//===- Assembly.cpp - From a composition to its leaves and ports ----------===//
+//
+// The comments quote docs/processes.md, docs/components.md and docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Assembly.h"
+
+#include "Conditions.h"
+#include "Processes.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+namespace {
+
+class Assembler {
+public:
+  explicit Assembler(Definitions &file) : file(file) {}
+
+  Ports composition(const ast::CompositeDefinition &definition, ArrayRef<Words> arguments);
+  Ports leaf(const ast::Definition &definition, ArrayRef<Words> arguments);
+  Ports everything();
+  void addBuffers();
+
+  Assembly result;
+
+private:
+  Ports body(const ast::CompositeBody *body, const PlainScope &scope);
+  Ports decorated(const ast::Decoration &decoration, const PlainScope &scope,
+                  function_ref<Ports(const PlainScope &)> operand);
+  Ports component(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments);
+  Uses usesOf(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments);
+  bool hasBothEnds(const Ports &buffer) const;
+
+  Definitions &file;
+  Words prefix;
+};
+
+} // namespace
+
+std::vector<Words> Assembly::alphabet() const {
+  std::set<Words> names;
+  for (const Port &port : ports)
+    if (port.scope == 0)
+      names.insert(port.name);
+  return {names.begin(), names.end()};
+}
+
+//===----------------------------------------------------------------------===//
+// Compositions
+//===----------------------------------------------------------------------===//
+
+/// "A nested composition with a priority or a modifier … is composed first into one transition system, which then
+/// counts as one leaf."
+static bool isOneLeaf(const ast::CompositeDefinition &definition) {
+  const ast::Modifiers &is = definition.modifiers;
+  return definition.priority || definition.spec || is.minimal || is.deterministic || is.compose || is.property;
+}
+
+Ports Assembler::composition(const ast::CompositeDefinition &definition, ArrayRef<Words> arguments) {
+  SaveAndRestore deeper(file.depth, file.depth + 1);
+  PlainScope scope(file, definition, definition.parameters, arguments);
+  size_t first = result.parts.size();
+  Ports ports = body(definition.body, scope);
+  uint32_t number = result.ownScope = result.scopes.size() + 1;
+  result.scopes[number] = {first, result.parts.size()};
+  applyDefinition(ports, number, definition.hiding ? scope.concealmentOf(*definition.hiding) : Concealment());
+  return ports;
+}
+
+Ports Assembler::body(const ast::CompositeBody *body, const PlainScope &scope) {
+  if (!body || !file.goesOn(result.parts.size()))
+    return {};
+  if (const auto *conditional = dyn_cast<ast::CompositeIf>(body))
+    return this->body(scope.branchOf(*conditional), scope);
+  if (const auto *forall = dyn_cast<ast::CompositeForall>(body)) {
+    Ports ports;
+    scope.forEach(forall->indices, [&](const Words &, const PlainScope &within) {
+      append_range(ports, this->body(forall->body, within));
+    });
+    return ports;
+  }
+  if (const auto *parallel = dyn_cast<ast::CompositeParallel>(body))
+    return decorated(parallel->decoration, scope, [&](const PlainScope &within) {
+      Ports ports;
+      for (const ast::CompositeBody *operand : parallel->operands)
+        llvm::move(this->body(operand, within), std::back_inserter(ports));
+      return ports;
+    });
+  const auto &instance = cast<ast::CompositeInstance>(*body);
+  return decorated(instance.decoration, scope, [&](const PlainScope &within) {
+    const ast::Definition *named = file.operand(instance.name.name);
+    std::vector<Words> arguments = within.valuesOf(instance.arguments);
+    if (const auto *nested = dyn_cast_or_null<ast::CompositeDefinition>(named); nested && !isOneLeaf(*nested))
+      return composition(*nested, arguments);
+    return named ? leaf(*named, arguments) : Ports();
+  });
+}
+
+/// "Prefixes apply first, from the inside out, followed by relabelling." "`p[i:R]:P(i)` declares `i` for the arguments
+/// of `P`, but not for a relabelling that follows."
+Ports Assembler::decorated(const ast::Decoration &decoration, const PlainScope &scope,
+                           function_ref<Ports(const PlainScope &)> operand) {
+  Ports ports;
+  if (!decoration.prefix)
+    ports = operand(scope);
+  else
+    scope.forEach(decoration.prefix->parts, [&](const Words &label, const PlainScope &within) {
+      SaveAndRestore longer(prefix, followedBy(prefix, label));
+      Ports copy = operand(within);
+      applyPrefixes(copy, label, file.sharedChannels);
+      llvm::move(copy, std::back_inserter(ports));
+    });
+  if (decoration.share)
+    applyPrefixes(ports, scope.labelsOf(*decoration.share), file.sharedChannels);
+  applyRenaming(ports, scope.renamingOf(decoration.relabels));
+  return ports;
+}
+
+/// DEFAULT has the processes, the components and then the constraints. Of the library, it has what is called.
+Ports Assembler::everything() {
+  DenseSet<Name> called;
+  for (const ast::Definition *definition : file.source.definitions)
+    if (const auto *caller = dyn_cast<ast::ComponentDefinition>(definition))
+      for (auto [name, channel] : usesOf(*caller, {}).writes)
+        called.insert(name);
+  auto isPart = [&](const ast::Definition &definition) {
+    if (const auto *provider = dyn_cast<ast::ComponentDefinition>(&definition))
+      return !file.source.library.contains(definition.name.name) ||
+             any_of(usesOf(*provider, {}).reads, [&](auto offered) { return called.contains(offered.first); });
+    const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
+    return process ? !watchesData(*process, file) : isa<ast::ImportDefinition>(definition);
+  };
+  Ports ports;
+  for (const ast::Definition *definition : file.source.definitions)
+    if (isPart(*definition))
+      append_range(ports, leaf(*definition, {}));
+  for (const ast::Definition *definition : file.source.definitions)
+    if (const auto *formula = dyn_cast<ast::FormulaDefinition>(definition); formula && formula->constraint)
+      append_range(ports, leaf(*definition, {}));
+  return ports;
+}
+
+//===----------------------------------------------------------------------===//
+// Leaves
+//===----------------------------------------------------------------------===//
+
+static bool isDeclaredProperty(const ast::Definition &definition) {
+  if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
+    return process->modifiers.property;
+  if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition))
+    return composite->modifiers.property;
+  return isa<ast::FormulaDefinition>(definition) && cast<ast::FormulaDefinition>(definition).property;
+}
+
+Ports Assembler::leaf(const ast::Definition &definition, ArrayRef<Words> arguments) {
+  if (const auto *written = dyn_cast<ast::ComponentDefinition>(&definition))
+    return component(*written, arguments);
+  Assembly::Part part{isDeclaredProperty(definition) ? Port::Owner::Property : Port::Owner::Process, prefix};
+  const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
+  part.definition = &definition;
+  part.arguments = arguments;
+  if (part.kind == Port::Owner::Property && file.source.ignoresProperties) {
+    part.process = &file.keep({{}, {Process::Place()}});
+  } else if (composite && !composite->spec && !composite->modifiers.minimal && !composite->modifiers.deterministic &&
+             !file.source.isLikeLtsa) {
+    Assembler inner(file);
+    inner.result.ports = inner.composition(*composite, arguments);
+    if (const std::optional<ast::PriorityClause> &priority = composite->priority)
+      inner.result.low = PlainScope(file, definition, composite->parameters, arguments)
+                             .concealmentOf({{}, !priority->low, priority->set});
+    part.composed = std::make_shared<const Assembly>(std::move(inner.result));
+  } else {
+    part.process = &processOf(definition, arguments, file);
+  }
+  Ports ports;
+  for (const Words &action : part.alphabet())
+    ports.push_back({static_cast<uint32_t>(result.parts.size()), part.kind, Port::Role::Joins, file.nameOf(action)});
+  result.parts.push_back(std::move(part));
+  return ports;
+}
+
+Uses Assembler::usesOf(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments) {
+  Instance instance(file, 0, &definition);
+  instance.parameters = variablesOf(PlainScope(file, definition, definition.parameters, arguments).bindings);
+  return Machine(instance, {}, file.shared).uses(definition.extension);
+}
+
+Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments) {
+  using Role = Port::Role;
+  auto number = static_cast<uint32_t>(result.parts.size());
+  result.parts.push_back({Port::Owner::Component, prefix, &definition,
+                          PlainScope(file, definition, definition.parameters, arguments).bindings,
+                          usesOf(definition, arguments)});
+  const Uses &uses = result.parts.back().uses;
+  Ports ports;
+  for (Name action : uses.actions)
+    ports.push_back({number, Port::Owner::Component, Role::Joins, action});
+  for (Role role : {Role::Reads, Role::Writes})
+    for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
+      ports.push_back({number, Port::Owner::Component, role, name, channel});
+      if (!channel->input)
+        continue;
+      ports.push_back({number, Port::Owner::Buffer, Role::Reads, file.nameOf(channel->input->name), channel->input});
+      ports.push_back({number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->output->name), channel->output});
+      ports.push_back({number, Port::Owner::Buffer, Role::Joins, file.clearingOf(*channel)});
+      ports.back().isClearing = true;
+      for (Port &port : MutableArrayRef(ports).take_back(3))
+        port.candidate = {role, number, channel->position};
+    }
+  return ports;
+}
+
+//===----------------------------------------------------------------------===//
+// Buffers
+//===----------------------------------------------------------------------===//
+
+/// "A component that is checked outside of a composition has the buffer only if it uses both ends."
+bool Assembler::hasBothEnds(const Ports &buffer) const {
+  std::set<Port::Role> used;
+  for (const Port &end : buffer)
+    for (const Port &user : result.ports)
+      if (end.channel && user.channel && user.owner == Port::Owner::Component && user.role != end.role &&
+          user.scope == end.scope && user.name == end.name)
+        used.insert(end.role);
+  return used.size() == 2;
+}
+
+/// A port that was hidden before a sharing belongs to all copies.
+static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
+  one.copy.resize(std::min(one.copy.size(), other.copy.size()));
+  other.copy.resize(one.copy.size());
+  return one == other;
+}
+
+/// "There is one buffer for each channel name that remains after prefixes and relabelling." It is that of the first
+/// reader, or else of the first writer.
+void Assembler::addBuffers() {
+  std::map<uint32_t, Ports> brought;
+  std::map<Port::Candidate, Ports> inputs;
+  for (Port &port : std::exchange(result.ports, {})) {
+    if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
+      inputs[port.candidate].push_back(port);
+    (port.owner == Port::Owner::Buffer ? brought[port.leaf] : result.ports).push_back(std::move(port));
+  }
+  std::set<std::pair<uint32_t, Words>> served;
+  for (const auto &[candidate, names] : inputs) {
+    if (count_if(names, [&](const Port &input) { return served.emplace(input.scope, input.name).second; }) == 0)
+      continue;
+    Ports buffer;
+    for (const Port &port : brought[candidate.user])
+      if (isSameBuffer(port.candidate, candidate))
+        buffer.emplace_back(port).leaf = result.parts.size();
+    if (count_if(buffer, [](const Port &port) { return port.role == Port::Role::Reads; }) != std::ssize(names))
+      file.giveUp("a buffer is shared under one of its names, and hidden under another");
+    if (result.isAlone && !hasBothEnds(buffer))
+      continue;
+    append_range(result.ports, buffer);
+    result.parts.push_back(
+        {.kind = Port::Owner::Buffer, .prefix = names.front().name, .buffered = names.front().channel});
+  }
+}
+
+Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file) {
+  Assembler assembler(file);
+  Assembly &result = assembler.result;
+  const auto *composite = dyn_cast_or_null<ast::CompositeDefinition>(definition);
+  result.ports = composite    ? assembler.composition(*composite, {})
+                 : definition ? assembler.leaf(*definition, {})
+                              : assembler.everything();
+  result.isAlone = isAlone || (!composite && result.parts.size() == 1);
+  assembler.addBuffers();
+  return std::move(result);
+}
+
+Assembly::Part propertyPart(const ast::Definition &definition, Definitions &file) {
+  Assembler assembler(file);
+  assembler.leaf(definition, {});
+  return std::move(assembler.result.parts.front());
+}
+
+} // namespace tenon::reference

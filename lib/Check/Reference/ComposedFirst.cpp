@@ -1,0 +1,156 @@
+//===- ComposedFirst.cpp - Compositions that are one leaf -----------------===//
+//
+// The comments quote docs/processes.md and docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ComposedFirst.h"
+
+#include "Processes.h"
+#include "Rest.h"
+#include "Steps.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+namespace {
+
+/// Numbers states in the order in which they are found.
+template <typename Key> class StateNumbers {
+public:
+  State numberOf(Key key) {
+    if (is_contained(key, ErrorState))
+      return ErrorState;
+    auto [entry, isNew] = numbers.try_emplace(std::move(key), order.size());
+    if (isNew)
+      order.push_back(&entry->first);
+    return entry->second;
+  }
+
+  std::vector<const Key *> order;
+
+private:
+  std::map<Key, State> numbers;
+};
+
+class ProductWriter {
+public:
+  ProductWriter(const Assembly &assembly, const Channels &channels, Definitions &file)
+      : assembly(assembly), file(file), composition(assembly.ports, channels, file) {
+    for (auto [leaf, part] : enumerate(assembly.parts)) {
+      leaves.push_back(processLeaf(part, composition.channelsJoinedBy(leaf), file));
+      profiles.push_back(leaves.back()->profile(/*isSure=*/true, {}));
+    }
+    result.alphabet = assembly.alphabet();
+  }
+
+  /// There is none if it has too many states.
+  std::optional<Process> run() {
+    rows.numberOf(std::vector<State>(leaves.size()));
+    while (result.states.size() < rows.order.size()) {
+      if (rows.order.size() > MaxComposedStates || !file.goesOn())
+        return std::nullopt;
+      result.states.push_back(placeOf(*rows.order[result.states.size()]));
+    }
+    return std::move(result);
+  }
+
+private:
+  /// "Silent steps count as actions outside of S. Priority applies before the composition's own hiding."
+  bool isLow(const Meeting &meeting) const {
+    const Composition::Event *event = meeting.event;
+    bool hasName = event && (event->junction->scope == 0 || event->junction->scope == assembly.ownScope);
+    // The loop of an accepting state yields to everything.
+    if (hasName && !assembly.low.listed.empty() && event->label->front().starts_with('@'))
+      return true;
+    return assembly.low.hides(hasName ? *event->label : Words());
+  }
+
+  Process::Place placeOf(const std::vector<State> &row) {
+    std::vector<Prospect> prospects;
+    for (auto [leaf, state] : zip(leaves, row))
+      prospects.push_back(leaf->prospectOf(state, {}));
+    std::vector<Meeting> meetings = meet(prospects, composition, /*isAlone=*/false, std::nullopt).all;
+    if (auto yields = std::bind_front(&ProductWriter::isLow, this); !all_of(meetings, yields))
+      llvm::erase_if(meetings, yields);
+    Process::Place place;
+    for (const Meeting &meeting : meetings) {
+      std::vector<State> next = row;
+      for (const Meeting::Part &part : meeting.parts)
+        next[part.leaf] = part.outcome.state;
+      place.transitions.push_back({Process::Silent, rows.numberOf(std::move(next))});
+      if (meeting.event && meeting.event->junction->scope == 0)
+        place.transitions.back().action = lower_bound(result.alphabet, *meeting.event->label) - result.alphabet.begin();
+    }
+    if (mayRest(assembly, composition, profiles, prospects)) {
+      place.isEnd = meetings.empty() && isEnd(composition, profiles, prospects);
+      place.isIdle = !place.isEnd && any_of(profiles, std::mem_fn(&Profile::hasIdle));
+    }
+    return place;
+  }
+
+  const Assembly &assembly;
+  Definitions &file;
+  Composition composition;
+  std::vector<std::unique_ptr<Leaf>> leaves;
+  std::vector<Profile> profiles;
+  StateNumbers<std::vector<State>> rows;
+  Process result;
+};
+
+} // namespace
+
+static std::set<State> afterSilentSteps(const Process &process, SmallVector<State> pending) {
+  std::set<State> reached;
+  while (!pending.empty())
+    if (State state = pending.pop_back_val(); reached.insert(state).second && state != ErrorState)
+      for (const Process::Transition &transition : process.states[state].transitions)
+        if (transition.action == Process::Silent)
+          pending.push_back(transition.target);
+  return reached;
+}
+
+/// "A `property` composition is made deterministic." That "merges all states that the same trace can reach. The merged
+/// state is ERROR if any of them is ERROR, or can reach it by silent steps." There is none with too many states.
+static std::optional<Process> propertyOf(const Process &product, Definitions &file) {
+  Process result{product.alphabet, {}};
+  StateNumbers<std::set<State>> merged;
+  if (merged.numberOf(afterSilentSteps(product, {0})) == ErrorState)
+    result.states.emplace_back().transitions.push_back({Process::Silent, ErrorState});
+  while (result.states.size() < merged.order.size()) {
+    if (merged.order.size() > MaxComposedStates || !file.goesOn())
+      return std::nullopt;
+    std::map<uint32_t, SmallVector<State>> targets;
+    for (State state : *merged.order[result.states.size()])
+      for (const Process::Transition &transition : product.states[state].transitions)
+        if (transition.action != Process::Silent)
+          targets[transition.action].push_back(transition.target);
+    Process::Place &place = result.states.emplace_back();
+    for (const auto &[action, states] : targets)
+      place.transitions.push_back({action, merged.numberOf(afterSilentSteps(product, states))});
+  }
+  makeProperty(result);
+  return result;
+}
+
+const Process &processOf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
+  std::optional<Process> own = part.composed ? ProductWriter(*part.composed, channels, file).run() : std::nullopt;
+  if (own && part.kind == Port::Owner::Property)
+    own = propertyOf(*own, file);
+  if (own)
+    return file.keep(std::move(*own));
+  Messages named;
+  if (isa<ast::CompositeDefinition, ast::FormulaDefinition>(part.definition))
+    for (const Words &action : part.alphabet())
+      if (Label label = labelOf(action, channels); label.message)
+        named[label.path].push_back(action);
+  return part.process && named.empty() ? *part.process
+                                       : file.keep(file.translate(*part.definition, part.arguments, named));
+}
+
+/// "If a model has idle states, a property that is composed into the system counts as idle in all its states."
+std::unique_ptr<Leaf> processLeaf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
+  return processLeaf(processOf(part, channels, file), part.kind == Port::Owner::Property && file.source.hasIdle, file);
+}
+
+} // namespace tenon::reference

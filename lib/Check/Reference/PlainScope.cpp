@@ -1,0 +1,236 @@
+//===- PlainScope.cpp - Expressions, labels and sets of plain FSP ---------===//
+//
+// The comments quote docs/processes.md and docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PlainScope.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+std::vector<Words> Renaming::imagesOf(WordsRef label) const {
+  std::vector<Words> images;
+  for (Words old = label; !old.empty() && images.empty(); old.pop_back())
+    if (auto clause = oldToNew.find(old); clause != oldToNew.end())
+      for (const Words &image : clause->second)
+        images.push_back(followedBy(image, label.drop_front(old.size())));
+  if (images.empty())
+    images.push_back(label);
+  return images;
+}
+
+bool Concealment::hides(Words label) const {
+  while (!label.empty() && !listed.contains(label))
+    label.pop_back();
+  return label.empty() == exposes;
+}
+
+Variables variablesOf(const Bindings &bindings) {
+  Variables variables;
+  for (const auto &[name, value] : bindings)
+    variables.push_back({name, Datum::ofIndex(value), Variable::Life::Index});
+  return variables;
+}
+
+PlainScope::PlainScope(Definitions &file, const ast::Definition &definition, ArrayRef<ast::Parameter> parameters,
+                       ArrayRef<Words> arguments)
+    : file(&file), definition(&definition) {
+  for (auto [i, parameter] : enumerate(parameters))
+    bindings.emplace_back(&parameter.name, i < arguments.size()
+                                               ? arguments[i]
+                                               : file.source.defaults.lookup(parameter.name.range.Start.getPointer()));
+}
+
+//===----------------------------------------------------------------------===//
+// Expressions
+//===----------------------------------------------------------------------===//
+
+/// "Expressions compute with 32-bit integers that wrap around."
+static Words wrapped(int64_t number) {
+  return {std::to_string(static_cast<int32_t>(number))};
+}
+
+int32_t PlainScope::noValue() const {
+  file->giveUp("an expression of a process has no value");
+  return 0;
+}
+
+const Words *PlainScope::find(StringRef name) const {
+  for (const auto &[declared, value] : reverse(bindings))
+    if (declared->name == name)
+      return &value;
+  return nullptr;
+}
+
+int32_t PlainScope::numberOf(const ast::Expr &e) const {
+  Words value = valueOf(e);
+  int32_t number = 0;
+  return value.size() != 1 || StringRef(value.front()).getAsInteger(10, number) ? noValue() : number;
+}
+
+int64_t PlainScope::compute(const ast::BinaryExpr &e) const {
+  using Op = ast::BinaryOperator;
+  if (e.op == Op::Equal || e.op == Op::NotEqual)
+    return (valueOf(*e.lhs) == valueOf(*e.rhs)) == (e.op == Op::Equal);
+  int64_t left = numberOf(*e.lhs), right = numberOf(*e.rhs);
+  if (e.op == Op::BitOr || e.op == Op::BitXor || e.op == Op::BitAnd)
+    return e.op == Op::BitOr ? left | right : e.op == Op::BitXor ? left ^ right : left & right;
+  if (e.op == Op::ShiftLeft || e.op == Op::ShiftRight)
+    return e.op == Op::ShiftLeft ? left << (right & 31) : left >> (right & 31);
+  std::optional<Datum> value = e.op < Op::Power ? apply(e.op, Datum::ofInt(left), Datum::ofInt(right)) : std::nullopt;
+  return value ? static_cast<int64_t>(value->number.numerator) : noValue();
+}
+
+Words PlainScope::elementOf(ArrayRef<Words> labels, int64_t position) const {
+  if (file->source.isLikeLtsa && position == std::ssize(labels))
+    --position;
+  return position >= 0 && position < std::ssize(labels) ? labels[position] : wrapped(noValue());
+}
+
+Words PlainScope::valueOf(const ast::Expr &e) const {
+  if (const auto *integer = dyn_cast<ast::IntegerExpr>(&e))
+    return wrapped(integer->value);
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
+    Words value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
+    return value.empty() ? wrapped(noValue()) : value;
+  }
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
+    return valueOf(*paren->inner);
+  if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
+    return wrapped(compute(*binary));
+  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e)) {
+    int64_t operand = numberOf(*unary->operand);
+    if (unary->op == ast::UnaryOperator::Not)
+      return wrapped(file->source.isLikeLtsa ? operand <= 0 : operand == 0);
+    return wrapped(unary->op == ast::UnaryOperator::Minus ? -operand : operand);
+  }
+  if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
+    return valueOf(numberOf(*choice->condition) != 0 ? *choice->whenTrue : *choice->whenFalse);
+  if (const auto *quoted = dyn_cast<ast::LabelConstantExpr>(&e))
+    return elementOf(labelsOf(*quoted->label), 0);
+  if (const auto *size = dyn_cast<ast::SetSizeExpr>(&e))
+    return wrapped(std::ssize(membersOf(*size->set)));
+  if (const auto *element = dyn_cast<ast::SetElementExpr>(&e))
+    return elementOf(membersOf(*element->set), numberOf(*element->position));
+  const auto *call = dyn_cast<ast::CallExpr>(&e);
+  const auto *macro = call ? file->find<ast::MacroDefinition>(call->callee.name) : nullptr;
+  if (!macro)
+    return wrapped(noValue());
+  PlainScope within(*file, *macro);
+  for (auto [formal, argument] : zip(macro->formals, call->arguments))
+    within.bindings.emplace_back(&formal, valueOf(*argument));
+  return within.valueOf(*macro->value);
+}
+
+std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const {
+  std::vector<Words> values;
+  for (const ast::Expr *e : list)
+    values.push_back(valueOf(*e));
+  return values;
+}
+
+//===----------------------------------------------------------------------===//
+// Labels and sets
+//===----------------------------------------------------------------------===//
+
+/// In an index, a name is looked up as "set, range, parameter, constant".
+std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
+  if (index.kind == ast::IndexSpec::Kind::Set)
+    return membersOf(*index.set);
+  std::pair<int64_t, int64_t> bounds;
+  const auto *name = dyn_cast<ast::NameExpr>(index.low);
+  if (index.kind == ast::IndexSpec::Kind::Range)
+    bounds = {numberOf(*index.low), numberOf(*index.high)};
+  else if (name && file->isBefore(file->find<ast::SetDefinition>(name->name), *definition))
+    return file->source.sets.at(name->name);
+  else if (name && file->isBefore(file->find<ast::RangeDefinition>(name->name), *definition))
+    bounds = file->source.ranges.at(name->name);
+  else
+    return {valueOf(*index.low)};
+  std::vector<Words> values;
+  for (int64_t value = bounds.first; value <= bounds.second && file->goesOn(values.size()); ++value)
+    values.push_back(wrapped(value));
+  return values;
+}
+
+void PlainScope::forEach(ArrayRef<ast::IndexSpec> indices, Visitor visit, const Words &before) const {
+  if (indices.empty())
+    return visit(before, *this);
+  for (const Words &value : domainOf(indices.front())) {
+    if (!file->goesOn())
+      return;
+    PlainScope within = *this;
+    if (indices.front().variable)
+      within.bindings.emplace_back(&*indices.front().variable, value);
+    within.forEach(indices.drop_front(), visit, followedBy(before, value));
+  }
+}
+
+void PlainScope::forEach(ArrayRef<ast::LabelPart> parts, Visitor visit, const Words &before) const {
+  if (parts.empty())
+    return visit(before, *this);
+  auto goOn = [&](const Words &words, const PlainScope &within) {
+    if (file->goesOn())
+      within.forEach(parts.drop_front(), visit, followedBy(before, words));
+  };
+  const ast::LabelPart &part = parts.front();
+  if (part.kind == ast::LabelPart::Kind::Name)
+    return goOn({part.name.str()}, *this);
+  if (part.kind == ast::LabelPart::Kind::Index)
+    return forEach(part.index, goOn);
+  for (const Words &member : membersOf(*part.set))
+    goOn(member, *this);
+}
+
+std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
+  std::vector<Words> labels;
+  forEach(label.parts, [&](const Words &words, const PlainScope &) {
+    if (file->goesOn(labels.size()))
+      labels.push_back(words);
+  });
+  return labels;
+}
+
+/// A set has its labels in the order in which they are written, each once.
+std::vector<Words> PlainScope::membersOf(const ast::LabelSet &set) const {
+  if (set.kind == ast::LabelSet::Kind::Named)
+    return file->source.sets.lookup(set.name.name);
+  std::vector<Words> labels;
+  std::set<Words> known;
+  if (set.kind == ast::LabelSet::Kind::Difference) {
+    labels = membersOf(*set.left);
+    for (const Words &removed : membersOf(*set.right))
+      known.insert(removed);
+  }
+  for (const ast::LabelElement *element : set.elements)
+    append_range(labels, labelsOf(*element));
+  llvm::erase_if(labels, [&](const Words &label) { return !known.insert(label).second; });
+  return labels;
+}
+
+void PlainScope::addClauses(ArrayRef<const ast::RelabelClause *> clauses, Renaming &renaming) const {
+  for (const ast::RelabelClause *clause : clauses)
+    if (clause->isForall())
+      forEach(clause->indices,
+              [&](const Words &, const PlainScope &within) { within.addClauses(clause->clauses, renaming); });
+    else
+      forEach(clause->newLabel->parts, [&](const Words &image, const PlainScope &within) {
+        for (const Words &old : within.labelsOf(*clause->oldLabel))
+          renaming.oldToNew[old].insert(image);
+      });
+}
+
+Renaming PlainScope::renamingOf(ArrayRef<const ast::RelabelClause *> clauses) const {
+  Renaming renaming;
+  addClauses(clauses, renaming);
+  return renaming;
+}
+
+Concealment PlainScope::concealmentOf(const ast::HidingClause &clause) const {
+  std::vector<Words> listed = membersOf(*clause.set);
+  return {{listed.begin(), listed.end()}, clause.expose};
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,78 @@
+//===- PlainScope.h - Expressions, labels and sets of plain FSP -----------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_PLAINSCOPE_H
+#define TENON_LIB_CHECK_REFERENCE_PLAINSCOPE_H
+
+#include "Definitions.h"
+
+#include "tenon/Check/Reference/Formula.h"
+
+namespace tenon::reference {
+
+/// `/{new/old}`
+struct Renaming {
+  std::map<Words, std::set<Words>> oldToNew;
+  /// "A label also stands for the labels that continue it after a dot." "If several old labels of a relabelling match,
+  /// the longest one applies."
+  std::vector<Words> imagesOf(WordsRef label) const;
+};
+
+/// `\ S` or `@ S`
+struct Concealment {
+  std::set<Words> listed;
+  bool exposes = false;
+  bool hides(Words label) const;
+};
+
+/// A place in a definition, with the values of the names around it. If an expression has no value, the file gets an
+/// obstacle, and the results mean nothing.
+class PlainScope {
+public:
+  /// It gets a label or the values of indices, and the scope with the variables that these declare.
+  using Visitor = llvm::function_ref<void(const Words &, const PlainScope &)>;
+
+  /// Without arguments, the parameters have their defaults.
+  PlainScope(Definitions &file, const ast::Definition &definition, llvm::ArrayRef<ast::Parameter> parameters = {},
+             llvm::ArrayRef<Words> arguments = {});
+
+  Words valueOf(const ast::Expr &e) const;
+  int32_t numberOf(const ast::Expr &e) const;
+  std::vector<Words> valuesOf(llvm::ArrayRef<const ast::Expr *> list) const;
+  std::vector<Words> membersOf(const ast::LabelSet &set) const;
+  std::vector<Words> labelsOf(const ast::LabelElement &label) const;
+  Renaming renamingOf(llvm::ArrayRef<const ast::RelabelClause *> clauses) const;
+  Concealment concealmentOf(const ast::HidingClause &clause) const;
+
+  void forEach(llvm::ArrayRef<ast::LabelPart> parts, Visitor visit, const Words &before = {}) const;
+  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Visitor visit, const Words &before = {}) const;
+
+  /// The body of an `if` that its conditions choose, or null.
+  template <typename Conditional> auto branchOf(const Conditional &conditional) const {
+    for (const auto &branch : conditional.branches)
+      if (numberOf(*branch.condition) != 0)
+        return branch.body;
+    return conditional.otherwise;
+  }
+
+  /// The value of the innermost parameter or index of this name, or null.
+  const Words *find(llvm::StringRef name) const;
+
+  Bindings bindings;
+
+private:
+  std::vector<Words> domainOf(const ast::IndexSpec &index) const;
+  int64_t compute(const ast::BinaryExpr &e) const;
+  Words elementOf(llvm::ArrayRef<Words> labels, int64_t position) const;
+  void addClauses(llvm::ArrayRef<const ast::RelabelClause *> clauses, Renaming &renaming) const;
+  int32_t noValue() const;
+
+  Definitions *file;
+  const ast::Definition *definition;
+};
+
+/// The bindings as the parameters of an Instance.
+Variables variablesOf(const Bindings &bindings);
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_PLAINSCOPE_H

@@ -1,0 +1,109 @@
+//===- Ports.cpp - Prefix, sharing, relabelling and hiding ----------------===//
+
+#include "Ports.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+void applyPrefixes(Ports &ports, ArrayRef<Words> prefixes, const Channels &shared) {
+  for (const Port &port : std::exchange(ports, {})) {
+    if (port.scope != 0 || labelOf(port.name, shared).channel) {
+      ports.push_back(port);
+      continue;
+    }
+    for (auto [number, prefix] : enumerate(prefixes)) {
+      ports.emplace_back(port).name = followedBy(prefix, port.name);
+      if (port.owner == Port::Owner::Buffer && prefixes.size() > 1)
+        ports.back().candidate.copy.push_back(number);
+    }
+  }
+}
+
+namespace {
+struct ListedValues {
+  const Channel *channel = nullptr;
+  std::vector<Message> messages;
+};
+} // namespace
+
+/// Finds the labels that are values of the visible channels among the ports, by the names of these.
+static std::map<Words, ListedValues> valuesAmong(const auto &labels, const Ports &ports) {
+  Channels channels;
+  for (const Port &port : ports)
+    if (port.channel && port.scope == 0 && !port.only)
+      channels[port.name] = port.channel;
+  std::map<Words, ListedValues> values;
+  for (const Words &words : labels)
+    if (Label label = labelOf(words, channels); label.message && label.message->failure == Message::Failure::None) {
+      values[label.path].channel = label.channel;
+      values[label.path].messages.push_back(*label.message);
+    }
+  return values;
+}
+
+/// Gives these values ports of their own. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only
+/// the other values."
+static void separate(Ports &ports, const std::map<Words, ListedValues> &values) {
+  Ports singles;
+  for (Port &port : ports) {
+    auto listed = values.find(port.name);
+    if (listed == values.end() || port.scope != 0 || port.only)
+      continue;
+    for (const Message &message : listed->second.messages) {
+      Words name = followedBy(port.name, message.values);
+      auto namesIt = [&](const Port &other) {
+        return other.leaf == port.leaf && !other.channel && other.scope == 0 && !other.only && other.name == name;
+      };
+      if (!port.exceptions.insert(message).second || (!port.channel && any_of(ports, namesIt)))
+        continue;
+      Port &single = singles.emplace_back(port);
+      single.name = name;
+      single.only = message;
+      single.exceptions.clear();
+      for (Words &inner : make_second_range(single.borders))
+        append_range(inner, message.values);
+    }
+  }
+  append_range(ports, singles);
+}
+
+void applyRenaming(Ports &ports, const Renaming &renaming) {
+  if (renaming.oldToNew.empty())
+    return;
+  separate(ports, valuesAmong(make_first_range(renaming.oldToNew), ports));
+  for (const Port &port : std::exchange(ports, {}))
+    for (Words &image : port.scope == 0 ? renaming.imagesOf(port.name) : std::vector<Words>{port.name})
+      ports.emplace_back(port).name = std::move(image);
+  std::set<std::pair<Port::Candidate, Words>> buffers;
+  for (const Port &port : ports)
+    if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
+      buffers.emplace(port.candidate, port.name);
+  for (Port &port : ports)
+    if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Joins && port.scope == 0)
+      port.isClearing =
+          port.name.back() == port.own->back() && buffers.contains({port.candidate, WordsRef(port.name).drop_back()});
+}
+
+void applyDefinition(Ports &ports, uint32_t number, Concealment concealment) {
+  std::map<Words, ListedValues> values = valuesAmong(concealment.listed, ports);
+  // "Hiding all values of `c` is the same as hiding `c`."
+  for (auto &[name, listed] : values)
+    if (listed.channel->hasNoMoreThan(listed.messages)) {
+      concealment.listed.insert(name);
+      listed.messages.clear();
+    }
+  separate(ports, values);
+  for (Port &port : ports) {
+    if (port.scope != 0)
+      continue;
+    if (concealment.hides(port.name))
+      port.scope = number;
+    else if (port.isClearing || (port.channel && port.channel->isOnePerName()))
+      port.borders.clear();
+    else
+      port.borders.emplace_back(number, port.name);
+  }
+}
+
+} // namespace tenon::reference

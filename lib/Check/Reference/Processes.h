@@ -1,0 +1,19 @@
+//===- Processes.h - The states of a process of plain FSP -----------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_PROCESSES_H
+#define TENON_LIB_CHECK_REFERENCE_PROCESSES_H
+
+#include "PlainScope.h"
+
+namespace tenon::reference {
+
+/// The process that a definition is with these arguments. The file keeps it, and gets an obstacle if there is none.
+const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
+
+/// "`property` adds a step to ERROR wherever a state lacks an action of the alphabet", and "END becomes an ordinary
+/// state."
+void makeProperty(Process &process);
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_PROCESSES_H

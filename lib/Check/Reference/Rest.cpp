@@ -1,0 +1,96 @@
+//===- Rest.cpp - Where a system may stand still --------------------------===//
+//
+// The comments quote docs/semantics.md, Idle states.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Rest.h"
+
+#include "llvm/ADT/IntEqClasses.h"
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// The rule "ignores the actions that a nested composition hides, if all its leaves are FSP processes with no END and
+/// no idle state." These are the numbers of such compositions.
+static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<Profile> profiles) {
+  auto isEndless = [&](uint32_t leaf) {
+    Port::Owner kind = assembly.parts[leaf].kind;
+    return kind == Port::Owner::Property ||
+           (kind == Port::Owner::Process && !profiles[leaf].hasEnd && !profiles[leaf].hasIdle);
+  };
+  DenseSet<uint32_t> servers;
+  for (const auto &[number, leaves] : assembly.scopes)
+    if (number != assembly.ownScope && all_of(seq(leaves.first, leaves.second), isEndless))
+      servers.insert(number);
+  return servers;
+}
+
+/// "Of the processes that these actions connect, one must be waiting for an action that is not hidden."
+static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition &composition,
+                            ArrayRef<Prospect> prospects) {
+  IntEqClasses connected(prospects.size());
+  std::set<uint32_t> within, ready;
+  for (const Composition::Member &port : composition.members()) {
+    if (!servers.contains(port.scope) || prospects[port.leaf].isIdle)
+      continue;
+    within.insert(port.leaf);
+    for (const Composition::Members &way : port.junction->partners)
+      for (const Port *partner : is_contained(way, &port) ? way : Composition::Members())
+        if (!prospects[partner->leaf].isIdle)
+          connected.join(port.leaf, partner->leaf);
+  }
+  for (uint32_t leaf : within)
+    for (const Offer &offer : prospects[leaf].offers)
+      for (const Port *port : composition.membersOf(leaf, offer.label))
+        if (port->owner == Port::Owner::Process && !servers.contains(port->scope))
+          ready.insert(connected.findLeader(leaf));
+  return all_of(within, [&](uint32_t leaf) { return ready.contains(connected.findLeader(leaf)); });
+}
+
+static bool hasEndedPartner(const Composition::Member &port, ArrayRef<Prospect> prospects) {
+  return all_of(port.junction->partners, [&](const Composition::Members &way) {
+    return !is_contained(way, &port) ||
+           any_of(way, [&](const Port *partner) { return prospects[partner->leaf].hasEnded; });
+  });
+}
+
+/// Each leaf is at its END, or idle, or no longer needed. "That is so if it has no END and no idle state anywhere, at
+/// least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This case does not apply to
+/// a component that uses shared variables, buffers or operations."
+bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<Profile> profiles,
+             ArrayRef<Prospect> prospects) {
+  auto rests = [](const Prospect &prospect) { return prospect.hasEnded || prospect.isIdle; };
+  if (all_of(prospects, rests))
+    return !prospects.empty();
+  if (none_of(prospects, std::mem_fn(&Prospect::hasEnded)))
+    return false;
+  for (auto [profile, prospect] : zip(profiles, prospects))
+    if (!rests(prospect) && (profile.hasEnd || profile.hasIdle || profile.usesShared))
+      return false;
+  DenseSet<uint32_t> servers = serversIn(assembly, profiles);
+  for (const Composition::Member &port : composition.members()) {
+    if (rests(prospects[port.leaf]) || servers.contains(port.scope) ||
+        (port.channel && !profiles[port.leaf].channels.contains(port.own)))
+      continue;
+    if ((port.channel && port.channel->isOnePerName()) || !hasEndedPartner(port, prospects))
+      return false;
+  }
+  return areServersReady(servers, composition, prospects);
+}
+
+/// "If some of its parts have ended while another idly waits for an action that they do not have, that leaf is idle,
+/// but has not ended."
+bool isEnd(const Composition &composition, ArrayRef<Profile> profiles, ArrayRef<Prospect> prospects) {
+  for (auto [profile, prospect] : zip(profiles, prospects))
+    if (profile.hasEnd && !prospect.hasEnded)
+      return false;
+  return any_of(prospects, std::mem_fn(&Prospect::hasEnded)) &&
+         all_of(composition.members(), [&](const Composition::Member &port) {
+           return !prospects[port.leaf].isIdle || hasEndedPartner(port, prospects);
+         });
+}
+
+} // namespace tenon::reference

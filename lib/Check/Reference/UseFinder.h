@@ -1,0 +1,76 @@
+//===- UseFinder.h - The alphabet of a component --------------------------===//
+//
+// A component has the labels of all its code, even of code that never runs, with each call written out (Uses.cpp). An
+// index that depends on variables counts with all values between the bounds that their types give it (Bounds.cpp).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_USEFINDER_H
+#define TENON_LIB_CHECK_REFERENCE_USEFINDER_H
+
+#include "Machine.h"
+
+namespace tenon::reference {
+
+class Machine::UseFinder {
+public:
+  /// The machine only keeps the scopes. It never takes a step.
+  explicit UseFinder(Machine machine) : machine(std::move(machine)), file(this->machine.file()) {}
+
+  Uses run(const ast::LabelSet *extension);
+
+private:
+  using Bounds = std::optional<std::pair<Integer, Integer>>;
+  using Labels = std::vector<Words>;
+
+  // Uses.cpp
+  void within(llvm::function_ref<void()> visit);
+  void declare(Variable variable) { machine.thread.frames.back().locals.push_back(std::move(variable)); }
+  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Life life, llvm::function_ref<bool()> visit);
+  void forEach(llvm::ArrayRef<ast::LabelPart> parts, Labels labels, llvm::function_ref<void(const Labels &)> visit);
+  void visit(const ast::ProcessBody *body);
+  void visit(llvm::ArrayRef<const ast::Action *> actions, const ast::ProcessBody *body);
+  void visit(const ast::Statement *statement);
+  void visitBlock(llvm::ArrayRef<const ast::Statement *> items);
+  void visit(const ast::LoopStatement &loop);
+  void visit(const ast::SynchronizedStatement &locked);
+  void visit(const ast::Declaration &declaration);
+  void visit(
+      const ast::SimpleStatement &simple, llvm::function_ref<void()> then = [] {});
+  void visit(const ast::Expr *e);
+  void visitIndices(const ast::LabelElement &label);
+  void visitPlace(const ast::LabelElement &place);
+  void noteName(llvm::StringRef name);
+  void addLabel(ast::SimpleStatement::Kind kind, const Words &label);
+  void addCalls(llvm::ArrayRef<ast::LabelPart> provider, llvm::StringRef operation);
+  void visitCall(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments,
+                 std::vector<Bounds> *results = nullptr);
+  void visitBody(const ast::FunctionStatement &function, Variables parameters);
+
+  // Bounds.cpp
+  std::vector<Datum> valuesOf(const ast::Expr &index);
+  Bounds boundsOf(const ast::Expr &e);
+  static Bounds boundsOf(ast::BinaryOperator op, const Bounds &left, const Bounds &right);
+  const Type *typeOf(const ast::Expr &e);
+  bool expandsMacro(const ast::CallExpr &call, llvm::function_ref<void(const ast::Expr &)> visit);
+  void followAssignment(const ast::SimpleStatement &assignment);
+  Bounds boundsOf(const ast::CallExpr &e);
+  Bounds boundsOf(const ast::QuantifierExpr &e);
+  static Bounds hull(llvm::ArrayRef<Bounds> all);
+  static Variable unknown(const ast::Identifier &name, const Type &type);
+  Variable standingFor(const ast::Expr &e, const ast::Identifier &name, const Type &type);
+  bool isSteady(const ast::Expr &e, const Effects &during);
+
+  Machine machine;
+  Definitions &file;
+  Uses found;
+  Labels prefixes{Words()}; ///< Those that the innermost call may have.
+  bool isAtomic = false;
+  bool isInFormula = false; ///< The function of the innermost call is just an expression over its parameters.
+                            /// Within a call whose bounds are wanted, this gets those of each `return`.
+  std::vector<Bounds> *returned = nullptr;
+};
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_USEFINDER_H

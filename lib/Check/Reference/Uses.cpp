@@ -1,0 +1,354 @@
+//===- Uses.cpp - The alphabet of a component -----------------------------===//
+
+#include "UseFinder.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+Uses Machine::uses(const ast::LabelSet *extension) && {
+  return UseFinder(std::move(*this)).run(extension);
+}
+
+Uses Machine::UseFinder::run(const ast::LabelSet *extension) {
+  const ast::ComponentDefinition *component = machine.instance->component;
+  ArrayRef<const ast::Statement *> items = component ? component->items : ArrayRef<const ast::Statement *>();
+  for (const ast::Statement *item : items)
+    visit(item);
+  for (const ast::LocalProcess &local : machine.instance->locals) {
+    found.hasAccept |= local.mark == ast::LocalProcess::Mark::Accept;
+    forEach(local.indices, Variable::Life::Index, [&] {
+      visit(local.body);
+      return true;
+    });
+  }
+  for (const ast::Statement *item : items)
+    if (const auto *offered = dyn_cast<ast::FunctionStatement>(item);
+        offered && offered->isOperation && offered->body) {
+      const Channel &signature = file.signature(offered->name.name);
+      found.reads[file.nameOf(signature.name)] = &signature;
+      Variables parameters;
+      for (auto [formal, type] : zip(offered->formals, signature.type->parts))
+        parameters.push_back(unknown(formal.name, *type));
+      visitBody(*offered, std::move(parameters));
+    }
+  if (component && component->crash.isValid())
+    found.actions.insert(file.nameOf({component->restarts ? "restart" : "crash"}));
+  // In the extension of a component, the name of a channel counts as both its ends.
+  for (const Datum &label : extension ? machine.membersOf(*extension) : std::vector<Datum>())
+    if (Name name = file.nameOf(label.words()); component && file.channel(*name))
+      found.reads[name] = found.writes[name] = file.channel(*name);
+    else
+      found.actions.insert(name);
+  return std::move(found);
+}
+
+//===----------------------------------------------------------------------===//
+// Scopes and labels
+//===----------------------------------------------------------------------===//
+
+void Machine::UseFinder::within(function_ref<void()> visit) {
+  machine.thread.frames.emplace_back();
+  visit();
+  machine.thread.frames.pop_back();
+}
+
+/// It leaves out the further values of the last index once `visit` returns false.
+void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Life life, function_ref<bool()> visit) {
+  if (indices.empty())
+    return within([&] { visit(); });
+  const ast::IndexSpec &index = indices.front();
+  this->visit(index.setVariable());
+  const Type *set = index.setVariable() ? machine.typeOf(*index.low) : nullptr;
+  std::vector<Datum> listed = set && set->setOf ? std::vector<Datum>() : machine.valuesOf(index);
+  bool goesOn = true;
+  for (const Datum &value : set && set->setOf ? file.candidatesOf(*set) : ArrayRef(listed)) {
+    within([&] {
+      if (index.variable)
+        declare({&*index.variable, value, life});
+      forEach(indices.drop_front(), life, [&] { return goesOn = visit(); });
+    });
+    if (!goesOn || !file.goesOn())
+      return;
+  }
+}
+
+/// Continues the labels with these parts, and visits them once for each value of the variables that they declare.
+void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
+                                 function_ref<void(const Labels &)> visit) {
+  if (parts.empty())
+    return visit(labels);
+  auto goOn = [&](ArrayRef<Datum> values) {
+    Labels longer;
+    for (const Words &label : labels)
+      for (const Datum &value : values)
+        longer.push_back(followedBy(label, value.words()));
+    forEach(parts.drop_front(), std::move(longer), visit);
+    return true;
+  };
+  const ast::LabelPart &part = parts.front();
+  if (part.index.variable)
+    forEach(part.index, Variable::Life::Index, [&] { return goOn(machine.find(part.index.variable->name)->value); });
+  else if (part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
+           !machine.isPlain(*part.index.low))
+    goOn(valuesOf(*part.index.low));
+  else
+    goOn(machine.valuesOf(part));
+}
+
+/// "All actions, channels and calls in its body get the prefix `m`, except for shared channels."
+void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label) {
+  using Kind = ast::SimpleStatement::Kind;
+  for (const Words &prefix : prefixes) {
+    const Channel *channel = file.channel(file.sharedChannels.contains(label) ? label : followedBy(prefix, label));
+    if (channel && channel->output && kind == Kind::Read)
+      channel = channel->output;
+    if (kind == Kind::Label)
+      found.actions.insert(file.nameOf(followedBy(prefix, label)));
+    else if (channel)
+      (kind == Kind::Read ? found.reads : found.writes)[file.nameOf(channel->name)] = channel;
+  }
+}
+
+void Machine::UseFinder::noteName(StringRef name) {
+  if (machine.findShared(name) && !machine.find(name))
+    found.shared.insert(name);
+}
+
+void Machine::UseFinder::visitIndices(const ast::LabelElement &label) {
+  for (const ast::LabelPart &part : label.parts)
+    visit(part.index.low);
+}
+
+void Machine::UseFinder::visitPlace(const ast::LabelElement &place) {
+  noteName(place.parts.front().name);
+  visitIndices(place);
+}
+
+//===----------------------------------------------------------------------===//
+// The automaton form
+//===----------------------------------------------------------------------===//
+
+/// "Alternatives become transitions, unless `when` or `if` excludes them."
+void Machine::UseFinder::visit(const ast::ProcessBody *body) {
+  if (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body)) {
+    for (const ast::IfBody::Branch &branch : conditional->branches)
+      if (isTrue(machine.compute(*branch.condition).number))
+        return visit(branch.body);
+    return visit(conditional->otherwise);
+  }
+  if (const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body))
+    for (const ast::Alternative *alternative : choice->alternatives) {
+      const ast::Expr *guard = alternative->guard;
+      if (guard && machine.isPlain(*guard) && !isTrue(machine.compute(*guard).number))
+        continue;
+      visit(guard);
+      visit(alternative->actions, alternative->body);
+    }
+}
+
+void Machine::UseFinder::visit(ArrayRef<const ast::Action *> actions, const ast::ProcessBody *body) {
+  while (!actions.empty()) {
+    const ast::Action &action = *std::exchange(actions, actions.drop_front()).front();
+    if (!action.label)
+      visit(action.statement);
+    else if (const ast::Expr *constraint = machine.constraintOf(action))
+      visit(constraint);
+    else if (none_of(action.label->parts, [](const ast::LabelPart &part) { return part.index.variable.has_value(); }))
+      visit(statementOf(action));
+    else
+      return visit(statementOf(action), [&] { visit(actions, body); });
+  }
+  visit(body);
+}
+
+//===----------------------------------------------------------------------===//
+// Statements
+//===----------------------------------------------------------------------===//
+
+/// `then` runs in the scope of the indices that the label declares.
+void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<void()> then) {
+  using Kind = ast::SimpleStatement::Kind;
+  if (simple.kind == Kind::Call) {
+    for (const ast::Expr *argument : simple.arguments)
+      visit(argument);
+    visitIndices(*simple.target);
+    return visitCall(*simple.target, simple.arguments);
+  }
+  auto finish = [&](const Labels &labels) {
+    for (const Words &label : labels)
+      addLabel(simple.kind, label);
+    visitIndices(*simple.target);
+    visit(simple.value);
+    if (simple.place)
+      visitPlace(*simple.place);
+    then();
+  };
+  if (simple.kind != Kind::Assign && simple.kind != Kind::Step && !machine.queueOf(*simple.target))
+    return forEach(simple.target->parts, Labels(1), finish);
+  noteName(simple.target->parts.front().name);
+  finish({});
+  if (isInFormula)
+    followAssignment(simple);
+}
+
+void Machine::UseFinder::visit(const ast::Declaration &declaration) {
+  Thread &thread = machine.thread;
+  for (const ast::Declarator &item : declaration.items) {
+    visit(item.initial);
+    const Type &type = machine.typeOf(declaration.type, item.sizes);
+    if (thread.frames.empty()) {
+      thread.variables.push_back(unknown(item.name, type));
+      ++thread.declared;
+    } else {
+      declare(isInFormula && item.initial ? standingFor(*item.initial, item.name, type) : unknown(item.name, type));
+    }
+  }
+}
+
+void Machine::UseFinder::visitBlock(ArrayRef<const ast::Statement *> items) {
+  within([&] {
+    for (const ast::Statement *item : items)
+      visit(item);
+  });
+}
+
+void Machine::UseFinder::visit(const ast::LoopStatement &loop) {
+  if (loop.declaration)
+    visit(*loop.declaration);
+  if (loop.initial)
+    visit(*loop.initial);
+  visit(loop.condition);
+  visitBlock(loop.body);
+  if (loop.step)
+    visit(*loop.step);
+}
+
+void Machine::UseFinder::visit(const ast::SynchronizedStatement &locked) {
+  if (locked.lock)
+    visitIndices(*locked.lock);
+  if (locked.lock && machine.isMutex(*locked.lock))
+    noteName(locked.lock->parts.front().name);
+  else
+    for (StringRef operation : {"lock", "unlock"})
+      addCalls(locked.lock ? locked.lock->parts : ArrayRef<ast::LabelPart>(), operation);
+  visitBlock(locked.body);
+}
+
+void Machine::UseFinder::visit(const ast::Statement *statement) {
+  if (!statement)
+    return;
+  SaveAndRestore oneStep(isAtomic, isAtomic || isa<ast::AtomicStatement, ast::WhenStatement>(statement));
+  if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
+    visitBlock(block->items);
+  } else if (const auto *declared = dyn_cast<ast::DeclareStatement>(statement)) {
+    visit(declared->declaration);
+  } else if (const auto *choice = dyn_cast<ast::IfStatement>(statement)) {
+    for (const ast::IfStatement::Branch &branch : choice->branches) {
+      visit(branch.condition);
+      visitBlock(branch.body);
+    }
+    visitBlock(choice->otherwise);
+  } else if (const auto *back = dyn_cast<ast::ReturnStatement>(statement)) {
+    visit(back->value);
+    if (returned && back->value)
+      returned->push_back(boundsOf(*back->value));
+  } else if (const auto *step = dyn_cast<ast::StepStatement>(statement)) {
+    visit(step->step);
+  } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
+    within([&] { visit(*loop); });
+  } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
+    for (ArrayRef<const ast::Statement *> branch : select->branches)
+      visitBlock(branch);
+  } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement)) {
+    visit(claim->condition);
+  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
+    visit(atomic->body);
+  } else if (const auto *when = dyn_cast<ast::WhenStatement>(statement)) {
+    visit(when->condition);
+    visit(when->step);
+  } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
+    forEach(chosen->indices, Variable::Life::Constant, [&] {
+      visit(chosen->body);
+      return true;
+    });
+  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
+    visitBlock(unfair->body);
+  } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
+    visit(idle->marked);
+  } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
+    visit(*locked);
+  } else if (const auto *jump = dyn_cast<ast::JumpStatement>(statement)) {
+    found.hasAccept |= jump->word == ast::JumpStatement::Word::Accept && machine.instance->locals.empty();
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Expressions and calls
+//===----------------------------------------------------------------------===//
+
+void Machine::UseFinder::visit(const ast::Expr *e) {
+  if (!e || !machine.instance->component)
+    return;
+  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e))
+    return forEach(quantifier->indices, Variable::Life::Constant, [&, acts = machine.effectsOf(*e).acts] {
+      visit(quantifier->operand);
+      return acts;
+    });
+  if (const auto *name = dyn_cast<ast::NameExpr>(e))
+    noteName(name->name);
+  if (const auto *path = dyn_cast<ast::PathExpr>(e))
+    noteName(path->root.name);
+  for (const ast::Expr *operand : operandsOf(*e))
+    visit(operand);
+  if (const ast::LabelElement *callee = calleeOf(*e, file))
+    visitCall(*callee, cast<ast::CallExpr>(e)->arguments);
+}
+
+void Machine::UseFinder::addCalls(ArrayRef<ast::LabelPart> provider, StringRef operation) {
+  forEach(provider, prefixes, [&](const Labels &labels) {
+    for (const Words &label : labels)
+      found.writes[file.nameOf(followedBy(label, operation.str()))] = &file.signature(operation);
+  });
+}
+
+/// An argument stands for its parameter if neither of them can change during the call.
+void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments,
+                                   std::vector<Bounds> *results) {
+  if (machine.callsMutex(callee))
+    return noteName(callee.parts.front().name);
+  const ast::FunctionStatement *function = machine.functionAt(callee);
+  if (!function)
+    return addCalls(callee.parts.drop_back(), callee.parts.back().name);
+  Effects effects = machine.effectsOf(*function, machine.callers());
+  bool isFormula = effects.onlyComputes() && !effects.readsShared && !effects.hasRanges;
+  if (!results && effects.onlyComputes() && !effects.readsShared)
+    return;
+  Variables parameters;
+  for (auto [formal, type, argument] : zip(function->formals, machine.parametersOf(*function).parts, arguments)) {
+    bool stands = isFormula || (!is_contained(effects.assigned, formal.name.name) && isSteady(*argument, effects));
+    parameters.push_back(stands ? standingFor(*argument, formal.name, *type) : unknown(formal.name, *type));
+  }
+  forEach(callee.parts.drop_back(), prefixes, [&](const Labels &labels) {
+    SaveAndRestore longer(prefixes, labels);
+    SaveAndRestore wanted(returned, results);
+    SaveAndRestore computing(isInFormula, isFormula);
+    visitBody(*function, parameters);
+  });
+}
+
+void Machine::UseFinder::visitBody(const ast::FunctionStatement &function, Variables parameters) {
+  within([&] {
+    machine.thread.frames.back() = {.node = &function,
+                                    .values = {Datum::ofPath({})},
+                                    .locals = std::move(parameters),
+                                    .sight = machine.instance->defines(function) ? Frame::Sight::Component
+                                                                                 : Frame::Sight::File};
+    visit(function.guard);
+    visit(function.body);
+  });
+}
+
+} // namespace tenon::reference
