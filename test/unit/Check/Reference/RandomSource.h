@@ -19,6 +19,9 @@ std::string randomSource(uint64_t seed);
 /// The same for the constructs of distributed protocols. The text also has a formula `Live`, without a goal.
 std::string randomProtocol(uint64_t seed);
 
+/// The same for compositions. The leaves are tiny, and the names of their actions, channels and prefixes collide.
+std::string randomComposition(uint64_t seed);
+
 } // namespace tenon::test
 
 #endif // TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H

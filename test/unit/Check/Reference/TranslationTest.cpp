@@ -60,6 +60,10 @@ TEST(Translation, HasTheRunsOfProtocols) {
   compareRuns(randomProtocol, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfCompositions) {
+  compareRuns(randomComposition, systemsToTry(400));
+}
+
 TEST(Translation, HasCertifiedLivenessOfProtocols) {
   CheckOptions options = optionsFor();
   options.certify = true;
