@@ -27,7 +27,7 @@ public:
 
 private:
   std::string newName(const char *stem) { return concat({stem, definitions++}); }
-  std::string action() { return choices.word({"a", "a", "b", "a.b", "p.a", "b[0]", "out", "clear"}); }
+  std::string action() { return choices.word({"a", "a", "b", "a.b", "p.a", "b[0]", "out", "clear", "link.up"}); }
   std::string channel() { return choices.word({"c", "c", "c", "d", "d", "p.c", "link"}); }
   std::string value() { return concat({"[", choices.below(2), "]"}); }
   std::string statement(Operand &owner);
@@ -129,7 +129,7 @@ std::string CompositionWriter::relabelling(Operand &operand) {
                                                      : choices.word({"get", "p.get"});
     if (kind == LabelKind::Channel && partsValues && choices.percent(60)) {
       old += value();
-      image = choices.word({"a", "yes", "e[0]"});
+      image = choices.word({"a", "yes", "e[0]", "c[0]", "d[1]"});
       kind = LabelKind::Action;
     }
     clauses.push_back(concat({image, "/", old}));
