@@ -15,8 +15,7 @@ static void appendIndices(const ast::LabelElement &label, SmallVectorImpl<const 
       operands.push_back(part.index.low);
 }
 
-/// The expressions right within one. The bounds of quantifiers are left out, since they are constant.
-static SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
+SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
   SmallVector<const ast::Expr *, 4> operands;
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
     operands = {unary->operand};
@@ -42,8 +41,7 @@ static SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
   return operands;
 }
 
-/// The label of a call of a function or an operation, and null for anything else.
-static const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
+const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && !file.find<ast::MacroDefinition>(call->callee.name) ? call->label : nullptr;
 }
@@ -146,7 +144,7 @@ private:
 
   /// Whether "some operation of that name assigns a variable of its component".
   bool changesProvider(StringRef name) const {
-    return any_of(machine.file().model.source.definitions, [&](const ast::Definition *definition) {
+    return any_of(machine.file().source.definitions, [&](const ast::Definition *definition) {
       Instance provider(machine.file(), 0, dyn_cast<ast::ComponentDefinition>(definition));
       const ast::FunctionStatement *operation = provider.operations.lookup(name);
       if (!operation)
@@ -166,6 +164,7 @@ private:
         isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
     Effects more = function ? machine.effectsOf(*function, callers) : Effects{.acts = true};
     found.acts |= more.acts;
+    found.changed.merge(more.changed);
     found.hasSteps |= more.hasSteps;
     found.readsShared |= more.readsShared;
     found.hasRanges |= more.hasRanges;
@@ -211,6 +210,8 @@ private:
     bool isOwn = changed && is_contained(locals, changed->parts.front().name);
     if (isOwn)
       found.assigned.push_back(changed->parts.front().name);
+    else if (changed)
+      found.changed.insert(changed->parts.front().name);
     found.acts |= !assigns || !isOwn;
     found.mayVary |= simple.kind == Kind::Read;
     if (assigns && isAtTop(changed->parts.front().name)) {

@@ -29,7 +29,7 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   if (!sought)
     return false;
   bool isPastPlace = false, isPastComponent = !instance->component;
-  for (const ast::Definition *definition : file().model.source.definitions) {
+  for (const ast::Definition *definition : file().source.definitions) {
     if (definition == sought)
       break;
     // A function that a condition calls can use what stands before that condition.
@@ -134,17 +134,17 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   const Variable *variable = findShared(root.name);
   if (variable && hasPath(variable->value.type, steps))
     return placeOf(variable, Cell::Shared);
-  std::string key = root.name.str();
+  Words key{root.name.str()};
   ArrayRef<Datum> left = indices;
   for (size_t i = 0; surroundings && i < steps.size(); ++i) {
     if (steps[i].index) {
-      key += "." + std::exchange(left, left.drop_front()).front().text();
+      append_range(key, std::exchange(left, left.drop_front()).front().words());
     } else if (auto other = surroundings->find(key, steps[i].name.name)) {
       steps = steps.drop_front(i + 1);
       indices = left;
       return placeOf(other->first, other->second);
     } else {
-      key += "." + steps[i].name.name.str();
+      key.push_back(steps[i].name.name.str());
     }
   }
   return variable ? placeOf(variable, Cell::Shared) : Place();
@@ -241,7 +241,7 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
 
 /// A name is a range, a record, or "a set of plain names".
 const Type &Machine::namedType(StringRef name) const {
-  const ModelSource &source = file().model.source;
+  const Source &source = file().source;
   if (auto range = source.ranges.find(name); range != source.ranges.end())
     return file().rangeType(Integer(range->second.first), Integer(range->second.second));
   const auto *definition = file().find<ast::StructDefinition>(name);

@@ -22,6 +22,9 @@ std::string randomProtocol(uint64_t seed);
 /// The same for `assume` with calls, and for late initializers. Its functions use names that their callers hide.
 std::string randomWaiting(uint64_t seed);
 
+/// The same for compositions. The leaves are tiny, and the names of their actions, channels and prefixes collide.
+std::string randomComposition(uint64_t seed);
+
 } // namespace tenon::test
 
 #endif // TENON_TEST_UNIT_REFERENCE_RANDOMSOURCE_H

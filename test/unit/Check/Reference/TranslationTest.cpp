@@ -64,6 +64,10 @@ TEST(Translation, HasTheRunsOfWaitingThreads) {
   compareRuns(randomWaiting, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfCompositions) {
+  compareRuns(randomComposition, systemsToTry(400));
+}
+
 TEST(Translation, HasCertifiedLivenessOfProtocols) {
   CheckOptions options = optionsFor();
   options.certify = true;
