@@ -45,6 +45,20 @@ void writeLabels(json::OStream &json, StringRef key, ArrayRef<LabelId> labels, c
   });
 }
 
+static void writeRuleNames(json::OStream &json, ArrayRef<LabelId> labels, const LabelTable &table) {
+  json::Object names;
+  for (LabelId label : labels)
+    if (table.isTagged(label))
+      names[utf8(table.text(label))] = utf8(table.plainText(label));
+  if (!names.empty())
+    json.attribute("rule_names", std::move(names));
+}
+
+void writeAlphabet(json::OStream &json, ArrayRef<LabelId> labels, const LabelTable &table) {
+  writeLabels(json, "alphabet", labels, table);
+  writeRuleNames(json, labels, table);
+}
+
 std::vector<LabelId> alphabetOf(const Program &program) {
   DenseSet<LabelId> accesses;
   for (const ProgramTransition &transition : program.transitions)
@@ -92,6 +106,7 @@ static void writeLts(const Lts &lts, json::OStream &json) {
     for (Action action = 0; action <= lts.alphabet().size(); ++action)
       json.value(utf8(lts.alphabet().text(action)));
   });
+  writeRuleNames(json, lts.alphabet().labels(), *lts.alphabet().table());
   if (lts.end())
     writeNumbers(json, "ends", {*lts.end()});
   std::vector<uint32_t> idle;
@@ -254,7 +269,8 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       if (transition.isBystander)
         continue;
       ++rows.counts.back();
-      const ProgramAction &action = transition.action;
+      ProgramAction action = transition.action;
+      action.label = system.labels->plain(action.label);
       bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
       std::string text = picksValue
                              ? transition.text
@@ -284,7 +300,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       json.attribute("locals", json::Array(localsOf(written)));
     writeLocations(program, json);
     writeLines(rangesOf(program, written, *system.labels), lowering.theDiagnostics().sourceManager(), json);
-    writeLabels(json, "alphabet", alphabetOf(program), *system.labels);
+    writeAlphabet(json, alphabetOf(program), *system.labels);
     if (json::Value source = sourceOf(program, component, lowering.theDiagnostics().sourceManager()); source != nullptr)
       json.attribute("source", source);
   });

@@ -15,6 +15,8 @@ namespace tenon {
 
 void writeLabels(llvm::json::OStream &json, llvm::StringRef key, llvm::ArrayRef<LabelId> labels,
                  const LabelTable &table);
+/// Writes the member `alphabet`, and `rule_names` with what people call those of its labels that have tags.
+void writeAlphabet(llvm::json::OStream &json, llvm::ArrayRef<LabelId> labels, const LabelTable &table);
 /// The channels and actions of a program, without those that only stand for its uses of shared variables.
 std::vector<LabelId> alphabetOf(const Program &program);
 

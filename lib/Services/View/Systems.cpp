@@ -170,7 +170,7 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
           writePlace(place(add(*component.lts)), json);
         else
           json.attribute("reason", "it has " + std::to_string(component.lts->stateCount()) + " states");
-        writeLabels(json, "alphabet", labels, *network.table);
+        writeAlphabet(json, labels, *network.table);
       });
     }
   });
@@ -184,7 +184,7 @@ static void writeAlphabet(const Program &program, const LabelTable &labels, json
   for (const ProgramTransition &transition : program.transitions)
     if (transition.action.communicates() && !transition.action.isAccess())
       (transition.action.kind == ActionKind::Read ? reads : writes).insert(transition.action.label);
-  writeLabels(json, "alphabet", alphabetOf(program), labels);
+  writeAlphabet(json, alphabetOf(program), labels);
   if (!reads.empty())
     writeLabels(json, "reads", std::vector<LabelId>(reads.begin(), reads.end()), labels);
   if (!writes.empty())
@@ -236,7 +236,7 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
           json.attribute("property", true);
         writePlace(place(lts ? automata.addNamed(*lts) : add(*watched, watched->components.size(), name)), json);
         if (lts)
-          writeLabels(json, "alphabet", lts->alphabet().labels(), *lts->alphabet().table());
+          writeAlphabet(json, lts->alphabet().labels(), *lts->alphabet().table());
         else
           writeAlphabet(watched->monitor->program, *watched->labels, json);
       });

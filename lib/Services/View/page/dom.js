@@ -82,9 +82,17 @@ function nameList(names, shown = 12) {
     make("p", {}, list(names.slice(shown))));
 }
 
-/** Rules of synchronization that have one name are told apart by numbers (Support/LabelMaps.h), which nobody need see. */
+/** Rules of synchronization that have one name are told apart by tags (Support/LabelTable.h), which nobody need see. */
+const ruleNames = new Map();
+
+/** Collects the members `rule_names` of the page's data. */
+function noteRuleNames(data) {
+  for (const [rule, name] of Object.entries(data.rule_names || {})) ruleNames.set(rule, name);
+  for (const inner of Object.values(data)) if (inner && typeof inner === "object") noteRuleNames(inner);
+}
+
 function nameOfRule(label) {
-  return label.replace(/\.?#\d+/g, "");
+  return ruleNames.get(label) ?? label;
 }
 
 function namesOfRules(labels) {

@@ -46,6 +46,7 @@ class Page {
 
   load(data) {
     this.data = data;
+    noteRuleNames(data);
     this.shortTitles = null;
     this.unpacked = new Map();
     for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run", "diagnostics"])
