@@ -167,13 +167,14 @@ void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel
 }
 
 /// An event with the name of a channel stands for all its values, so it follows those that go their own way.
-void SystemChannels::splitEvents(uint32_t leaf, Program &program) const {
+void SystemChannels::splitEvents(uint32_t leaf, Program &program) {
   for (LabelId event : std::vector(program.events))
     for (const LongerLabel &longer : longerLabels(event, system.leaves[leaf], labels)) {
       LabelId own = labels.extended(event, longer.parts);
       if (!namedValues.contains({longer.operation, longer.label}) || is_contained(program.events, own))
         continue;
       program.events.push_back(own);
+      splitOff.push_back({leaf, own});
       for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
         program.transitions.push_back(transition);
         if (transition.action.label == event)
@@ -382,6 +383,9 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     return std::nullopt;
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
+  // An event with several names has values only where it is a channel.
+  for (const LeafAction &value : splitOff)
+    erase_if(images[value.leaf][value.label], [&](LabelId label) { return !known.find(known.channelOf(label)); });
   result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
     applyRules(number, result.components[number], images[number], *result.terms);

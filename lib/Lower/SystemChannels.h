@@ -57,7 +57,7 @@ private:
     std::vector<int64_t> values;
   };
   void findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role);
-  void splitEvents(uint32_t leaf, Program &program) const;
+  void splitEvents(uint32_t leaf, Program &program);
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void admitPassing(ProgramAction &read) const;
@@ -66,6 +66,7 @@ private:
   std::vector<LeafAction> connected;
   std::vector<llvm::MapVector<LabelId, SingleValue>> singleValues; ///< For each leaf, by labels such as `c.3`.
   llvm::DenseSet<std::pair<const LabelOperation *, LabelId>> namedValues;
+  std::vector<LeafAction> splitOff; ///< The values that splitEvents() has added to events.
   const SystemModel &system;
   const Model &model;
   LabelTable &labels;

@@ -212,7 +212,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
   }
 }
 
-void Checker::certifyInSource(Answer &result, const Question &question, std::optional<DefinitionRef> definition) const {
+void Checker::certifyInSource(Answer &result, const Question &question) const {
   const Model &model = lowering.theModel();
   if (result.certified != true)
     return;
@@ -221,10 +221,7 @@ void Checker::certifyInSource(Answer &result, const Question &question, std::opt
   case CheckKind::Safety:
   case CheckKind::Invariant:
   case CheckKind::Reachability:
-    // A composition may have the name of a component.
-    if (const SystemModel *data = definition && definition->kind == DefinitionKind::Composite
-                                      ? model.systemOf(model.composites[definition->index])
-                                      : model.findSystem(question.system))
+    if (const SystemModel *data = model.findSystem(question.system))
       noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
     return;
   case CheckKind::Progress:
@@ -410,7 +407,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
   watch = {};
   translate(question, definition);
   for (Answer &result : results)
-    certifyInSource(result, question, definition);
+    certifyInSource(result, question);
   if (options.review)
     review->run(results, question);
   return std::exchange(results, {});

@@ -11,10 +11,10 @@ using namespace llvm;
 namespace tenon {
 
 FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
-                                     const Lowering &lowering, ChannelValues moreValues)
+                                     const Lowering &lowering)
     : occurring(network.visibleAlphabet()), model(lowering.theModel().labels),
       channels(lowering.channelsOf(network.name)),
-      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()), moreValues(std::move(moreValues)) {
+      changes(graph ? ArrayRef(graph->changes) : ArrayRef<SystemGraph::Change>()) {
   auto replace = [this](std::vector<LabelId> &labels) { labels = expand(labels); };
   size_t condition = 0;
   for (uint32_t number : fluentsOf(source)) {
@@ -31,7 +31,7 @@ FormulaOverValues::FormulaOverValues(const TemporalFormula &source, const Networ
 }
 
 std::vector<LabelId> FormulaOverValues::expand(ArrayRef<LabelId> labels) const {
-  std::vector<LabelId> all = channels.overValues(withValues(labels, moreValues), occurring);
+  std::vector<LabelId> all = channels.overValues(labels, occurring);
   DenseSet<LabelId> plain(all.begin(), all.end());
   for (const SystemGraph::Change &change : changes)
     if (plain.contains(change.plain))

@@ -63,10 +63,6 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
       const ast::LabelPart &root = label->parts.front();
       queues[root.name] = {{root.name, root.range}, label->parts.drop_front(), channel};
     }
-  for (const auto &set : source.sets)
-    for (const Words &label : set.second)
-      if (label.size() == 1)
-        members.insert(label.front());
   for (const ast::Definition *definition : source.definitions)
     if (isa<ast::ChannelDefinition>(definition) && !is_contained(source.queues, definition))
       addChannels(cast<ast::ChannelDefinition>(*definition));
@@ -89,7 +85,7 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
         sharedChannels[name] = input;
       if (!definition.capacity)
         continue;
-      Channel *output = add(followedBy(name, {"out"}));
+      Channel *output = add(followedBy(name, {input->freeWord("out")}));
       input->input = output->input = input;
       input->output = output->output = output;
     }

@@ -95,7 +95,6 @@ public:
     return earlier && positions.at(earlier) < positions.at(&user);
   }
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
-  bool isMemberOfSet(llvm::StringRef name) const { return members.contains(name); }
 
   /// The members of a named set. They are values of an enumeration if all of them are plain names.
   std::vector<Datum> membersOf(llvm::ArrayRef<Words> set);
@@ -109,7 +108,9 @@ public:
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
   Name nameOf(const Words &label) { return &*labels.insert(label).first; }
   /// `c.clear`, for either end of a buffer.
-  Name clearingOf(const Channel &channel) { return nameOf(followedBy(channel.input->name, {"clear"})); }
+  Name clearingOf(const Channel &channel) {
+    return nameOf(followedBy(channel.input->name, {channel.freeWord("clear")}));
+  }
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
   /// Calls Source::translate. If that fails, there is an obstacle.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});
@@ -140,7 +141,7 @@ private:
   };
   llvm::StringMap<llvm::SmallVector<const ast::Definition *, 1>> byName;
   llvm::StringMap<const ast::FunctionStatement *> functions, operations;
-  llvm::StringSet<> members, mutexes;
+  llvm::StringSet<> mutexes;
   std::set<Type, TypeOrder> types;
   std::map<const Type *, std::vector<Datum>> candidates;
   llvm::DenseMap<const ast::Definition *, size_t> positions;

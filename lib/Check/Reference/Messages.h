@@ -42,6 +42,8 @@ struct Channel {
   /// The message that these words spell, if they spell one. A number may be outside of its range.
   std::optional<Message> read(WordsRef words) const;
   Words spell(const Message &message) const;
+  /// "A buffer for an enumeration with the member `out` or `clear` has `c._out` or `c._clear`."
+  std::string freeWord(const std::string &word) const { return read(word) ? freeWord("_" + word) : word; }
   /// The value of a message that is no failure. It may not fit the type. This is not for operations.
   Datum valueOf(const Message &message) const;
   /// Whether these different messages include all that fit the type.

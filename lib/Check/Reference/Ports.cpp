@@ -87,17 +87,20 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
 
 void applyDefinition(Ports &ports, uint32_t number, Concealment concealment) {
   std::map<Words, ListedValues> values = valuesAmong(concealment.listed, ports);
-  // "Hiding all values of `c` is the same as hiding `c`."
+  // "Hiding all values of `c` hides the channel `c`, with its buffer."
+  Channels whole;
   for (auto &[name, listed] : values)
     if (listed.channel->hasNoMoreThan(listed.messages)) {
-      concealment.listed.insert(name);
+      whole[name] = listed.channel;
+      if (listed.channel->input)
+        concealment.listed.insert(name);
       listed.messages.clear();
     }
   separate(ports, values);
   for (Port &port : ports) {
     if (port.scope != 0)
       continue;
-    if (concealment.hides(port.name))
+    if (labelOf(port.name, whole).channel ? !concealment.exposes : concealment.hides(port.name))
       port.scope = number;
     else if (port.isClearing || (port.channel && port.channel->isOnePerName()))
       port.borders.clear();

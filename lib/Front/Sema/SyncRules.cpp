@@ -159,13 +159,19 @@ private:
 
 } // namespace
 
+/// `{a, a.b}::` gives `b.c` and `c` one name, and a prefix can make a label equal to one that takes none.
+static bool mayMergeLabels(const LabelOperation &operation) {
+  return operation.kind == LabelOperation::Kind::Relabel || operation.kind == LabelOperation::Kind::Share ||
+         operation.takesNoPrefix;
+}
+
 static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
                                const Model &model) {
   NamedAction named{action, way.back(), hiddenAt < leaf.operations.size() ? leaf.operations[hiddenAt]->scope : 0};
   bool isRelabelled = false;
   for (size_t i = hiddenAt; i-- > 0 && action.role != LeafAction::Role::ByName;) {
     const LabelOperation *operation = leaf.operations[i];
-    isRelabelled |= operation->kind == LabelOperation::Kind::Relabel;
+    isRelabelled |= mayMergeLabels(*operation);
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
     // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.

@@ -180,8 +180,7 @@ void SystemFlattener::nameLeaves() {
   }
   addBuffers();
   addProviders(system);
-  if (system.isFlat)
-    hideWholeChannels();
+  hideWholeChannels();
 }
 
 /// A hiding that lists every value of a channel lists the channel.
@@ -201,9 +200,11 @@ void SystemFlattener::hideWholeChannels() {
           count != std::ssize(all))
         continue;
       LabelOperation &hiding = *find_if(*store, [&](const LabelOperation &one) { return &one == longer.operation; });
-      erase_if(hiding.labels, [&](LabelId label) { return all.contains(label); });
-      hiding.labels.push_back(name);
-      hiding.listed = LabelMatcher(model.labels, hiding.labels);
+      hiding.wholeChannels.emplace_back(channel).label = name;
+      if (channel.buffer) {
+        hiding.labels.push_back(name);
+        hiding.listed = LabelMatcher(model.labels, hiding.labels);
+      }
     }
   };
   for (const SystemLeaf &leaf : system.leaves)
@@ -249,7 +250,7 @@ std::vector<SystemLeaf> SystemFlattener::unshared(const SystemLeaf &leaf, LabelI
       else
         for (LabelId prefix : operation->labels)
           copies.emplace_back(copy).operations.push_back(
-              &store->emplace_back(LabelOperation{LabelOperation::Kind::Prefix, {prefix}, {}}));
+              &store->emplace_back(LabelOperation{LabelOperation::Kind::Share, {prefix}, {}}));
     }
   return copies;
 }

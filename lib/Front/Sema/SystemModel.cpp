@@ -57,6 +57,13 @@ static bool leavesAlone(const LabelOperation &operation, bool isHidden) {
          (isHidden && operation.kind != LabelOperation::Kind::Prefix);
 }
 
+static bool isListedBy(const LabelOperation &hiding, LabelId label, const LabelTable &labels) {
+  return hiding.listed.matches(label) || any_of(hiding.wholeChannels, [&](const ChannelModel &channel) {
+           return label == channel.label ||
+                  (labels.covers(channel.label, label) && channel.messageNamed(labels.after(channel.label, label)));
+         });
+}
+
 static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, LabelId label, LabelTable &labels) {
   using Kind = LabelOperation::Kind;
   SmallVector<LabelId, 2> images;
@@ -67,7 +74,7 @@ static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, Labe
   else if (operation.scope == 0)
     for (LabelId prefix : operation.labels)
       images.push_back(labels.prefixed(labels.path(prefix), label));
-  else if (operation.listed.matches(label) == (operation.kind == Kind::Expose))
+  else if (isListedBy(operation, label, labels) == (operation.kind == Kind::Expose))
     images.push_back(label);
   else
     images.push_back(labels.scoped(label, operation.scope));
@@ -118,6 +125,8 @@ std::vector<LongerLabel> longerLabels(LabelId action, const SystemLeaf &leaf, La
   std::vector<LongerLabel> found;
   followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
     for (auto [operation, name] : zip(leaf.operations, way)) {
+      if (is_contained(map_range(operation->wholeChannels, std::mem_fn(&ChannelModel::label)), name))
+        continue;
       std::vector<LabelId> listed = operation->scope != 0 ? operation->labels : std::vector<LabelId>();
       append_range(listed, make_first_range(operation->oldToNew));
       for (LabelId label : listed)

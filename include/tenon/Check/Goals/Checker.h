@@ -74,7 +74,7 @@ private:
   /// because the budget ended. In the latter case, Holds becomes Unknown.
   void setCertified(Answer &result, std::optional<bool> certified) const;
   /// Has the reference interpreter check a certified result about components, or else notes that it has not.
-  void certifyInSource(Answer &result, const Question &question, std::optional<DefinitionRef> definition) const;
+  void certifyInSource(Answer &result, const Question &question) const;
   /// Gives a result the names and the expectation of its question, and the time since the result before.
   void add(const Question &question, Answer result);
   void addUnknown(const Question &question, CheckKind kind, llvm::StringRef property, std::string reason);

@@ -14,9 +14,9 @@ namespace tenon {
 class FormulaOverValues {
 public:
   /// `graph` is null unless the network is that of a graph. The fluents with conditions come in the order of those of
-  /// the graph. A name also stands for its `moreValues`, whatever the lowering says of it.
+  /// the graph.
   FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
-                    const Lowering &lowering, ChannelValues moreValues = {});
+                    const Lowering &lowering);
 
   /// The labels of the system that stand for these actions.
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
@@ -28,7 +28,6 @@ public:
 private:
   const ChannelNames &channels;
   llvm::ArrayRef<SystemGraph::Change> changes;
-  ChannelValues moreValues;
 };
 
 } // namespace tenon

@@ -41,6 +41,8 @@ struct LabelOperation {
   uint32_t scope = 0;
   Relabelling relabelling = {}; ///< It applies `oldToNew`.
   LabelMatcher listed = {};     ///< For Hide and Expose, it matches `labels`.
+  /// For Hide and Expose, all values of these channels are listed. Unlike `labels`, they stand for no other action.
+  std::vector<ChannelModel> wholeChannels = {};
   /// For Prefix and Share, this tells the shared channels and their messages. It is null if there are none.
   std::function<bool(LabelId)> takesNoPrefix = {};
 
