@@ -74,13 +74,13 @@ ExitCode runGrade(Session &session) {
     return ExitCode::Undecided;
   if (options.strict)
     warnAboutExercise(session);
-  auto has = [&](StringRef status) {
+  auto has = [&](Submission::Status status) {
     return any_of(book->groups, [&](const auto &group) { return group.front().status == status; });
   };
-  if (has("failed") || has("error"))
+  if (has(Submission::Status::Failed) || has(Submission::Status::Error))
     return ExitCode::Failure;
   bool mayLackOne = any_of(make_second_range(book->skipped), std::mem_fn(&SkippedFile::mayBeSubmission));
-  return has("undecided") || mayLackOne ? ExitCode::Undecided : ExitCode::Success;
+  return has(Submission::Status::Undecided) || mayLackOne ? ExitCode::Undecided : ExitCode::Success;
 }
 
 } // namespace tenon::driver

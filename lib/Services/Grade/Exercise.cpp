@@ -422,11 +422,11 @@ Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
 static Mark compareRefusals(const Lts &own, const Lts &reference) {
   FailuresComparison found = cantFail(compareFailures(own, reference, Budget()));
   if (found.equivalent)
-    return {"holds"};
+    return {Mark::Verdict::Holds};
   if (!found.refused)
-    return {"violated", found.trace, {}, found.leftHas ? IsTooMuch : IsTooLittle};
+    return {Mark::Verdict::Violated, found.trace, {}, found.leftHas ? IsTooMuch : IsTooLittle};
   std::string refused = "refuse {" + join(*found.refused, ", ") + "}";
-  return {"violated",
+  return {Mark::Verdict::Violated,
           found.trace,
           {},
           found.leftHas ? "then it can " + refused + ", which it should not" : "then it should be able to " + refused};
@@ -435,9 +435,10 @@ static Mark compareRefusals(const Lts &own, const Lts &reference) {
 Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   ComparisonResult runs = cantFail(compareLts(visible, reference, Equivalence::Trace, Budget()));
   if (!runs.equivalent && runs.endsInError)
-    return {"violated", runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
+    return {
+        Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
   if (!runs.equivalent)
-    return {"violated", runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
+    return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
   auto stuck = [&](const Lts &lts) {
     return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
   };
@@ -447,41 +448,43 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
     return stuck(visible);
   Lts own = settled(visible);
   if (own.deadlockCount() > 0 && settled(reference).deadlockCount() == 0)
-    return {"violated",
+    return {Mark::Verdict::Violated,
             stuck(own).trace,
             {},
             "then it can go on for ever with ungraded actions, and never do a graded one again"};
   if (relation == Relation::Failures)
     return compareRefusals(own, settled(reference));
   if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
-    return {.verdict = "violated", .reason = "the runs are right, but a choice is made too early or too late"};
-  return {"holds"};
+    return {.verdict = Mark::Verdict::Violated,
+            .reason = "the runs are right, but a choice is made too early or too late"};
+  return {Mark::Verdict::Holds};
 }
 
 static Mark markOfMissing(const GradedSystem &system) {
-  return {.verdict = "violated", .reason = system.name + " is not defined"};
+  return {.verdict = Mark::Verdict::Violated, .reason = system.name + " is not defined"};
 }
 
 Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
   SystemVersion reference = system.reference;
   if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
-    return {"holds"};
+    return {Mark::Verdict::Holds};
   findVisible(system, own, seesChoices(), lowering);
   if (!own.visible || !reference.visible) {
     Mark mark = compareParts(*options.check.engines, own, reference, seesChoices(), lowering.theBudget());
     uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
-    if (mark.verdict != "unknown" || !own.compose(maxStates, lowering) || !reference.compose(maxStates, lowering))
+    if (mark.verdict != Mark::Verdict::Unknown || !own.compose(maxStates, lowering) ||
+        !reference.compose(maxStates, lowering))
       return mark;
   }
   return compare(*own.visible, *reference.visible);
 }
 
 Mark Exercise::compareAll(SystemVersions &versions, Lowering &lowering) const {
-  Mark result{"holds"};
+  Mark result{Mark::Verdict::Holds};
   for (auto [system, version] : zip(systems, versions)) {
     if (!version)
       return markOfMissing(system);
-    if (Mark mark = compare(system, *version, lowering); mark.verdict == "unknown") {
+    if (Mark mark = compare(system, *version, lowering); mark.verdict == Mark::Verdict::Unknown) {
       result = mark;
     } else if (!mark.holds()) {
       mark.reason += systems.size() > 1 ? " (" + system.name + ")" : "";
@@ -548,7 +551,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   }
   std::vector<Answer> results = ask(asked, erring != nullptr, lowering, budget);
   if (results.empty())
-    return {"unknown"};
+    return {Mark::Verdict::Unknown};
   auto result = find_if_not(results, std::mem_fn(&Answer::asWanted));
   // An ERROR violates every property, so it does not show that what is expected can happen.
   bool needsRun = goal.expectation == Goal::Expectation::Violated && goal.kind != Goal::Kind::Reaches;
@@ -561,21 +564,21 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
       return *erring;
     auto own = concerns.find({goal.subject.text, goal.property.text});
     if (own != concerns.end() && !doesAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
-      return {.verdict = "vacuous", .reason = "nothing happens that this goal is about"};
-    return {"holds"};
+      return {.verdict = Mark::Verdict::Vacuous, .reason = "nothing happens that this goal is about"};
+    return {Mark::Verdict::Holds};
   }
   if (result->verdict == Verdict::Unknown)
-    return {"unknown"};
+    return {Mark::Verdict::Unknown};
   if (result->verdict == Verdict::Holds && goal.expectation == Goal::Expectation::Vacuous)
-    return {.verdict = "violated", .reason = "what this goal is about should never happen"};
+    return {.verdict = Mark::Verdict::Violated, .reason = "what this goal is about should never happen"};
   std::optional<Run> run = result->counterexample;
   if (run && run->word)
     run = runOfWord(*run->word);
   if (!run && goal.kind == Goal::Kind::Reaches)
-    return {.verdict = "violated", .reason = "no run gets there"};
+    return {.verdict = Mark::Verdict::Violated, .reason = "no run gets there"};
   if (!run || !users.contains(goal.subject.text))
-    return {"violated"};
-  Mark mark{"violated", visibleActions(run->trace), visibleActions(run->cycle)};
+    return {Mark::Verdict::Violated};
+  Mark mark{Mark::Verdict::Violated, visibleActions(run->trace), visibleActions(run->cycle)};
   if (result->kind == CheckKind::Deadlock)
     mark.reason = "then it is stuck";
   else if (result->kind == CheckKind::Stuck)
@@ -687,7 +690,7 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
   }
   std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, blocked);
   if (!joined)
-    return {.verdict = "violated",
+    return {.verdict = Mark::Verdict::Violated,
             .reason = "it lacks a variable that this goal looks at, or a type or member that it names"};
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
   return checkGoal(goal, joined->theModel().goals.back(), versions, lowering, budget);
@@ -769,7 +772,8 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   }
   for (auto [goal, mark] : zip(goals, marks))
     if (mark.holds() && mayBeVacuous(goal, versions) && isVacuous(goal, loaded, text, budget))
-      mark = {.verdict = "vacuous", .reason = "it lacks the actions or the endless runs that this goal is about"};
+      mark = {.verdict = Mark::Verdict::Vacuous,
+              .reason = "it lacks the actions or the endless runs that this goal is about"};
   return marks;
 }
 

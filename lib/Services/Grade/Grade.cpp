@@ -38,7 +38,7 @@ static void carryMembers(Parcel &parcel, Submission &result) {
 
 static Submission undecidedBecause(std::string reason) {
   Submission result;
-  result.status = "undecided";
+  result.status = Submission::Status::Undecided;
   result.reason = std::move(reason);
   return result;
 }
@@ -130,7 +130,8 @@ static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector
   std::vector<HandedFile> failed;
   std::vector<Submission *> places;
   for (auto [file, submission] : zip(files, all))
-    if (submission.status == "failed" || (submission.status == "error" && submission.points > 0)) {
+    if (submission.status == Submission::Status::Failed ||
+        (submission.status == Submission::Status::Error && submission.points > 0)) {
       failed.push_back(file);
       places.push_back(&submission);
     }
@@ -160,7 +161,7 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
       book.skip(submission.file, "it has no " + book.system + ", and is included by " + includer);
       continue;
     }
-    size_t number = numbers.try_emplace(submission.status + submission.likeness, numbers.size()).first->second;
+    size_t number = numbers.try_emplace(submission.word() + submission.likeness, numbers.size()).first->second;
     book.groups.resize(numbers.size());
     book.groups[number].push_back(std::move(submission));
   }

@@ -19,6 +19,16 @@ using namespace llvm;
 
 namespace tenon {
 
+std::string Mark::word() const {
+  static constexpr const char *Names[] = {"holds", "violated", "vacuous", "unknown"};
+  return Names[static_cast<size_t>(verdict)];
+}
+
+std::string Submission::word() const {
+  static constexpr const char *Names[] = {"passed", "failed", "error", "undecided"};
+  return Names[static_cast<size_t>(status)];
+}
+
 /// Names of files and their contents must not break a row, or steer a terminal.
 static std::string oneLine(StringRef text) {
   std::string line = utf8(text);
@@ -39,8 +49,8 @@ static double mostPoints(const Gradebook &book) {
 }
 
 static std::string outcomeOf(const Gradebook &book, const Submission &submission) {
-  return submission.marks.empty() && submission.points == 0 ? submission.status
-                                                            : submission.status + ", " + pointsText(submission.points) +
+  return submission.marks.empty() && submission.points == 0 ? submission.word()
+                                                            : submission.word() + ", " + pointsText(submission.points) +
                                                                   " of " + pointsText(mostPoints(book)) + " points";
 }
 
@@ -85,7 +95,7 @@ static std::vector<std::string> remarksOn(const Submission &submission, const Gr
   for (const GradeHint &hint : submission.hints)
     remarks.push_back(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
                                         : formatv("line {0}: {1}", hint.line, hint.edit).str());
-  if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == "failed" &&
+  if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == Submission::Status::Failed &&
       submission.hints.empty())
     remarks.emplace_back("no small edit was found that mends it");
   return remarks;
@@ -98,12 +108,12 @@ static void writeTable(const Gradebook &book, bool quiet, raw_ostream &os) {
   rows.back().emplace_back(book.modes.byStudent ? "student" : "submission");
   for (auto [number, group] : enumerate(book.groups))
     for (const Submission &submission : group) {
-      if (quiet && submission.status == "passed")
+      if (quiet && submission.status == Submission::Status::Passed)
         continue;
-      rows.push_back(
-          {std::to_string(number + 1), submission.status == "undecided" ? "?" : pointsText(submission.points)});
+      rows.push_back({std::to_string(number + 1),
+                      submission.status == Submission::Status::Undecided ? "?" : pointsText(submission.points)});
       for (size_t i = 0; i < book.criteria.size(); ++i)
-        rows.back().push_back(submission.marks.empty() ? submission.status : submission.marks[i].verdict);
+        rows.back().push_back(submission.marks.empty() ? submission.word() : submission.marks[i].word());
       rows.back().push_back(oneLine(whose(submission)));
     }
   std::vector<size_t> widths(rows.front().size() - 1);
@@ -122,7 +132,7 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
   size_t count = 0, passed = 0;
   for (auto [number, group] : enumerate(book.groups)) {
     count += group.size();
-    bool passes = group.front().status == "passed";
+    bool passes = group.front().status == Submission::Status::Passed;
     passed += passes ? group.size() : 0;
     if (passes && quiet)
       continue;
@@ -166,11 +176,11 @@ void writeGradeCsv(const Gradebook &book, raw_ostream &os) {
     for (const Submission &submission : group) {
       if (book.modes.byStudent)
         os << csvCell(submission.student) << ',' << csvCell(submission.id) << ',';
-      os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.status << ','
-         << (submission.status == "undecided" ? "" : pointsText(submission.points));
+      os << csvCell(submission.file) << ',' << number + 1 << ',' << submission.word() << ','
+         << (submission.status == Submission::Status::Undecided ? "" : pointsText(submission.points));
       std::vector<std::string> runs;
       for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
-        os << ',' << mark.verdict;
+        os << ',' << mark.word();
         if (std::string run = runText(mark); !run.empty())
           runs.push_back(criterion.name + ": " + run);
       }
@@ -192,15 +202,15 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
   text("name", submission.student);
   text("id", submission.id);
   json.attribute("group", group);
-  text("status", submission.status);
+  text("status", submission.word());
   text("reason", submission.reason);
-  if (submission.status != "undecided")
+  if (submission.status != Submission::Status::Undecided)
     json.attribute("points", submission.points);
   json.attributeArray("goals", [&] {
     for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
       json.objectBegin();
       text("name", criterion.name);
-      text("verdict", mark.verdict);
+      text("verdict", mark.word());
       if (!runText(mark).empty())
         writeTexts(json, "trace", mark.trace);
       if (!mark.cycle.empty())
@@ -285,7 +295,7 @@ static void writeMember(const Gradebook &book, const Submission &submission, siz
   os << (member == 0 ? "<details open>" : "<details>") << "<summary>" << html(submission.file)
      << "</summary><section><div>\n";
   for (auto [criterion, mark] : zip(book.criteria, submission.marks)) {
-    os << formatv(R"(<h2 class="{0}">{1}: {0}</h2>)", mark.verdict, html(criterion.name));
+    os << formatv(R"(<h2 class="{0}">{1}: {0}</h2>)", mark.word(), html(criterion.name));
     writeSteps(mark.trace, submission, member, os);
     if (!mark.cycle.empty())
       writeSteps(mark.cycle, submission, member, os << "<p>then for ever</p>");

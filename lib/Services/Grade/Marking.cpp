@@ -78,12 +78,13 @@ public:
   /// Adds the hints, the partial credit and the diagnostics. So many `slips` have been mended in the text already.
   Submission finish(bool searchesEdits, unsigned slips) {
     useNames();
-    if (result.status == "failed" && searchesEdits && !is_contained(versions, std::nullopt))
+    if (result.status == Submission::Status::Failed && searchesEdits && !is_contained(versions, std::nullopt))
       addHints();
-    if (exercise.modes.partialCredit && (result.status == "failed" || (result.status == "passed" && slips > 0)))
+    if (exercise.modes.partialCredit &&
+        (result.status == Submission::Status::Failed || (result.status == Submission::Status::Passed && slips > 0)))
       giveCredit(slips);
     // A warning often tells the edit.
-    if (result.status == "error" || level == HintLevel::Edit)
+    if (result.status == Submission::Status::Error || level == HintLevel::Edit)
       result.diagnostics = placed(diagnostics());
     erase_if(result.diagnostics, [&](const PlacedDiagnostic &one) {
       return !reading.renamings.empty() && one.file == file.path &&
@@ -271,15 +272,15 @@ private:
     if (diagnostics().hasErrors())
       return;
     Mark behavior = exercise.compareAll(versions, lowering);
-    if (versions.empty() || (behavior.verdict == "unknown" && exercise.needsSameBehavior())) {
-      result.status = "undecided";
+    if (versions.empty() || (behavior.verdict == Mark::Verdict::Unknown && exercise.needsSameBehavior())) {
+      result.status = Submission::Status::Undecided;
       result.reason = (lowered ? LoweringFailure::outOf(lowering.theBudget()) : lowered.failure()).reason;
       return;
     }
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
     result.marks.push_back(behavior);
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
-    result.status = passes ? "passed" : "failed";
+    result.status = passes ? Submission::Status::Passed : Submission::Status::Failed;
     if (!result.marks.back().holds())
       for (std::optional<SystemVersion> &version : versions)
         result.likeness += !version                                ? "missing"
@@ -287,7 +288,7 @@ private:
                                                                    : result.text;
     for (auto [criterion, mark] : zip(exercise.criteria, result.marks)) {
       result.points += mark.holds() ? criterion.points : 0;
-      result.likeness += mark.verdict;
+      result.likeness += mark.word();
       if (level < HintLevel::Run || (&mark == &result.marks.back() && !exercise.needsSameBehavior()))
         mark = {mark.verdict};
       for (const std::string &action : concat<std::string>(mark.trace, mark.cycle))
@@ -332,7 +333,7 @@ private:
     double most = 0;
     for (const Criterion &criterion : exercise.criteria)
       most += criterion.points;
-    unsigned edits = slips + (result.status == "passed" ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
+    unsigned edits = slips + (result.status == Submission::Status::Passed ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
     if (edits <= 2) {
       result.points = most * (edits == 1 ? OneEdit : TwoEdits);
       result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit mends it"
@@ -372,21 +373,21 @@ static Submission markText(Exercise &exercise, const HandedFile &file, const std
   };
   std::unique_ptr<Marking> best = mark({text});
   bool gaveUp = false;
-  if (exercise.modes.lenient && best->result.status != "passed") {
+  if (exercise.modes.lenient && best->result.status != Submission::Status::Passed) {
     Marking scratch(exercise, file, level, budget);
     auto load = [&](const Reading &reading) -> LoadedModel & { return scratch.compile(reading); };
     for (auto [rank, reading] : enumerate(lenientReadings(exercise, text, load, gaveUp))) {
-      if (best->result.status == "passed" || reading.assumed.empty())
+      if (best->result.status == Submission::Status::Passed || reading.assumed.empty())
         continue;
       std::unique_ptr<Marking> next = mark(reading);
-      bool isBetter = next->result.status == "error"
-                          ? best->result.status == "error" && reading.renamings.empty()
+      bool isBetter = next->result.status == Submission::Status::Error
+                          ? best->result.status == Submission::Status::Error && reading.renamings.empty()
                           : next->result.points >= best->result.points || exercise.modes.partialCredit;
-      if (next->result.status == "passed" || (rank == 0 && isBetter))
+      if (next->result.status == Submission::Status::Passed || (rank == 0 && isBetter))
         best = std::move(next);
     }
   }
-  if (gaveUp && best->result.status != "passed")
+  if (gaveUp && best->result.status != Submission::Status::Passed)
     best->result.remarks.emplace_back(
         "the search for other names of its actions gave up, so it may be right under some");
   return best->finish(level >= HintLevel::Place, slips);
@@ -416,7 +417,7 @@ Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level,
     result.diagnostics.push_back({"error", "the file is empty"});
   else
     result = markText(exercise, file, *text, 0, level, budget);
-  if (exercise.modes.partialCredit && result.status == "error")
+  if (exercise.modes.partialCredit && result.status == Submission::Status::Error)
     creditSlip(result, exercise, file, level, budget);
   for (const PlacedDiagnostic &diagnostic : result.diagnostics)
     if (diagnostic.severity == "error" && result.likeness.empty())

@@ -21,13 +21,18 @@ Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, 
   for (const Lts &property : properties)
     network.components.push_back({"", std::make_shared<const Lts>(mapLabels(property, overRules))});
   if (!isDeadlock && none_of(network.components, [](const Component &part) { return part.lts->hasError(); }))
-    return {"holds"};
+    return {Mark::Verdict::Holds};
   Task task{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = &network, .maxStates = maxStates};
   auto search = std::get<SafetySearch>(decide(task, engines, budget).found);
   const std::optional<SafetySearch::Finding> &finding = isDeadlock ? search.deadlock : search.error;
   if (!finding)
-    return {search.limit == Budget::Limit::None ? "holds" : "unknown"};
-  Mark mark{"violated", {}, {}, isDeadlock ? "then it is stuck" : finding->culprit < own ? "then it is in ERROR" : ""};
+    return {search.limit == Budget::Limit::None ? Mark::Verdict::Holds : Mark::Verdict::Unknown};
+  Mark mark{Mark::Verdict::Violated,
+            {},
+            {},
+            isDeadlock               ? "then it is stuck"
+            : finding->culprit < own ? "then it is in ERROR"
+                                     : ""};
   for (const Step &step : finding->trace.steps)
     if (step.label != LabelTable::Tau)
       mark.trace.push_back(network.table->text(step.label).str());
@@ -57,7 +62,7 @@ bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering,
       return false;
     Mark run =
         runToFailure(engines, *network, false, lowering.theBudget(), forbidding(network->visibleAlphabet(), matches));
-    if (run.reason.empty() && run.verdict != "unknown")
+    if (run.reason.empty() && run.verdict != Mark::Verdict::Unknown)
       return !run.holds();
   }
   LtsRef whole = lowering.ltsNamed(system);
@@ -111,7 +116,7 @@ Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRe
     return whole.failure();
   SystemVersion version{whole ? networkOfOne(whole) : *network, {}, {}, {}};
   version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
-  if (version.error.verdict != "unknown")
+  if (version.error.verdict != Mark::Verdict::Unknown)
     return version;
   return LoweringFailure::outOf(budget);
 }
@@ -185,13 +190,13 @@ static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, cons
 Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
                   const Budget &budget) {
   if (!reference.error.holds())
-    return {"unknown"};
+    return {Mark::Verdict::Unknown};
   Mark more = runBeyond(engines, own, reference, IsTooMuch, budget);
   Mark less = own.error.holds() ? runBeyond(engines, reference, own, IsTooLittle, budget) : more;
   auto stuck = [&](const SystemVersion &one) {
     return runToFailure(engines, one.network, true, budget, {}, ManyStates);
   };
-  auto isViolated = [](const Mark &mark) { return mark.verdict == "violated"; };
+  auto isViolated = [](const Mark &mark) { return mark.verdict == Mark::Verdict::Violated; };
   erase_if(more.trace, [&](StringRef action) { return !own.shown.find(action); });
   erase_if(less.trace, [&](StringRef action) { return !reference.shown.find(action); });
   auto order = [&](const Mark &mark) { return std::tuple(!isViolated(mark), mark.trace.size(), mark.trace); };
@@ -204,7 +209,8 @@ Mark compareParts(const EngineTable &engines, const SystemVersion &own, const Sy
   // Deterministic systems with the same runs are bisimilar, but for where they may rest.
   bool mayRest = own.network.restRule().isPossible() || reference.network.restRule().isPossible();
   bool isSame = more.holds() && less.holds() && (deadlock.holds() || isViolated(wanted));
-  return {isSame && isOpen(own) && isOpen(reference) && !(isWeak && mayRest) ? "holds" : "unknown"};
+  return {isSame && isOpen(own) && isOpen(reference) && !(isWeak && mayRest) ? Mark::Verdict::Holds
+                                                                             : Mark::Verdict::Unknown};
 }
 
 } // namespace tenon

@@ -42,11 +42,15 @@ struct Criterion {
 
 /// How a submission does on one criterion.
 struct Mark {
-  std::string verdict; ///< `holds`, `violated`, `vacuous` or `unknown`.
+  enum class Verdict { Holds, Violated, Vacuous, Unknown };
+
+  Verdict verdict = Verdict::Unknown;
   std::vector<std::string> trace = {}, cycle = {};
   std::string reason = {}; ///< What is wrong at the end of the run.
 
-  bool holds() const { return verdict == "holds"; }
+  bool holds() const { return verdict == Verdict::Holds; }
+  /// Returns the verdict as reports name it.
+  std::string word() const;
 };
 
 /// A change of the student's text. With all of its hints, a submission passes.
@@ -56,10 +60,12 @@ struct GradeHint {
 };
 
 struct Submission {
+  enum class Status { Passed, Failed, Error, Undecided };
+
   std::string file;
-  std::string student, id;      ///< They are known only when grading by student, and the id only from an export.
-  std::string status = "error"; ///< `passed`, `failed`, `error` or `undecided`.
-  std::string reason;           ///< Why it is undecided.
+  std::string student, id; ///< They are known only when grading by student, and the id only from an export.
+  Status status = Status::Error;
+  std::string reason; ///< Why it is undecided.
   double points = 0;
   std::vector<Mark> marks; ///< One for each criterion, or none.
   std::vector<GradeHint> hints;
@@ -74,6 +80,9 @@ struct Submission {
   std::vector<std::string> includes;             ///< Real paths, or those within an archive.
   std::vector<std::string> inputs;               ///< All files that its process has read.
   bool lacksSystem = false;
+
+  /// Returns the status as reports name it.
+  std::string word() const;
 };
 
 /// Why a file or folder is not graded.
