@@ -429,14 +429,18 @@ static Mark compareRefusals(const Lts &own, const Lts &reference) {
   return {Mark::Verdict::Violated,
           found.trace,
           {},
-          found.leftHas ? "then it can " + refused + ", which it should not" : "then it should be able to " + refused};
+          found.leftHas ? "it can " + refused + ", which it should not" : "it should be able to " + refused,
+          /*isAboutState=*/true};
 }
 
 Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   ComparisonResult runs = cantFail(compareLts(visible, reference, Equivalence::Trace, Budget()));
   if (!runs.equivalent && runs.endsInError)
-    return {
-        Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? "then it is in ERROR" : "this should lead to ERROR"};
+    return {Mark::Verdict::Violated,
+            runs.trace,
+            {},
+            runs.leftHas ? "it is in ERROR" : "this should lead to ERROR",
+            /*isAboutState=*/runs.leftHas};
   if (!runs.equivalent)
     return {Mark::Verdict::Violated, runs.trace, {}, runs.leftHas ? IsTooMuch : IsTooLittle};
   auto stuck = [&](const Lts &lts) {
@@ -451,7 +455,8 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
     return {Mark::Verdict::Violated,
             stuck(own).trace,
             {},
-            "then it can go on for ever with ungraded actions, and never do a graded one again"};
+            "it can go on for ever with ungraded actions, and never do a graded one again",
+            /*isAboutState=*/true};
   if (relation == Relation::Failures)
     return compareRefusals(own, settled(reference));
   if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
@@ -579,23 +584,23 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   if (!run || !users.contains(goal.subject.text))
     return {Mark::Verdict::Violated};
   Mark mark{Mark::Verdict::Violated, visibleActions(run->trace), visibleActions(run->cycle)};
+  bool isEndless = result->kind == CheckKind::Progress || !run->cycle.empty();
   if (result->kind == CheckKind::Deadlock)
-    mark.reason = "then it is stuck";
+    mark.endWith("it is stuck");
   else if (result->kind == CheckKind::Stuck)
-    mark.reason = "then a thread is stuck for ever";
+    mark.endWith("a thread is stuck for ever");
   else if (result->kind == CheckKind::Reachability)
     mark.reason = "no run should get there";
   else if (run->condition)
-    mark.reason = "then the invariant is broken";
+    mark.endWith("the invariant is broken");
   else if (result->kind == CheckKind::Invariant || goal.kind == Goal::Kind::ErrorFree)
-    mark.reason = "then it is in ERROR";
-
-  else if (result->kind == CheckKind::Progress || !run->cycle.empty())
-    mark.reason = mark.cycle.empty() ? "then nothing happens any more" : "";
-  else
-    mark.reason = std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0
-                      ? "then it is in ERROR"
-                      : "the last step is not allowed";
+    mark.endWith("it is in ERROR");
+  else if (isEndless && mark.cycle.empty())
+    mark.endWith("nothing happens any more");
+  else if (!isEndless && std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0)
+    mark.endWith("it is in ERROR");
+  else if (!isEndless)
+    mark.reason = "the last step is not allowed";
   return mark;
 }
 

@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon {
 
 static void carryMembers(Parcel &parcel, Mark &mark) {
-  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason);
+  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason, mark.isAboutState);
 }
 
 static void carryMembers(Parcel &parcel, GradeHint &hint) {

@@ -61,10 +61,10 @@ static std::string groupTitle(const Gradebook &book, size_t number) {
 }
 
 static std::string runText(const Mark &mark) {
-  std::vector<std::string> parts{join(mark.trace, ", "),
-                                 mark.cycle.empty() ? "" : "then for ever " + join(mark.cycle, ", "), mark.reason};
-  if (mark.trace.empty() && mark.cycle.empty() && mark.reason.starts_with("then "))
-    parts.back().replace(0, 4, "at the start");
+  std::vector<std::string> parts{
+      join(mark.trace, ", "), mark.cycle.empty() ? "" : "then for ever " + join(mark.cycle, ", "), mark.shownReason()};
+  if (mark.trace.empty() && mark.cycle.empty() && mark.isAboutState)
+    parts.back() = "at the start " + mark.reason;
   erase(parts, "");
   return join(parts, "; ");
 }
@@ -215,7 +215,7 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
         writeTexts(json, "trace", mark.trace);
       if (!mark.cycle.empty())
         writeTexts(json, "cycle", mark.cycle);
-      text("reason", mark.reason);
+      text("reason", mark.shownReason());
       json.objectEnd();
     }
   });
@@ -299,7 +299,7 @@ static void writeMember(const Gradebook &book, const Submission &submission, siz
     writeSteps(mark.trace, submission, member, os);
     if (!mark.cycle.empty())
       writeSteps(mark.cycle, submission, member, os << "<p>then for ever</p>");
-    os << "<p>" << html(mark.reason) << "</p>\n";
+    os << "<p>" << html(mark.shownReason()) << "</p>\n";
   }
   os << "</div><div>\n";
   for (const std::string &remark : remarksOn(submission, book))

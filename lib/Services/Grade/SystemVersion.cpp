@@ -27,12 +27,9 @@ Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, 
   const std::optional<SafetySearch::Finding> &finding = isDeadlock ? search.deadlock : search.error;
   if (!finding)
     return {search.limit == Budget::Limit::None ? Mark::Verdict::Holds : Mark::Verdict::Unknown};
-  Mark mark{Mark::Verdict::Violated,
-            {},
-            {},
-            isDeadlock               ? "then it is stuck"
-            : finding->culprit < own ? "then it is in ERROR"
-                                     : ""};
+  Mark mark{Mark::Verdict::Violated};
+  if (isDeadlock || finding->culprit < own)
+    mark.endWith(isDeadlock ? "it is stuck" : "it is in ERROR");
   for (const Step &step : finding->trace.steps)
     if (step.label != LabelTable::Tau)
       mark.trace.push_back(network.table->text(step.label).str());

@@ -46,9 +46,17 @@ struct Mark {
 
   Verdict verdict = Verdict::Unknown;
   std::vector<std::string> trace = {}, cycle = {};
-  std::string reason = {}; ///< What is wrong at the end of the run.
+  std::string reason = {};   ///< What is wrong at the end of the run.
+  bool isAboutState = false; ///< The reason describes the state after the run, as `it is stuck` does.
 
   bool holds() const { return verdict == Verdict::Holds; }
+  /// Gives the mark a reason that describes the state after its run.
+  void endWith(std::string state) {
+    reason = std::move(state);
+    isAboutState = true;
+  }
+  /// Returns the reason as reports show it after the run.
+  std::string shownReason() const { return isAboutState ? "then " + reason : reason; }
   /// Returns the verdict as reports name it.
   std::string word() const;
 };
