@@ -18,6 +18,24 @@ StringRef verdictName(Verdict verdict) {
   llvm_unreachable("all verdicts are covered");
 }
 
+StringRef outcomeName(RepairOutcome outcome) {
+  switch (outcome) {
+  case RepairOutcome::Verified:
+    return "verified";
+  case RepairOutcome::Repaired:
+    return "repaired";
+  case RepairOutcome::Trivial:
+    return "trivial";
+  case RepairOutcome::Diverges:
+    return "diverges";
+  case RepairOutcome::Unrepairable:
+    return "unrepairable";
+  case RepairOutcome::Unknown:
+    return "unknown";
+  }
+  llvm_unreachable("all outcomes are covered");
+}
+
 StringRef Answer::word() const {
   return vacuous && verdict == Verdict::Holds ? "vacuous" : verdictName(verdict);
 }

@@ -253,7 +253,7 @@ private:
     result.reason = std::move(reason);
     RepairReport &report = result.evidence.emplace<RepairReport>();
     report.component = definition;
-    report.outcome = verdict == Verdict::Unknown ? "unknown" : "unrepairable";
+    report.outcome = verdict == Verdict::Unknown ? RepairOutcome::Unknown : RepairOutcome::Unrepairable;
     report.method = repairMethodName(RepairMethod::Mutation);
     return named(std::move(result));
   }
@@ -350,7 +350,7 @@ Expected<Answer> repairByContract(LoadedModel &model, StringRef file, const Repa
     result->verdict = now->verdict;
     result->reason = now->reason;
     result->certified.reset();
-    std::get<RepairReport>(result->evidence).outcome = "unknown";
+    std::get<RepairReport>(result->evidence).outcome = RepairOutcome::Unknown;
     return result;
   }
   Expected<Answer> next = repairSource(text, file, question, settings, budget);

@@ -108,7 +108,7 @@ private:
       result.reason = "some fillings might meet the goals, but none could be proved";
     } else {
       result.verdict = Verdict::Violated;
-      report.outcome = "unrepairable";
+      report.outcome = RepairOutcome::Unrepairable;
       result.reason = "no filling was found that meets the goals";
       if (std::string goal = judge.hardestGoal(); !goal.empty())
         report.diagnosis.push_back(formatv(
@@ -160,7 +160,7 @@ private:
     const RepairReport::Alternative &best = report.alternatives.front();
     result.verdict = Verdict::Holds;
     result.reason = "repaired";
-    report.outcome = "repaired";
+    report.outcome = RepairOutcome::Repaired;
     report.source = best.source;
     report.diff = best.diff;
     report.remarks = best.changes;
@@ -197,7 +197,7 @@ std::optional<Answer> fillHoles(Frontend &frontend, RepairSettings settings, con
   RepairReport &report = result.evidence.emplace<RepairReport>();
   result.system = report.component = join(definitions, ", ");
   report.method = repairMethodName(RepairMethod::Best);
-  report.outcome = "unknown";
+  report.outcome = RepairOutcome::Unknown;
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
     result.reason = budget.describe(limit);
   } else if (isRead) {

@@ -458,7 +458,7 @@ private:
       result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
-    repair.outcome = outcomeName(attempt.outcome);
+    repair.outcome = attempt.outcome;
     if (repair.component.empty())
       repair.component = question.component.empty() ? question.system : question.component;
     if (repair.method.empty())

@@ -13,24 +13,6 @@ using namespace llvm;
 
 namespace tenon {
 
-StringRef outcomeName(AgrResult::Outcome outcome) {
-  switch (outcome) {
-  case AgrResult::Outcome::Verified:
-    return "verified";
-  case AgrResult::Outcome::Repaired:
-    return "repaired";
-  case AgrResult::Outcome::Trivial:
-    return "trivial";
-  case AgrResult::Outcome::Diverges:
-    return "diverges";
-  case AgrResult::Outcome::Unrepairable:
-    return "unrepairable";
-  case AgrResult::Outcome::Unknown:
-    return "unknown";
-  }
-  llvm_unreachable("all outcomes are covered");
-}
-
 namespace {
 
 /// The weakest assumption remembers what the rest of the system can be told apart by, which may be far more than the

@@ -310,7 +310,7 @@ static void writeControl(json::OStream &json, const ControlReport &report) {
 static void writeRepair(json::OStream &json, const RepairReport &report) {
   json.attributeObject("repaired", [&] {
     json.attribute("component", report.component);
-    json.attribute("outcome", report.outcome);
+    json.attribute("outcome", outcomeName(report.outcome));
     json.attribute("method", report.method);
     json.attribute("states", static_cast<int64_t>(report.states));
     writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {

@@ -104,11 +104,19 @@ struct RepairStepReport {
   std::string location;   ///< Where it stands, or where the trace ended.
 };
 
+enum class RepairOutcome {
+  Verified,     ///< The property holds without a repair.
+  Repaired,     ///< The property holds after the repair.
+  Trivial,      ///< The repair gives up too much, such as all executions that accept.
+  Diverges,     ///< The exact removal of traces would not end.
+  Unrepairable, ///< The method has no repair, as when the rest violates the property without the component.
+  Unknown,
+};
+
 /// The outcome of repairing a component (Selection/RepairGoals.h).
 struct RepairReport {
   std::string component;
-  /// `verified` (nothing to repair), `repaired`, `trivial`, `diverges`, `unrepairable` or `unknown`.
-  std::string outcome;
+  RepairOutcome outcome = RepairOutcome::Unknown;
   std::string method;     ///< `exact`, `approximate`, `aggressive`: the one that was taken.
   uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
   std::string source;     ///< The whole file, repaired; empty if it is not.
@@ -261,6 +269,7 @@ struct Answer {
 constexpr const char *EndsInError = "but some runs end in ERROR";
 
 llvm::StringRef verdictName(Verdict verdict);
+llvm::StringRef outcomeName(RepairOutcome outcome);
 llvm::StringRef checkKindName(CheckKind kind);
 
 } // namespace tenon

@@ -60,14 +60,7 @@ struct RepairStep {
 };
 
 struct AgrResult {
-  enum class Outcome {
-    Verified,     ///< The property holds without a repair.
-    Repaired,     ///< The property holds with `component`.
-    Trivial,      ///< Repaired, but the component has no execution left that accepts, or only the empty one.
-    Diverges,     ///< Exact removal would not end: see `cycle`.
-    Unrepairable, ///< The rest violates the property without the component: see `reason`.
-    Unknown,      ///< See `reason`.
-  };
+  using Outcome = RepairOutcome;
   Outcome outcome = Outcome::Unknown;
   std::optional<ComponentRepair> component; ///< The component with all repairs so far, whatever the outcome.
   std::vector<RepairStep> repairs;
@@ -83,7 +76,6 @@ struct AgrResult {
   /// Counts the rounds of verification and repair, as the published table does.
   size_t iterations() const { return repairs.size() + 1; }
 };
-llvm::StringRef outcomeName(AgrResult::Outcome outcome);
 
 /// Verifies the system, whose monitor is the property, or repairs the component with this position. Ends, whatever the
 /// outcome, when maxRepairs are not enough or the budget ends. Deterministic but for these.

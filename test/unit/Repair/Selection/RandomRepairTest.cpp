@@ -88,7 +88,7 @@ std::optional<std::string> repair(const std::string &source, const RepairQuestio
     ADD_FAILURE() << toString(result.takeError());
     return std::nullopt;
   }
-  EXPECT_NE(result->repair()->outcome, "verified");
+  EXPECT_NE(result->repair()->outcome, RepairOutcome::Verified);
   if (result->verdict == Verdict::Holds) {
     EXPECT_EQ(result->certified, true);
     EXPECT_NE(result->repair()->source, source);
@@ -96,9 +96,9 @@ std::optional<std::string> repair(const std::string &source, const RepairQuestio
     ++tally.repaired;
     return result->repair()->source;
   }
-  ++(result->verdict == Verdict::Unknown      ? tally.unknown
-     : result->repair()->outcome == "trivial" ? tally.trivial
-                                              : tally.unrepairable);
+  ++(result->verdict == Verdict::Unknown                   ? tally.unknown
+     : result->repair()->outcome == RepairOutcome::Trivial ? tally.trivial
+                                                           : tally.unrepairable);
   if (result->verdict == Verdict::Unknown && isLongRun())
     outs() << "seed " << seed << ": " << result->reason << '\n';
   EXPECT_TRUE(result->repair()->source.empty());
