@@ -70,6 +70,12 @@ Diagnostic &DiagnosticEngine::error(llvm::SMRange where, const llvm::Twine &mess
   return add(Severity::Error, where, message);
 }
 
+Diagnostic &DiagnosticEngine::error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message) {
+  Diagnostic &added = error(where, message);
+  added.cause = cause;
+  return added;
+}
+
 Diagnostic &DiagnosticEngine::warning(Warning kind, llvm::SMRange where, const llvm::Twine &message) {
   Diagnostic &added = add(Severity::Warning, where, message);
   added.name = warningName(kind);
@@ -276,6 +282,7 @@ PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagno
   static constexpr const char *Severities[] = {"error", "warning", "remark", "note"};
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
   result.name = diagnostic.name;
+  result.cause = diagnostic.cause;
   auto [begin, end] = diagnostic.range;
   if (unsigned buffer = begin.isValid() ? sources.FindBufferContainingLoc(begin) : 0) {
     const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);

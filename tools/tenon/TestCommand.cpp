@@ -61,18 +61,18 @@ static void checkTest(Session &session, TestCase &test) {
   std::vector<FileReport> reports;
   test.status = static_cast<TestCase::Status>(session.withWarnings(checkArgumentFiles(session, reports)));
   std::vector<PlacedDiagnostic> diagnostics = session.outcome().diagnostics();
-  std::vector<StringRef> errors;
+  std::vector<const PlacedDiagnostic *> errors;
   for (const PlacedDiagnostic &diagnostic : diagnostics)
     if (diagnostic.severity == "error")
-      errors.emplace_back(diagnostic.message);
-  if (errors.size() == 1 && isCFile(test.path) && errors.front().contains("`main` is missing")) {
+      errors.push_back(&diagnostic);
+  if (errors.size() == 1 && errors.front()->cause == ErrorCause::NoEntry) {
     test = {test.path, TestCase::Status::Skipped, "it has no `main`, and no single function to start with"};
     return;
   }
   ArrayRef<Answer> results = reports.front().results;
   std::string whole = reportText(session, reports, /*quiet=*/false, /*verbose=*/false);
   StringRef tally = StringRef(whole).rtrim();
-  test.summary = errors.empty() ? tally.substr(tally.rfind('\n') + 1) : errors.front();
+  test.summary = errors.empty() ? tally.substr(tally.rfind('\n') + 1) : StringRef(errors.front()->message);
   // A quiet report leaves out a verdict that is as expected, even if its certificate is wrong.
   bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
   if (!results.empty())

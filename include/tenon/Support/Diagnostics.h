@@ -27,6 +27,13 @@ namespace tenon {
 /// A remark is named, shown and silenced like a warning, but it changes no exit code, not even under --strict.
 enum class Severity { Error, Warning, Remark, Note };
 
+/// The errors that some caller treats differently from all others.
+enum class ErrorCause {
+  Other,
+  OutsideSubset, ///< The analysis of a C program has met a construct that Tenon does not support.
+  NoEntry,       ///< A C program has neither `main` nor a single other function to start with.
+};
+
 /// One message about a place in a source file.
 ///
 /// `range` is half open and may be invalid (default constructed), in which case only the message is printed.
@@ -37,6 +44,7 @@ struct Diagnostic {
   /// Places that explain the message, printed after it: an earlier definition, a parameter's declaration, what to do.
   std::vector<Diagnostic> notes;
   llvm::StringRef name = {}; ///< A warning or a remark has one of WarningNames.
+  ErrorCause cause = ErrorCause::Other;
 
   /// Turns an error into a warning of this kind, and returns *this. A warning keeps its name.
   Diagnostic &demote(Warning kind);
@@ -57,6 +65,7 @@ public:
   Diagnostic &error(llvm::SMLoc where, const llvm::Twine &message) {
     return error(llvm::SMRange(where, where), message);
   }
+  Diagnostic &error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message);
   Diagnostic &warning(Warning kind, llvm::SMRange where, const llvm::Twine &message);
   /// Reports what no earlier release has warned of, so that it fails nobody's build. The kind may be that of a warning.
   Diagnostic &remark(Warning kind, llvm::SMRange where, const llvm::Twine &message);

@@ -22,6 +22,7 @@ struct PlacedDiagnostic {
   Position begin = {}, end = {};
   std::vector<PlacedDiagnostic> notes = {};
   std::string name = {}; ///< Only a warning or a remark has one.
+  ErrorCause cause = ErrorCause::Other;
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };

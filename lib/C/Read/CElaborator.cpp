@@ -409,8 +409,9 @@ void CElaborator::makeEntry(Callable &callable) {
     } else if (isUsed(id)) {
       pointToNew(id, arrayOf(type.pointee, 1), {});
       if (readsStrings.isValid())
-        diagnostics.error(readsStrings, "the arguments of a program are outside the subset of C: `" + formal.name.name +
-                                            "` can only be passed on");
+        diagnostics.error(ErrorCause::OutsideSubset, readsStrings,
+                          "the arguments of a program are outside the subset of C: `" + formal.name.name +
+                              "` can only be passed on");
     }
   }
   if (is(callable.result, TypeKind::Struct))
@@ -431,9 +432,9 @@ void CElaborator::chooseEntry() {
   if (candidates.size() == 1)
     return makeEntry(*candidates.front());
   if (candidates.empty())
-    diagnostics.error(llvm::SMRange(), "there is no function to start with: `main` is missing");
+    diagnostics.error(ErrorCause::NoEntry, llvm::SMRange(), "there is no function to start with: `main` is missing");
   else
-    diagnostics.error(candidates[1]->declaration.name.source.range,
+    diagnostics.error(ErrorCause::NoEntry, candidates[1]->declaration.name.source.range,
                       "it is not clear where the program starts: `main` is missing, and nothing calls `" +
                           candidates[0]->declaration.name.name + "` or `" + candidates[1]->declaration.name.name + "`");
 }
@@ -454,10 +455,11 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
       defineFunction(i);
   checkGlobalSizes();
   if (wideToVoid.isValid() && voidToBytes.isValid())
-    diagnostics.error(voidToBytes, "the bytes of other types are outside the subset of C")
+    diagnostics.error(ErrorCause::OutsideSubset, voidToBytes, "the bytes of other types are outside the subset of C")
         .note(wideToVoid, "a `void *` may come from here");
   if (program.isMath && program.floating.isValid())
-    diagnostics.error(program.floating, "floating point numbers are outside the subset of C with `--int=math`");
+    diagnostics.error(ErrorCause::OutsideSubset, program.floating,
+                      "floating point numbers are outside the subset of C with `--int=math`");
   if (!diagnostics.hasErrors())
     chooseEntry();
 }
@@ -514,7 +516,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   std::stable_partition(items.begin(), end, [&](StmtId id) {
     const Stmt &item = program.stmts[id];
     if (item.kind == StmtKind::Declare && item.expr != None)
-      diagnostics.error(item.range,
+      diagnostics.error(ErrorCause::OutsideSubset, item.range,
                         "an array of variable length before a label of its block is outside the subset of C");
     return item.kind == StmtKind::Declare;
   });
@@ -558,7 +560,7 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   }
   items.push_back(goTo(otherwise, {}));
   if (stmt->first->kind != ast::CStmt::Kind::Block)
-    diagnostics.error(stmt->range, "`switch` without braces is outside the subset of C");
+    diagnostics.error(ErrorCause::OutsideSubset, stmt->range, "`switch` without braces is outside the subset of C");
   return sequence({block(stmt->first, std::move(items)), switchEnd}, stmt->range);
 }
 
@@ -613,7 +615,7 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
   case ast::CStmt::Kind::Goto:
     if (labelsAhead.contains(stmt->label))
       return goTo(labelsAhead[stmt->label], stmt->range);
-    diagnostics.error(stmt->range,
+    diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
                       "this `goto` is outside the subset of C: its label has to come later, in a block around it");
     return None;
   case ast::CStmt::Kind::Case:
@@ -623,7 +625,8 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
       evaluateCase(stmt);
     if (labels.contains(stmt))
       return labels[stmt];
-    diagnostics.error(stmt->range, "a label within another statement is outside the subset of C");
+    diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
+                      "a label within another statement is outside the subset of C");
     return None;
   case ast::CStmt::Kind::Continue:
     return jump(stmt, StmtKind::Continue, "continue");
@@ -970,7 +973,7 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   case Kind::Bad:
     return None;
   case Kind::Block:
-    error(expr, "the value of statements within an expression is outside the subset of C");
+    refuse(expr, "the value of statements within an expression is outside the subset of C");
     return None;
   case Kind::Integer:
     return integerLiteral(expr);
@@ -1044,7 +1047,7 @@ ExprId CElaborator::name(const ast::CExpr *expr) {
   case Symbol::Kind::Constant:
     return number(symbol->value, symbol->type, expr, false);
   case Symbol::Kind::Function:
-    error(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
+    refuse(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
     return None;
   case Symbol::Kind::Variable:
     break;
@@ -1340,7 +1343,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
   if (llvm::StringRef what = refusedLibrary(expr->name); !what.empty()) {
-    diagnostics.error(expr->mark.range, what + " outside the subset of C: `" + expr->name + "`");
+    diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
+                      what + " outside the subset of C: `" + expr->name + "`");
     return None;
   }
   bool isClaim =
@@ -1354,8 +1358,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
     if (declared.isBad)
       return None;
     if (declared.result.kind == ast::CType::Kind::Floating) {
-      error(expr,
-            "arbitrary floating point numbers are outside the subset of C: `" + expr->name + "` is defined nowhere");
+      refuse(expr,
+             "arbitrary floating point numbers are outside the subset of C: `" + expr->name + "` is defined nowhere");
       return None;
     }
     if (declared.result.kind != ast::CType::Kind::Integer && declared.result.kind != ast::CType::Kind::Bool) {
@@ -1370,7 +1374,7 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
       return inputCall(expr, *type);
     if (llvm::any_of(std::array{"float", "double", "128", "pointer"},
                      [&](const char *word) { return expr->name.contains(word); }))
-      error(expr, "the type of `" + expr->name + "` is outside the subset of C");
+      refuse(expr, "the type of `" + expr->name + "` is outside the subset of C");
     else
       diagnostics.warning(Warning::AssumedType, expr->mark.range,
                           "`" + expr->name +

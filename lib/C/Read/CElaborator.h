@@ -273,6 +273,10 @@ private:
   Diagnostic &error(const ast::CExpr *expr, const llvm::Twine &text) {
     return diagnostics.error(expr->source.range, text);
   }
+  /// Reports an expression that is outside the subset.
+  void refuse(const ast::CExpr *expr, const llvm::Twine &text) {
+    diagnostics.error(ErrorCause::OutsideSubset, expr->source.range, text);
+  }
   SourceSpan shown(const SourceSpan &span) const { return isLibrary ? SourceSpan() : span; }
 
   seq::Program &program;

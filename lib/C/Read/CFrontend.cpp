@@ -79,7 +79,7 @@ const seq::Program *CFrontend::analyze(bool isMath) {
   if (any_of(parsed, [](const ast::CFile &file) { return file.hasSyntaxErrors; })) {
     // Parts are missing. What is outside of the subset is so whatever they say; other mistakes may come from that.
     for (const Diagnostic &diagnostic : diagnostics.takeSince(mark))
-      if (StringRef(diagnostic.message).contains("outside the subset of C"))
+      if (diagnostic.cause == ErrorCause::OutsideSubset)
         diagnostics.add(diagnostic);
     return nullptr;
   }

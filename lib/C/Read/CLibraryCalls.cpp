@@ -104,8 +104,8 @@ bool CElaborator::dropStream(ast::CExpr &call) {
   }
   if (stream->name == (isRead ? "stdin" : "stdout") || isIdle)
     return true;
-  error(stream,
-        "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
+  refuse(stream,
+         "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
   return false;
 }
 
@@ -115,7 +115,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   if (call->operands.size() <= position || call->operands[position]->kind != Kind::String) {
     if (call->name == "printf" && call->operands.size() == 1)
       return libraryText("__print_plain");
-    error(call, "formats that are no string literals are outside the subset of C");
+    refuse(call, "formats that are no string literals are outside the subset of C");
     return "";
   }
   const ast::CExpr *format = call->operands[position];
@@ -136,8 +136,8 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
                                : printFunction(call->name, format->text, given, program.isMath);
   if (!made.refused.empty()) {
     llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
-    error(format, "the conversion `" + shown + "` is outside the subset of C" +
-                      (shown == "%" ? "; `%%` is a percent sign" : ""));
+    refuse(format, "the conversion `" + shown + "` is outside the subset of C" +
+                       (shown == "%" ? "; `%%` is a percent sign" : ""));
     return "";
   }
   if (arguments.size() != made.wanted.size()) {
@@ -207,7 +207,7 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   if (wanted.element != None && call->name != "qsort")
     wanted.element = program.innermost(wanted.element);
   if (wanted.element == None || program.types[wanted.element].cells == 0) {
-    error(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
+    refuse(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
     return false;
   }
   if (call->name != "qsort")

@@ -64,7 +64,9 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
     TypeId member = declaredType(item);
     bool isFlexible = is(member, TypeKind::Array) && !item.type.size;
     if (isFlexible)
-      diagnostics.error(item.name.source.range, "flexible array members are outside the subset of C")
+      diagnostics
+          .error(ErrorCause::OutsideSubset, item.name.source.range,
+                 "flexible array members are outside the subset of C")
           .note("give the array a length, or make it a pointer");
     if (isFlexible || !hasSize(member, item.name.source.range)) {
       structs[record] = None;
@@ -517,8 +519,8 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
     if (is(a, TypeKind::Void) || is(b, TypeKind::Void))
       return convert(id, type);
   }
-  error(expr, "a conversion from `" + spell(typeFor(from)) + "` to `" + spell(typeFor(type)) +
-                  "` is outside the subset of C");
+  refuse(expr, "a conversion from `" + spell(typeFor(from)) + "` to `" + spell(typeFor(type)) +
+                   "` is outside the subset of C");
   return None;
 }
 

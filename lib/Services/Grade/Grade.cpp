@@ -25,7 +25,8 @@ static void carryMembers(Parcel &parcel, GradeHint &hint) {
 }
 
 static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
-  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.message, diagnostic.file, diagnostic.notes);
+  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.message, diagnostic.file,
+               diagnostic.notes);
   parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
 }
 
