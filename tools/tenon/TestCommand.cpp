@@ -70,9 +70,8 @@ static void checkTest(Session &session, TestCase &test) {
     return;
   }
   ArrayRef<Answer> results = reports.front().results;
-  std::string whole = reportText(session, reports, /*quiet=*/false, /*verbose=*/false);
-  StringRef tally = StringRef(whole).rtrim();
-  test.summary = errors.empty() ? tally.substr(tally.rfind('\n') + 1) : StringRef(errors.front()->message);
+  test.summary =
+      errors.empty() ? summaryLine(reports, {.warnings = session.outcome().warningCount()}) : errors.front()->message;
   // A quiet report leaves out a verdict that is as expected, even if its certificate is wrong.
   bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
   if (!results.empty())

@@ -526,16 +526,9 @@ static void writeAsSource(ArrayRef<FileReport> reports, const ReportOptions &opt
     }
 }
 
-void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, raw_ostream &os) {
-  if (options.asSource)
-    return writeAsSource(reports, options, seconds, os);
+std::string summaryLine(ArrayRef<FileReport> reports, const ReportOptions &options) {
   size_t holds = 0, vacuous = 0, violated = 0, unknown = 0, unwanted = 0, blind = 0;
   for (const FileReport &report : reports) {
-    if (reports.size() > 1)
-      os << report.file << ":\n";
-    writeFile(report, options, os);
-    if (report.coverage)
-      writeCoverage(*report.coverage, os);
     for (const Answer &result : report.results) {
       (result.verdict == Verdict::Holds      ? (result.vacuous ? vacuous : holds)
        : result.verdict == Verdict::Violated ? violated
@@ -544,8 +537,6 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
       blind += result.vacuous && result.verdict != Verdict::Holds;
     }
   }
-  if (options.quiet)
-    return;
   std::vector<std::string> parts;
   if (holds)
     parts.push_back(countOf(holds, "holds", "hold"));
@@ -555,12 +546,29 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
     parts.push_back((Twine(violated) + " violated").str());
   if (unknown)
     parts.push_back((Twine(unknown) + " unknown").str());
+  std::string line;
+  raw_string_ostream os(line);
   os << countOf(holds + vacuous + violated + unknown, "goal") << ": " << join(parts, ", ");
   if (blind)
     os << "; " << blind << " checked nothing";
   if ((violated || vacuous) && !unwanted)
     os << ", all as wanted";
-  os << warningTally(options) << '\n';
+  return line + warningTally(options);
+}
+
+void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, raw_ostream &os) {
+  if (options.asSource)
+    return writeAsSource(reports, options, seconds, os);
+  for (const FileReport &report : reports) {
+    if (reports.size() > 1)
+      os << report.file << ":\n";
+    writeFile(report, options, os);
+    if (report.coverage)
+      writeCoverage(*report.coverage, os);
+  }
+  if (options.quiet)
+    return;
+  os << summaryLine(reports, options) << '\n';
   if (options.verbose)
     writeRunLine(seconds, os);
 }

@@ -52,6 +52,9 @@ std::string warningTally(const ReportOptions &options);
 /// verbose.
 void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
 
+/// Returns the summary of writeText(), such as `3 goals: 2 hold, 1 violated`, without the end of the line.
+std::string summaryLine(llvm::ArrayRef<FileReport> reports, const ReportOptions &options);
+
 /// Writes the JSON object of docs/schema.json. Times and memory are in `run` only.
 void writeJson(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                llvm::raw_ostream &os);
