@@ -71,6 +71,12 @@ bool Frontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
   return isGood;
 }
 
+const MemoryBuffer *Frontend::benchmarkOf(SMLoc place) const {
+  // A translation comes right behind its benchmark.
+  unsigned id = sources.FindBufferContainingLoc(place);
+  return is_contained(make_first_range(origins), id) ? sources.getMemoryBuffer(id - 1) : nullptr;
+}
+
 /// What a place in a translation was made from.
 SMRange Frontend::originOf(SMLoc place) const {
   unsigned id = sources.FindBufferContainingLoc(place);

@@ -70,17 +70,14 @@ ArrayRef<const ast::Definition *> ParsedText::definitions() const {
   return model->files().back().definitions; // Included files come first.
 }
 
-/// Returns the benchmark whose translation has this place, or null. The front end puts a translation right behind it.
-static const MemoryBuffer *benchmarkOf(const SourceMgr &sources, SMLoc place) {
-  unsigned buffer = sources.FindBufferContainingLoc(place);
-  bool isTranslation = buffer > 1 && sources.getMemoryBuffer(buffer)->getBufferIdentifier().ends_with(" as source>");
-  return isTranslation ? sources.getMemoryBuffer(buffer - 1) : nullptr;
+static const MemoryBuffer *benchmarkOf(const ParsedText &parsed, SMLoc place) {
+  return parsed.model ? parsed.model->benchmarkOf(place) : nullptr;
 }
 
 const ast::IncludeDefinition *ParsedText::includeOf(SMLoc place) const {
   // What an include brings is parsed before the next one.
   unsigned buffer = sources().FindBufferContainingLoc(place);
-  const MemoryBuffer *benchmark = benchmarkOf(sources(), place);
+  const MemoryBuffer *benchmark = benchmarkOf(*this, place);
   const ast::IncludeDefinition *found = nullptr;
   for (const ast::Definition *definition : definitions())
     if (const auto *include = dyn_cast<ast::IncludeDefinition>(definition)) {
@@ -209,7 +206,7 @@ std::string Locator::uri(SMLoc place) const {
 json::Object Locator::location(SMRange where) const {
   if (parsed.isInLibrary(where.Start))
     where = parsed.includeOf(where.Start)->file.range;
-  if (const MemoryBuffer *benchmark = benchmarkOf(parsed.sources(), where.Start))
+  if (const MemoryBuffer *benchmark = benchmarkOf(parsed, where.Start))
     where.Start = where.End = SMLoc::getFromPointer(benchmark->getBufferStart());
   return json::Object{{"uri", utf8(uri(where.Start))}, {"range", range(where)}};
 }

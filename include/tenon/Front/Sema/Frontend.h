@@ -47,6 +47,8 @@ public:
 
   /// Returns the format of the last file parsed. For a benchmark, the last of files() is its translation.
   InputFormat format() const { return lastFormat; }
+  /// Returns the benchmark whose translation has this place, or null.
+  const llvm::MemoryBuffer *benchmarkOf(llvm::SMLoc place) const;
   const std::deque<ast::SourceFile> &files() const { return parsed; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
   /// Returns the diagnostics. Those about the translation of a benchmark are moved to their place in the benchmark,
