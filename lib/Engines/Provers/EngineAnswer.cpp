@@ -15,18 +15,19 @@ namespace {
 struct PackedAnswer {
   Verdict verdict = Verdict::Unknown;
   std::string reason;
+  bool isCut = false;
   std::vector<std::vector<size_t>> boundVariables = {}; ///< How many each lemma of each node has.
   std::string terms = {}; ///< The variables and the condition of each lemma, as a TermWriter has written them.
 };
 
 void carryMembers(Parcel &parcel, PackedAnswer &packed) {
-  parcel.carry(packed.verdict, packed.reason, packed.boundVariables, packed.terms);
+  parcel.carry(packed.verdict, packed.reason, packed.isCut, packed.boundVariables, packed.terms);
 }
 
 } // namespace
 
 std::string EngineAnswer::pack() const {
-  PackedAnswer packed{verdict, reason};
+  PackedAnswer packed{verdict, reason, isCut};
   raw_string_ostream os(packed.terms);
   TermWriter writer(os);
   for (const std::vector<Lemma> &list : lemmas) {
@@ -45,7 +46,7 @@ std::optional<EngineAnswer> EngineAnswer::unpack(TermContext &terms, StringRef b
   std::optional<PackedAnswer> packed = unpackParcel<PackedAnswer>(bytes);
   if (!packed)
     return std::nullopt;
-  EngineAnswer answer{packed->verdict, {}, packed->reason};
+  EngineAnswer answer{packed->verdict, {}, packed->reason, packed->isCut};
   TermReader reader(terms, packed->terms);
   for (const std::vector<size_t> &counts : packed->boundVariables) {
     std::vector<Lemma> &list = answer.lemmas.emplace_back();

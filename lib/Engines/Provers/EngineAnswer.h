@@ -13,6 +13,7 @@ struct EngineAnswer {
   Verdict verdict = Verdict::Unknown;
   std::vector<std::vector<Lemma>> lemmas; ///< Holds: for each node.
   std::string reason;                     ///< Unknown: why, and how far it got.
+  bool isCut = false;                     ///< Unknown: the solver was stopped, so a longer turn may decide.
 
   /// Returns the bytes of a parcel (Support/Parcel.h).
   std::string pack() const;

@@ -599,8 +599,7 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
     }
     found = EngineAnswer::unpack(graph.terms(), ended->answer);
   }
-  bool isCut = found && found->verdict == Verdict::Unknown &&
-               (StringRef(found->reason).contains("resource") || StringRef(found->reason).contains("cancel"));
+  bool isCut = found && found->isCut;
   return !isCut && takeAnswer(prover, std::move(found));
 }
 

@@ -56,6 +56,7 @@ struct HornAnswer {
   std::vector<std::vector<Lemma>> solution;
   std::string reason;  ///< Why the answer is Unknown.
   uint32_t levels = 0; ///< The number of unfoldings that were considered.
+  bool isCut = false;  ///< The answer is Unknown because the effort or the budget has ended.
 };
 
 /// Solves the clauses. The call may never return: Z3 is interrupted when the budget ends, but need not react at once.

@@ -234,13 +234,14 @@ HornAnswer HornSolver::solve(const Budget &budget) {
 
 HornAnswer solveHorn(SmtContext &context, const HornProblem &problem, const HornOptions &options,
                      const Budget &budget) {
+  HornAnswer answer;
   try {
-    return HornSolver(context, problem, options).solve(budget);
+    answer = HornSolver(context, problem, options).solve(budget);
   } catch (const z3::exception &exception) {
-    HornAnswer answer;
     answer.reason = exception.msg();
-    return answer;
   }
+  answer.isCut = meansCut(answer.reason);
+  return answer;
 }
 
 } // namespace tenon

@@ -140,8 +140,7 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
   bridge.setEffort(solver, std::min(ShortEffort, effort), theory);
   SmtAnswer answer = take(solver, bridge.reason([&] { return solver.check(assumed); }));
   // About clauses everything is known, and the solver gives no reason.
-  bool isCut =
-      theory == SmtTheory::Bits || StringRef(reason).contains("resource") || StringRef(reason).contains("cancel");
+  bool isCut = theory == SmtTheory::Bits || meansCut(reason);
   if (answer == SmtAnswer::Unknown && isCut && !isNumeric && mayCount && isUnsatisfiableInNumbers(budget))
     return SmtAnswer::Unsatisfiable;
   if (answer == SmtAnswer::Unknown && effort > ShortEffort && isCut) {

@@ -14,6 +14,11 @@
 
 namespace tenon {
 
+/// Whether Z3 has given up because its effort was spent or it was interrupted. It says so only in words.
+inline bool meansCut(llvm::StringRef reason) {
+  return reason.contains("resource") || reason.contains("cancel");
+}
+
 /// A Z3 context and what of the terms it knows. Every function may throw z3::exception.
 class Z3Bridge {
 public:
