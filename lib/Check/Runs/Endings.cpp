@@ -14,8 +14,6 @@ namespace tenon {
 
 using Standing = Run::Leaf::Standing;
 
-static constexpr StringLiteral OwnCondition = "its condition";
-
 static Run::Leaf processLeaf(std::string name, bool isEnd, bool isIdle, std::vector<std::string> offers) {
   llvm::sort(offers, [](StringRef a, StringRef b) { return comparePaths(readPath(a), readPath(b)) < 0; });
   offers.erase(llvm::unique(offers), offers.end());
@@ -75,9 +73,9 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
   return {};
 }
 
-/// What the provider of shared variables holds a step back for.
-static std::string obstacleInShared(const ProgramAction &action, const ProgramSystem &system,
-                                    const ConcreteState &state) {
+/// What the provider of shared variables holds a step back for, unless that is the condition of the step.
+static std::optional<std::string> obstacleInShared(const ProgramAction &action, const ProgramSystem &system,
+                                                   const ConcreteState &state) {
   for (const ProgramVariable &variable : system.variables) {
     if (!variable.queues)
       continue;
@@ -91,14 +89,14 @@ static std::string obstacleInShared(const ProgramAction &action, const ProgramSy
           return lack;
     }
   }
-  return OwnCondition.str();
+  return std::nullopt;
 }
 
-/// What keeps a transition of a program from happening.
-static std::string obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
-                              const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+/// What keeps a transition of a program from happening, unless that is its own condition.
+static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
+                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
-    return OwnCondition.str();
+    return std::nullopt;
   if (action.isAccess())
     return obstacleInShared(action, system, state);
   std::vector<std::string> late, ready;
@@ -124,6 +122,11 @@ static std::string obstacleTo(const ProgramAction &action, uint32_t own, const P
   }
   // Where all are ready, one of them refuses the values.
   return !late.empty() ? join(late, ", ") : !ready.empty() ? join(ready, ", ") : "a partner, but it has none";
+}
+
+static void setObstacle(Run::Leaf &leaf, const std::optional<std::string> &obstacle) {
+  leaf.waitsForCondition = !obstacle;
+  leaf.obstacle = obstacle.value_or("its condition");
 }
 
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
@@ -158,14 +161,14 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
       // Of the ways through one statement, the one whose condition holds tells most.
-      if (!isNew && (!holdsIn(state, t.action.guard) || (t.action.isAccess() && same->obstacle != OwnCondition)))
+      if (!isNew && (!holdsIn(state, t.action.guard) || (t.action.isAccess() && !same->waitsForCondition)))
         continue;
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
       // Of the accesses to shared variables, only those to a mutex have a remark.
       bool isLock = t.action.isAccess() && !t.remark.empty();
-      wait.obstacle = isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf);
+      setObstacle(wait, isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
     // A step whose condition is constantly false has no transition, but its location is at its statement. The location
@@ -174,7 +177,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
         leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
       leaf.standing = Standing::Waits;
       leaf.statement = quote;
-      leaf.obstacle = OwnCondition;
+      setObstacle(leaf, std::nullopt);
       leaf.source.range = location.range;
     }
     bool onlyServes = leaf.standing == Standing::Idle && (program.isBuffer || program.isLibrary || program.isShared);
@@ -195,6 +198,7 @@ void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
   leaf.statement = first.isValid() ? quoteOf(first) : "";
   leaf.source.range = first;
   leaf.obstacle.clear();
+  leaf.waitsForCondition = false;
   leaf.offers.clear();
 }
 

@@ -113,6 +113,7 @@ struct Run {
     std::string state = {};               ///< Its location, or the local process that it is in.
     std::string statement = {};           ///< A component waits at this statement,
     std::string obstacle = {};            ///< and for this: `y`, `room in c, which is full`.
+    bool waitsForCondition = false;       ///< The obstacle is the condition of its own statement.
     std::vector<std::string> offers = {}; ///< A process waits for one of these actions, which are in label order.
     SourcePlace source = {};
     /// For a process, these are the name and size of its LTS and the number of its state, by which locate() names it.
