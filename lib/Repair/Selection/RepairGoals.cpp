@@ -153,7 +153,7 @@ private:
   Error reconsider(std::unique_ptr<StringError> error) {
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
-    if (StringRef(error->getMessage()).ends_with("in this file") && !editableInIncludes().empty())
+    if (error->isA(NotInFileError::classID()) && !editableInIncludes().empty())
       return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
     return {std::move(error)};
   }

@@ -7,6 +7,7 @@
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Repair/Edits/Symbols.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -291,11 +292,14 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   }
   if (named.empty() || !words.editable.empty())
     return words;
-  if (parts.contains(named))
-    return problem("'" + named + "' cannot be repaired: it is " +
-                   (model.given.contains(named)  ? "given"
-                    : loaded.definitionOf(named) ? "part of a property or of what is given"
-                                                 : "not defined in this file"));
+  if (parts.contains(named)) {
+    std::string refusal = ("'" + named + "' cannot be repaired: it is ").str();
+    if (model.given.contains(named))
+      return problem(refusal + "given");
+    if (loaded.definitionOf(named))
+      return problem(refusal + "part of a property or of what is given");
+    return make_error<NotInFileError>(refusal + "not defined in this file");
+  }
   std::string meant = suggestion(named, known);
   return problem("there is no component '" + named + "' in '" + question.system + "'" +
                  (meant.empty() && !known.empty() ? "; there is " + join(known, ", ") : meant));

@@ -131,8 +131,8 @@ Expected<RepairTarget> TargetFinder::run() {
   if (is_contained(target.editable, target.definition))
     return std::move(target);
   if (!target.copies.empty() || question.component.empty())
-    return problem("'" + (target.copies.empty() ? join(known, "', '") : target.definition) +
-                   "' cannot be repaired: it is given, a property, or not defined in this file");
+    return make_error<NotInFileError>("'" + (target.copies.empty() ? join(known, "', '") : target.definition) +
+                                      "' cannot be repaired: it is given, a property, or not defined in this file");
   bool isDefined = model.findDefinition(question.component) || model.findComponent(question.component);
   if (isDefined)
     return problem("'" + question.component + "' is no component of '" + question.system + "', which has " +

@@ -14,6 +14,14 @@
 
 namespace tenon {
 
+/// A component cannot be repaired, and the cause may be that another file defines it.
+class NotInFileError : public llvm::ErrorInfo<NotInFileError, llvm::StringError> {
+public:
+  static inline char ID = 0;
+  explicit NotInFileError(const llvm::Twine &text)
+      : ErrorInfo(text, std::make_error_code(std::errc::invalid_argument)) {}
+};
+
 /// Whose traces are removed, and for what. The model must have the system and the property.
 struct RemovalQuestion {
   std::string system;
