@@ -248,10 +248,8 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
       continue;
     if (again->verdict == Verdict::Violated)
       return std::nullopt;
-    // `no violation …; the loop at FILE:LINE can go on: --unwind raises the bound`
-    StringRef loops = StringRef(again->reason).split("; ").second;
-    if (size_t end = loops.find(" can go on"); end != StringRef::npos)
-      result.cut = (loops.take_front(end) + " can go on").str();
+    if (const auto *cut = std::get_if<CutReport>(&again->evidence))
+      result.cut = "the " + cut->places + " can go on";
     else if (again->verdict == Verdict::Unknown && repair.mayBeCut)
       result.cut = "it is not known whether a loop can go on";
     return result;

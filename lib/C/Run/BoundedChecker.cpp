@@ -108,7 +108,7 @@ public:
       if (isCut && ((hasInputs && options.checkUndefined) || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
       if (result.verdict == Verdict::Unknown && !cutOff.empty() && !limitOfRun().empty())
-        unknown(limitOfRun() + "; the " + cutOff + " can go on");
+        unknownByCut(limitOfRun());
     } else if (!runsWithoutInputs()) {
       std::string place = placeOf(sources, program.floating);
       unknown(!limitOfRun().empty() ? limitOfRun()
@@ -116,6 +116,8 @@ public:
                   ? needsSolver()
                   : "the run does not decide, and proofs cannot use the floating point numbers at " + place);
     }
+    if (result.verdict != Verdict::Unknown)
+      result.evidence = std::monostate();
     return result;
   }
 
@@ -136,6 +138,12 @@ private:
   void unknown(const Twine &reason) {
     result.verdict = Verdict::Unknown;
     result.reason = reason.str();
+    result.evidence = std::monostate();
+  }
+
+  void unknownByCut(const Twine &found, StringRef advice = "") {
+    unknown(found + "; the " + cutOff + " can go on" + advice);
+    result.evidence = CutReport{cutOff};
   }
 
   /// A program that takes no input has one execution, which decides if it ends soon enough.
@@ -238,9 +246,9 @@ private:
     cutOff = loops.empty() ? "" : (loops.size() == 1 ? "loop at " : "loops at ") + join(loops, ", ");
     if (!recursions.empty())
       cutOff += (loops.empty() ? "recursion at " : " and the recursion at ") + join(recursions, ", ");
-    unknown("no violation where loops " + Twine(recursions.empty() ? "" : "and recursions ") + "are entered at most " +
-            Twine(bound) + (bound == 1 ? " time" : " times") + "; the " + cutOff +
-            " can go on: --unwind raises the bound");
+    unknownByCut("no violation where loops " + Twine(recursions.empty() ? "" : "and recursions ") +
+                     "are entered at most " + Twine(bound) + (bound == 1 ? " time" : " times"),
+                 ": --unwind raises the bound");
   }
 
   void proven() {

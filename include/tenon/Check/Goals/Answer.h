@@ -168,6 +168,11 @@ struct InvariantReport {
   std::vector<std::string> lines;
 };
 
+/// A bounded check of a C program is undecided because some executions go beyond the bound.
+struct CutReport {
+  std::string places; ///< Where they do, such as `loop at sum.c:4`.
+};
+
 /// A proof by contracts, or how far it has got (Contracts/ContractEngine.h).
 struct ContractReport {
   /// Some equal copies keep a contract. The last premise has no copies, and says that the guarantees are enough.
@@ -217,7 +222,7 @@ struct Answer {
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
-               ContractReport>
+               ContractReport, CutReport>
       evidence;
   std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
   std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
