@@ -71,6 +71,11 @@ public:
     return search(original, broken, settings);
   }
 
+  /// Takes the notes on the goals of the file out of the result of run(), because a further repair outdates them.
+  void dropNotesOnGoals(Answer &result) const {
+    erase_if(result.notes, [&](const std::string &note) { return is_contained(afterwards, note); });
+  }
+
 private:
   static constexpr StringLiteral Border = "\n// The contracts as plain goals.";
 
@@ -305,8 +310,6 @@ private:
 /// Makes one result of two repairs, of which the second has begun with the text of the first.
 static void appendRepair(Answer &first, const Answer &second, StringRef file, StringRef text) {
   RepairReport &report = std::get<RepairReport>(first.evidence);
-  erase_if(first.notes,
-           [](StringRef note) { return note.contains("proved again: ") || note.starts_with("not proved after"); });
   append_range(first.notes, second.notes);
   first.certified = first.certified == true ? second.certified : first.certified;
   if (second.verdict != Verdict::Holds) {
@@ -335,7 +338,8 @@ static void appendRepair(Answer &first, const Answer &second, StringRef file, St
 Expected<Answer> repairByContract(LoadedModel &model, StringRef file, const RepairQuestion &question,
                                   const Answer &answer, const RepairSettings &settings, const Budget &budget) {
   ContractInstance broken = *brokenContract(question, answer, model.theModel());
-  Expected<Answer> result = ContractRepairer(model, file, question, broken, settings, budget).run();
+  ContractRepairer repairer(model, file, question, broken, settings, budget);
+  Expected<Answer> result = repairer.run();
   if (!result || result->verdict != Verdict::Holds || question.kind == Goal::Kind::Contract)
     return result;
   std::string text = result->repair()->source;
@@ -356,6 +360,7 @@ Expected<Answer> repairByContract(LoadedModel &model, StringRef file, const Repa
   Expected<Answer> next = repairSource(text, file, question, settings, budget);
   if (!next)
     return next;
+  repairer.dropNotesOnGoals(*result);
   appendRepair(*result, *next, file, model.text());
   return result;
 }
