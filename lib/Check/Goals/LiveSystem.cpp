@@ -30,7 +30,7 @@ Run LiveSystem::runAlong(Lasso lasso, const BitVector &stuck) const {
 void LiveSystem::tidy(Run &run) const {
   if (!graph)
     return;
-  erase_if(run.trace, [](const Run::Step &step) { return step.text == InitialChoiceText || step.movers.empty(); });
+  erase_if(run.trace, [](const Run::Step &step) { return step.isInitialChoice || step.movers.empty(); });
   if (!run.cycle.empty() && run.cycle.front().movers.empty())
     run.cycle.resize(1);
   if (run.programs)

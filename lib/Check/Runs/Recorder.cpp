@@ -279,7 +279,8 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
     for (auto [i, value] : enumerate(targets.back().second.values))
       if (size_t id = origin->firstVariable + i; value)
         recorded.initialValues[id].value = now.values[id] = *value;
-    described.text = InitialChoiceText;
+    described.isInitialChoice = true;
+    described.text = "(initial values)";
     return true;
   }
   if (targets.empty() && failing.empty())

@@ -117,7 +117,7 @@ static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
     ListSeparator separator(" and");
     for (const Run::Wait::Holder &holder : wait.holders) {
       auto number = count_if(ArrayRef(run.trace).take_front(holder.step + 1),
-                             [](const Run::Step &step) { return step.text != InitialChoiceText; });
+                             [](const Run::Step &step) { return !step.isInitialChoice; });
       text += StringRef(separator).str() + " by " + run.shown(holder.name) +
               (holder.name == leaf.name ? " itself" : "") + " since step " + std::to_string(number);
     }

@@ -231,7 +231,7 @@ private:
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
     // As in a printed trace, the choice of the initial values is not counted.
     Run run = graph->runAlong(ArrayRef(path).take_front(*point.certainAfter));
-    size_t number = count_if(run.trace, [](const Run::Step &step) { return step.text != InitialChoiceText; });
+    size_t number = count_if(run.trace, [](const Run::Step &step) { return !step.isInitialChoice; });
     std::string text = "the failure is certain ";
     if (number == 0) {
       text += "from the start" + describeOpenValues();
@@ -261,7 +261,7 @@ private:
           hasData ? &transitionAt(*run.programs, step.inPrograms.movers.front()).action : nullptr;
       if (action && action->isAccess())
         words.push_back(formatv("`{0}` by {1}", wordsOf(step), counterexample.shown(step.movers.front())));
-      else if (action ? action->label != LabelTable::Tau : wordsOf(step) != "tau" && step.text != InitialChoiceText)
+      else if (action ? action->label != LabelTable::Tau : wordsOf(step) != "tau" && !step.isInitialChoice)
         words.push_back(wordsOf(step));
     }
     if (size_t count = words.size(); count > Head + Tail + 1) {
@@ -277,7 +277,7 @@ private:
     std::vector<std::string> sentences;
     std::string text = "from where that cycle begins, a run that succeeds ";
     if (isCertainOtherwise && next < end) {
-      std::string other = run.trace[next].text == InitialChoiceText ? "" : describeLastStep(rescue.path, next + 1);
+      std::string other = run.trace[next].isInitialChoice ? "" : describeLastStep(rescue.path, next + 1);
       if (other.empty())
         sentences.push_back("a run that succeeds begins with " +
                             join(describeValues(run.initialValues, /*withInner=*/false), ", "));

@@ -273,7 +273,7 @@ static void writeRun(const Run &run, const Twine &title, const Answer *earlier, 
     os << "  " << title << ": see `" << earlier->system << ' ' << question(*earlier) << "` above\n";
   } else {
     std::vector<Run::Step> trace = run.trace;
-    erase_if(trace, [](const Run::Step &step) { return step.text == InitialChoiceText; });
+    erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
     os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
     if (std::string values = valuationText(run.initialValues, options.verbose); !values.empty())
       writeWrapped((run.areInputs ? "    inputs     " : "    initially  ") + values, /*indentation=*/15, os);

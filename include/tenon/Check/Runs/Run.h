@@ -18,9 +18,6 @@ namespace tenon {
 
 class Lowering;
 
-/// The text of the silent step in which the transition system of a component chooses its initial values.
-constexpr llvm::StringLiteral InitialChoiceText = "(initial values)";
-
 /// A variable of a system with data, and its value.
 struct Valuation {
   std::string variable; ///< `Client.pw`
@@ -91,6 +88,8 @@ struct Run {
     tenon::Step inNetwork = {};   ///< The step in Run::network, with the states that its movers go to.
     ConcreteMove inPrograms = {}; ///< The transitions in Run::programs, and what the environment sends.
     llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {}; ///< The programs that go elsewhere, and where.
+    /// In this silent step, the transition system of a component chooses its initial values.
+    bool isInitialChoice = false;
 
     const std::string &shown() const { return text.empty() ? action : text; }
     /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
