@@ -39,7 +39,7 @@ void LiveSystem::tidy(Run &run) const {
 
 void LiveSystem::creditReduction(Answer &answer) const {
   if (isReduced() || isSearchReduced)
-    answer.method = "reduced";
+    answer.method = ReducedMethod;
   else if (!refusal.empty())
     answer.notes.push_back(refusal);
 }

@@ -416,7 +416,7 @@ std::unique_ptr<Engine> directEngine(SearchOptions options) {
 }
 
 std::unique_ptr<Engine> reducedEngine(SearchOptions options) {
-  return std::make_unique<SearchEngine>("reduced", "skip states by partial-order and symmetry reduction",
+  return std::make_unique<SearchEngine>(ReducedMethod, "skip states by partial-order and symmetry reduction",
                                         SearchEngine::Technique::Reduced, std::move(options));
 }
 

@@ -152,7 +152,7 @@ private:
         if (const auto &condition = model.fluents[number].condition)
           view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
-    whole = violation.method == "reduced" ? nullptr : lowering.graph(data, view);
+    whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view);
     graph = whole ? runSpaceOf(*whole) : nullptr;
     return whole != nullptr;
   }
