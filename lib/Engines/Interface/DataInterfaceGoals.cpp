@@ -441,8 +441,8 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
   if (!found.environments) {
     result.verdict = Verdict::Unknown;
     result.reason = found.reason;
-    report.verdict = "unknown";
-    report.permissive = "unknown";
+    report.outcome = InterfaceReport::Outcome::Unknown;
+    report.permissive = InterfaceReport::Permissive::Unknown;
     if (found.safe)
       report.bestSafe = write(*found.safe, view, name + "Safe");
     if (found.permissive)
@@ -456,16 +456,17 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
     return;
   }
   if (*found.environments == Environments::None) {
-    report.verdict = "false";
-    report.permissive = "proved";
+    report.outcome = InterfaceReport::Outcome::None;
+    report.permissive = InterfaceReport::Permissive::Proved;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
     return showFailure();
   }
   bool isFree = *found.environments == Environments::All;
-  report.verdict = isFree ? "true" : "assumption";
+  report.outcome = isFree ? InterfaceReport::Outcome::All : InterfaceReport::Outcome::Some;
   report.safe = true;
-  report.permissive = mayForbidHarmlessValues ? "not refuted" : "proved";
+  report.permissive =
+      mayForbidHarmlessValues ? InterfaceReport::Permissive::NotRefuted : InterfaceReport::Permissive::Proved;
   result.verdict = Verdict::Holds;
   size_t states = found.interface->stateCount();
   result.reason = isFree ? "in every environment"

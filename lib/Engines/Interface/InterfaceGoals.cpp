@@ -221,15 +221,16 @@ void InterfaceTask::setRun(ArrayRef<Action> run) {
 void InterfaceTask::describe(const FoundInterface &found) {
   InterfaceReport &report = *result.report;
   report.safe = true;
-  report.permissive = found.isProvedPermissive ? "proved" : "not refuted";
+  report.permissive =
+      found.isProvedPermissive ? InterfaceReport::Permissive::Proved : InterfaceReport::Permissive::NotRefuted;
   result.verdict = Verdict::Holds;
   switch (found.environments) {
   case Environments::All:
-    report.verdict = "true";
+    report.outcome = InterfaceReport::Outcome::All;
     result.reason = "in every environment";
     return write(*found.interface);
   case Environments::None: {
-    report.verdict = "false";
+    report.outcome = InterfaceReport::Outcome::None;
     report.safe = false;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
@@ -239,7 +240,7 @@ void InterfaceTask::describe(const FoundInterface &found) {
     return setRun(search.run);
   }
   case Environments::Some:
-    report.verdict = "assumption";
+    report.outcome = InterfaceReport::Outcome::Some;
     result.reason = "in environments that keep to an interface of " + plural(found.interface->stateCount(), "state");
     if (options.method == InterfaceOptions::Method::Learn)
       result.reason += found.isProvedPermissive ? "; permissive: proved" : "; permissive: not refuted, not proved";
@@ -305,14 +306,16 @@ std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
     return std::nullopt;
   }
   InterfaceReport &report = *result.report;
-  report.verdict = "given";
+  report.outcome = InterfaceReport::Outcome::Given;
   WordSearch allowed = findWronglyAllowed(*system, *interface, budget);
   if (allowed.limit != Budget::Limit::None)
     return unknown(allowed.limit);
   WordSearch forbidden = findWronglyForbidden(*system, *interface, budget);
   bool isKnown = forbidden.limit == Budget::Limit::None;
   report.safe = !allowed.word;
-  report.permissive = !isKnown ? "unknown" : forbidden.word ? "refuted" : "proved";
+  report.permissive = !isKnown         ? InterfaceReport::Permissive::Unknown
+                      : forbidden.word ? InterfaceReport::Permissive::Refuted
+                                       : InterfaceReport::Permissive::Proved;
   if (allowed.word) {
     report.allowed = texts(*allowed.word);
     setRun(allowed.run);

@@ -255,10 +255,12 @@ static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton
 }
 
 static void writeInterface(json::OStream &json, const InterfaceReport &report) {
+  static constexpr const char *Outcomes[] = {"", "unknown", "true", "false", "assumption", "given"};
+  static constexpr const char *Permissive[] = {"", "unknown", "proved", "not refuted", "refuted"};
   json.attributeObject("interface", [&] {
-    json.attribute("verdict", report.verdict);
+    json.attribute("verdict", Outcomes[static_cast<size_t>(report.outcome)]);
     json.attribute("safe", report.safe);
-    json.attribute("permissive", report.permissive);
+    json.attribute("permissive", Permissive[static_cast<size_t>(report.permissive)]);
     writeTexts(json, "alphabet", report.alphabet);
     writeTexts(json, "internal", report.internal);
     if (report.automaton)

@@ -69,12 +69,20 @@ struct AssumptionReport {
 
 /// What was found out about the environments of a component (Interface/InterfaceGoals.h).
 struct InterfaceReport {
-  /// For a computed interface, this is `true` (every environment will do), `false` (none does), `assumption` or
-  /// `unknown`. For one that the user gave, it is `given`.
-  std::string verdict;
+  enum class Outcome {
+    NotBegun, ///< The search for an interface could not begin.
+    Unknown,
+    All,   ///< Every environment will do.
+    None,  ///< No environment will do.
+    Some,  ///< The automaton says which environments will do.
+    Given, ///< The user has given the interface.
+  };
+  enum class Permissive { NotBegun, Unknown, Proved, NotRefuted, Refuted };
+
+  Outcome outcome = Outcome::NotBegun;
   std::optional<AutomatonReport> automaton; ///< None if no environment will do.
   bool safe = false;
-  std::string permissive;                            ///< `proved`, `not refuted`, `refuted` or `unknown`.
+  Permissive permissive = Permissive::NotBegun;
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
   std::vector<std::string> internal;                 ///< The other actions of the component and the property.
   std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
