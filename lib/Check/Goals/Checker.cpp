@@ -205,8 +205,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
     result.notes.push_back(std::string("not certified: too large for the independent check") +
                            (result.verdict == Verdict::Violated ? ", which has only replayed the run" : ""));
   } else if (result.verdict == Verdict::Holds) {
-    result.verdict = Verdict::Unknown;
-    result.reason = "it holds, but was not certified: " + budget.describe(limit);
+    leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(limit));
   } else {
     result.notes.push_back("not certified: " + budget.describe(limit));
   }

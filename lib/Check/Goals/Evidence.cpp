@@ -13,6 +13,7 @@ static Answer takeClaim(Claim &claim, StringRef system, StringRef property) {
   answer.property = property;
   answer.verdict = claim.verdict;
   answer.reason = std::move(claim.reason);
+  answer.unconfirmed = std::move(claim.unconfirmed);
   answer.counterexample = std::move(claim.counterexample);
   answer.certified = claim.certified;
   answer.notes = std::move(claim.notes);

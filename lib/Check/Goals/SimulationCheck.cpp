@@ -98,8 +98,7 @@ static void certifyResult(const LtsRef &composed, const Lts &right, const Simula
     result.certified = certifySimulation(*composed, right, options, budget);
   if (result.certified)
     return;
-  result.verdict = Verdict::Unknown;
-  result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
+  leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
 }
 
 std::optional<Answer> checkSimulation(const SimulationSide &left, const SimulationSide &right,

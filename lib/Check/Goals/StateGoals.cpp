@@ -145,10 +145,8 @@ void Checker::checkReaches(const Question &question, std::optional<DefinitionRef
   } else if (result.verdict == Verdict::Holds) {
     result.verdict = Verdict::Violated;
     result.reason = "no run gets there";
-  } else if (StringRef rest = result.reason; rest.consume_front("it holds")) {
-    result.reason = "no run gets there" + rest.str();
-  } else if (rest.consume_front("it is violated")) {
-    result.reason = "some run gets there" + rest.str();
+  } else if (std::optional<Unconfirmed> found = std::exchange(result.unconfirmed, std::nullopt)) {
+    result.reason = found->reason("no run gets there", "some run gets there");
   }
 }
 

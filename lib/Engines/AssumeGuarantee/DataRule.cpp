@@ -291,12 +291,14 @@ private:
       return answer;
     result.verdict = answer.verdict;
     result.reason = answer.reason;
+    result.unconfirmed = answer.unconfirmed;
     result.certified.reset();
     if (options.certify && answer.verdict == Verdict::Holds) {
       if (answer.invariant)
         result.certified = certifyInvariant(trial, how.goal, *answer.invariant, budget);
       if (!result.certified)
-        leaveOpen("it holds, but was not certified: the queries about the invariant are too hard, or there is no time");
+        leaveUnconfirmed(result, Verdict::Holds,
+                         "was not certified: the queries about the invariant are too hard, or there is no time");
     }
     return answer;
   }
@@ -304,6 +306,7 @@ private:
   void leaveOpen(std::string reason) {
     result.verdict = Verdict::Unknown;
     result.reason = std::move(reason);
+    result.unconfirmed.reset();
   }
 
   /// The trace is the one that `check` shows.

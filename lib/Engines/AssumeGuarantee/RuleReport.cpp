@@ -92,9 +92,8 @@ RuleEvidence RuleApplication::outOfBudget(Error error) {
 }
 
 void RuleApplication::reportUncertified() {
-  result.verdict = Verdict::Unknown;
   result.certified.reset();
-  result.reason = "it holds, but was not certified: " + budget.describe(budget.causeOfFailure());
+  leaveUnconfirmed(result, Verdict::Holds, "was not certified: " + budget.describe(budget.causeOfFailure()));
 }
 
 void RuleApplication::certifyPremises(std::vector<std::vector<LtsRef>> premises) {
@@ -188,7 +187,7 @@ void RuleApplication::reportViolation(const Alphabet &interface, ArrayRef<Action
   }
   if (!found.error) {
     assert(found.limit != Budget::Limit::None && "a violating word has a run");
-    result.reason = "it is violated, but the trace was not found: " + budget.describe(found.limit);
+    leaveUnconfirmed(result, Verdict::Violated, "the trace was not found: " + budget.describe(found.limit));
     return;
   }
   for (Step &step : found.error->trace.steps)

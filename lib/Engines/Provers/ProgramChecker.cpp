@@ -369,7 +369,7 @@ bool Portfolio::finishSearch() {
     answer.engine = ProgramEngine::Search;
     Budget::Limit limit = budget.exceeded();
     if (!answer.run && limit != Budget::Limit::None)
-      answer.reason = "it is violated, but values of a run were not found: " + budget.describe(limit);
+      leaveUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
     else if (!answer.run)
       answer.reason = "a run that violates exists, but Z3 does not find rational values for it";
     return true;
@@ -540,7 +540,7 @@ void Portfolio::giveUp() {
   Budget::Limit limit = budget.exceeded();
   answer.reason = limit != Budget::Limit::None ? budget.describe(limit) : "no engine could decide it";
   if (!violatedBy.empty())
-    answer.reason = "it is violated, but a shortest run was not found: " + answer.reason;
+    leaveUnconfirmed(answer, Verdict::Violated, "a shortest run was not found: " + answer.reason);
   std::vector<std::string> ended = std::move(answer.notes);
   answer.notes.clear();
   if (uses(ProgramEngine::Search)) {
@@ -640,9 +640,12 @@ void Portfolio::enumerateAlone() {
   Budget::Limit limit = budget.exceeded();
   bool isUncertified = isEnumerated || !answer.notes.empty();
   answer.notes.clear();
-  answer.reason = limit != Budget::Limit::None ? budget.describe(limit)
-                  : isUncertified              ? needsSolver("it holds, but the certificate")
-                                               : needsSolver();
+  if (limit != Budget::Limit::None)
+    answer.reason = budget.describe(limit);
+  else if (isUncertified)
+    leaveUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
+  else
+    answer.reason = needsSolver();
 }
 
 ProgramAnswer Portfolio::run() {

@@ -23,11 +23,11 @@ static void certify(ProgramEvidence &result, const ProgramSystem &system, Reacha
     result.certified = certifyInvariant(system, asked, *answer.invariant, budget);
   if (result.certified)
     return;
-  result.verdict = Verdict::Unknown;
   Budget::Limit limit = budget.exceeded();
-  result.reason =
-      "it holds, but was not certified: " +
-      (limit != Budget::Limit::None ? budget.describe(limit) : "the queries about the invariant are too hard");
+  leaveUnconfirmed(result, Verdict::Holds,
+                   "was not certified: " + (limit != Budget::Limit::None
+                                                ? budget.describe(limit)
+                                                : "the queries about the invariant are too hard"));
 }
 
 static ReachabilityGoal goalOf(const Task &task) {
@@ -43,6 +43,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   ProgramEvidence result;
   result.verdict = answer.verdict;
   result.reason = answer.reason;
+  result.unconfirmed = answer.unconfirmed;
   result.statistics.states = answer.states;
   result.statistics = answer.searched.value_or(result.statistics);
   result.searched = answer.searched.has_value();

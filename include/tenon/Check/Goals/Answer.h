@@ -211,6 +211,24 @@ struct Attempt {
   std::string progress; ///< In words, such as "120000 states to depth 9".
 };
 
+/// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
+struct Unconfirmed {
+  Verdict verdict = Verdict::Holds;
+  std::string lack; ///< A clause that can follow "but".
+
+  /// Returns the reason for Unknown, with the given words for the two verdicts.
+  std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
+    return (verdict == Verdict::Holds ? holds : violated) + (", but " + lack);
+  }
+};
+
+/// Makes an answer, or the claim of an engine, Unknown although `found` was found.
+template <typename Result> void leaveUnconfirmed(Result &result, Verdict found, std::string lack) {
+  result.verdict = Verdict::Unknown;
+  result.unconfirmed = Unconfirmed{found, std::move(lack)};
+  result.reason = result.unconfirmed->reason();
+}
+
 /// The answer to one question.
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
@@ -254,6 +272,7 @@ struct Answer {
 
   /// Deadlock: whether runs end in ERROR, if the search has found that out.
   std::optional<bool> reachesError;
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
 
   /// These give the evidence if it is of their kind, and else null or nothing.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }

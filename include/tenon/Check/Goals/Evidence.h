@@ -19,6 +19,7 @@ struct Claim {
   std::optional<Run> counterexample;
   std::optional<bool> certified; ///< It is set if the engine had to have its claim checked while it held the proof.
   std::vector<std::string> notes;
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
 };
 
 /// Whether programs reach ERROR, or a deadlock.

@@ -67,6 +67,7 @@ struct ProgramAnswer {
   std::optional<SearchStatistics> searched;  ///< The counts of States, if it has answered about finite data.
   /// Holds, by States: the system without its monitor reaches neither ERROR nor a deadlock, whichever was asked.
   bool isFaultless = false;
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
 };
 
 /// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`
