@@ -4,6 +4,7 @@
 
 #include "AllowComments.h"
 
+#include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -73,6 +74,12 @@ Diagnostic &DiagnosticEngine::error(llvm::SMRange where, const llvm::Twine &mess
 Diagnostic &DiagnosticEngine::error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message) {
   Diagnostic &added = error(where, message);
   added.cause = cause;
+  return added;
+}
+
+Diagnostic &DiagnosticEngine::wrongName(llvm::SMRange where, const llvm::Twine &message, llvm::StringRef meant) {
+  Diagnostic &added = error(where, message + suggestion(meant));
+  added.meant = meant;
   return added;
 }
 
@@ -283,6 +290,7 @@ PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagno
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
   result.name = diagnostic.name;
   result.cause = diagnostic.cause;
+  result.meant = diagnostic.meant;
   auto [begin, end] = diagnostic.range;
   if (unsigned buffer = begin.isValid() ? sources.FindBufferContainingLoc(begin) : 0) {
     const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);

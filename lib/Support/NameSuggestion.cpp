@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string suggestion(StringRef name, ArrayRef<StringRef> candidates) {
+StringRef nearestName(StringRef name, ArrayRef<StringRef> candidates) {
   StringRef best;
   unsigned bestDistance = static_cast<unsigned>(name.size() + 2) / 3 + (name.size() > 1 ? 1 : 0);
   for (StringRef candidate : candidates) {
@@ -18,7 +18,11 @@ std::string suggestion(StringRef name, ArrayRef<StringRef> candidates) {
       best = candidate;
     }
   }
-  return best.empty() ? "" : ("; did you mean '" + best + "'?").str();
+  return best;
+}
+
+std::string suggestion(StringRef meant) {
+  return meant.empty() ? "" : ("; did you mean '" + meant + "'?").str();
 }
 
 } // namespace tenon

@@ -45,6 +45,7 @@ struct Diagnostic {
   std::vector<Diagnostic> notes;
   llvm::StringRef name = {}; ///< A warning or a remark has one of WarningNames.
   ErrorCause cause = ErrorCause::Other;
+  std::string meant = {}; ///< The name that an error suggests for a wrong one.
 
   /// Turns an error into a warning of this kind, and returns *this. A warning keeps its name.
   Diagnostic &demote(Warning kind);
@@ -66,6 +67,8 @@ public:
     return error(llvm::SMRange(where, where), message);
   }
   Diagnostic &error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message);
+  /// Reports an error about a name. Unless `meant` is empty, the message goes on to suggest it.
+  Diagnostic &wrongName(llvm::SMRange where, const llvm::Twine &message, llvm::StringRef meant);
   Diagnostic &warning(Warning kind, llvm::SMRange where, const llvm::Twine &message);
   /// Reports what no earlier release has warned of, so that it fails nobody's build. The kind may be that of a warning.
   Diagnostic &remark(Warning kind, llvm::SMRange where, const llvm::Twine &message);

@@ -23,6 +23,7 @@ struct PlacedDiagnostic {
   std::vector<PlacedDiagnostic> notes = {};
   std::string name = {}; ///< Only a warning or a remark has one.
   ErrorCause cause = ErrorCause::Other;
+  std::string meant = {}; ///< The name that an error suggests for a wrong one.
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };

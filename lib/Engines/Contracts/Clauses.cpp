@@ -147,9 +147,10 @@ static bool checkOwnActions(const Component &guarantee, SMRange place, const Cop
   std::string owner = instanceName(copy.border.definition, copy.border.arguments, *labels);
   if (lowering.isFirstWarningAt(place))
     lowering.theDiagnostics()
-        .error(place, "the guarantee '" + guarantee.name + "' names " + describeActions(foreign, *labels) +
-                          ", which '" + owner + "' does not have" +
-                          LabelSpelling(Alphabet(labels, own)).suggestion(labels->path(foreign.front())))
+        .wrongName(place,
+                   "the guarantee '" + guarantee.name + "' names " + describeActions(foreign, *labels) + ", which '" +
+                       owner + "' does not have",
+                   LabelSpelling(Alphabet(labels, own)).nearest(labels->path(foreign.front())))
         .note("a definition can only guarantee what it takes part in; `+ {…}` gives it an action that it never does");
   return false;
 }

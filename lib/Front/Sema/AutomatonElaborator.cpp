@@ -331,9 +331,9 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
 
 void AutomatonElaborator::reportUnknown(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
-  analyzer.diagnostics.error(reference.target.range,
-                             "no local process named '" + name + "' in '" + owner.name + "'" +
-                                 suggestion(analyzer.diagnostics, name, ReservedNames, groups.keys()));
+  analyzer.diagnostics.wrongName(reference.target.range,
+                                 "no local process named '" + name + "' in '" + owner.name + "'",
+                                 nearestName(analyzer.diagnostics, name, ReservedNames, groups.keys()));
 }
 
 //===----------------------------------------------------------------------===//

@@ -268,13 +268,13 @@ void ComponentElaborator::reportUnknownName(StringRef name, SMRange range, Strin
       return;
     }
   std::string meant =
-      suggestion(diagnostics, name, map_range(symbols, std::mem_fn(&Symbol::name)),
-                 map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
+      nearestName(diagnostics, name, map_range(symbols, std::mem_fn(&Symbol::name)),
+                  map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
   // A name that is misspelt is mended where it stands, one that is not declared at one place.
   if (meant.empty() && !undeclared.insert(name).second)
     return;
-  Diagnostic &error = diagnostics.error(range, "no " + what + " named '" + name + "' in component '" +
-                                                   definition.name.name + "'" + meant);
+  Diagnostic &error = diagnostics.wrongName(
+      range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
   for (const auto &other : analyzer.componentDefinitions) {
     if (other.second == &definition)
       continue;
@@ -440,9 +440,9 @@ std::optional<uint32_t> ComponentElaborator::channel(LabelId label, SMRange rang
     return channel->second;
   std::string text = sourceName(analyzer.model->labels->path(label));
   const std::vector<ChannelModel> &channels = analyzer.model->channels;
-  Diagnostic &error = diagnostics.error(
-      range, "no channel named '" + text + "'" +
-                 suggestion(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
+  Diagnostic &error =
+      diagnostics.wrongName(range, "no channel named '" + text + "'",
+                            nearestName(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
   std::string parts;
   for (const ChannelModel &known : diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
     if (analyzer.model->labels->covers(label, known.label) && parts.size() < 40)

@@ -87,10 +87,11 @@ const ast::FunctionStatement *ComponentElaborator::findFunction(const ast::Label
     diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name + "'")
         .note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
   else
-    diagnostics.error(name.range, "no function named '" + name.name + "' in component '" + definition.name.name +
-                                      "', and nobody offers such an operation" +
-                                      suggestion(diagnostics, name.name, functions.keys(), analyzer.functions.keys(),
-                                                 analyzer.operations.keys()));
+    diagnostics.wrongName(
+        name.range,
+        "no function named '" + name.name + "' in component '" + definition.name.name +
+            "', and nobody offers such an operation",
+        nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
   return nullptr;
 }
 

@@ -134,8 +134,8 @@ bool ComponentElaborator::checkLockOperation(const ast::SynchronizedStatement &s
                           : findSymbol(root) || isShared(root) ? "'" + root.str() + "' is a variable and no mutex"
                                                                : "no mutex named '" + root.str() + "'";
     diagnostics
-        .error(callee.range, problem + ", and nobody offers the operation '" + name + "'" +
-                                 (statement.lock ? suggestion(diagnostics, root, mutexes) : ""))
+        .wrongName(callee.range, problem + ", and nobody offers the operation '" + name + "'",
+                   (statement.lock ? nearestName(diagnostics, root, mutexes) : ""))
         .note("declare `shared mutex m;` outside of components, and write `synchronized (m) …`");
     return false;
   }

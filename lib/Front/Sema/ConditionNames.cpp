@@ -78,8 +78,8 @@ private:
       found.values.emplace_back(name.name.str(), int32_t(int64fromDynamicAPInt(value->constant.numerator)));
     else if (!exists)
       diagnostics
-          .error(name.range, "variable '" + name.name + "' is not defined here" +
-                                 suggestion(diagnostics, name.name, found.shared->keys()))
+          .wrongName(name.range, "variable '" + name.name + "' is not defined here",
+                     nearestName(diagnostics, name.name, found.shared->keys()))
           .note("a variable of a component is written with the component's name: `Client." + name.name + "`");
   }
 
@@ -92,8 +92,8 @@ private:
     const ast::FunctionStatement *function = analyzer.functions.lookup(name);
     if (!function || call.label->parts.size() > 1) {
       diagnostics
-          .error(where, "a condition can call only a def or a function of the file, without a prefix" +
-                            suggestion(diagnostics, name, analyzer.functions.keys()))
+          .wrongName(where, "a condition can call only a def or a function of the file, without a prefix",
+                     nearestName(diagnostics, name, analyzer.functions.keys()))
           .note("define it outside of the components");
       return;
     }

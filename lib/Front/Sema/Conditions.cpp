@@ -230,9 +230,8 @@ static void collectAtoms(const TemporalFormula &formula, SetVector<uint32_t> &fl
 }
 
 void Analyzer::reportNoTarget(const ast::Identifier &name, StringRef system) {
-  Diagnostic &error =
-      diagnostics.error(name.range, "no fluent or set named '" + name.name + "'" +
-                                        suggestion(diagnostics, name.name, fluents.keys(), sets.keys()));
+  Diagnostic &error = diagnostics.wrongName(name.range, "no fluent or set named '" + name.name + "'",
+                                            nearestName(diagnostics, name.name, fluents.keys(), sets.keys()));
   if (name.name == "ERROR")
     error.note("to see a run to ERROR, write `check errorfree " + system + " expect violated;`");
   else if (name.name == "STOP")

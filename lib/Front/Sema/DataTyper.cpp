@@ -444,7 +444,8 @@ DataExprRef DataTyper::member(StringRef name, SMRange range, const DataType *exp
   if (std::optional<uint32_t> number = set.find(name))
     return retyped(constantInt(DynamicAPInt(*number), range), *expected);
   diagnostics
-      .error(range, "'" + name + "' is no member of '" + set.name + "'" + suggestion(diagnostics, name, set.members))
+      .wrongName(range, "'" + name + "' is no member of '" + set.name + "'",
+                 nearestName(diagnostics, name, set.members))
       .note("its members are " + join(set.members, ", "));
   return nullptr;
 }

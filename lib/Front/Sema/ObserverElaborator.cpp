@@ -261,10 +261,10 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, LabelPath key,
     const ast::PathStep &last =
         path.steps.back().index && path.steps.size() > 1 ? path.steps[path.steps.size() - 2] : path.steps.back();
     diagnostics
-        .error(last.index ? last.range : last.name.range, "component '" + first->component->declaredName +
-                                                              "' has no variable '" +
-                                                              (last.index ? StringRef() : last.name.name) + "'" +
-                                                              suggestion(diagnostics, last.name.name, candidates))
+        .wrongName(last.index ? last.range : last.name.range,
+                   "component '" + first->component->declaredName + "' has no variable '" +
+                       (last.index ? StringRef() : last.name.name) + "'",
+                   nearestName(diagnostics, last.name.name, candidates))
         .note(first->component->range, "the component is defined here");
     return nullptr;
   }
@@ -277,8 +277,8 @@ DataExprRef SystemNames::reportUnknown(const ast::PathExpr &path, LabelPath key,
   StringRef root = path.root.name;
   StringRef written(named.Start.getPointer(), named.End.getPointer() - named.Start.getPointer());
   Diagnostic &error =
-      diagnostics.error(path.root.range, "'" + system.name + "' has no component named '" + written + "'" +
-                                             suggestion(diagnostics, root, candidates, constraint->shared->keys()));
+      diagnostics.wrongName(path.root.range, "'" + system.name + "' has no component named '" + written + "'",
+                            nearestName(diagnostics, root, candidates, constraint->shared->keys()));
   if (candidates.empty()) {
     error.note("it has no components with variables at all");
     return nullptr;

@@ -14,9 +14,9 @@ using namespace llvm;
 namespace tenon {
 
 void Analyzer::reportUndefinedProcess(const ast::Identifier &name) {
-  diagnostics.error(name.range, "no process named '" + name.name + "'" +
-                                    suggestion(diagnostics, name.name, processes.keys(), composites.keys(),
-                                               imports.keys(), componentDefinitions.keys()));
+  diagnostics.wrongName(name.range, "no process named '" + name.name + "'",
+                        nearestName(diagnostics, name.name, processes.keys(), composites.keys(), imports.keys(),
+                                    componentDefinitions.keys()));
 }
 
 bool Analyzer::checkSystemName(const ast::Identifier &name) {
@@ -76,10 +76,10 @@ bool Analyzer::checkPropertyName(const ast::Identifier &name) {
   }
   if (progressNames.contains(name.name))
     return true;
-  Diagnostic &error = diagnostics.error(
-      name.range, "no property, assertion or progress test named '" + name.name + "'" +
-                      suggestion(diagnostics, name.name, propertyNames.keys(), observerDefinitions.keys(),
-                                 invariants.keys(), formulas.keys(), progressNames.keys()));
+  Diagnostic &error =
+      diagnostics.wrongName(name.range, "no property, assertion or progress test named '" + name.name + "'",
+                            nearestName(diagnostics, name.name, propertyNames.keys(), observerDefinitions.keys(),
+                                        invariants.keys(), formulas.keys(), progressNames.keys()));
   if (fluents.contains(name.name))
     error.note("'" + name.name + "' is a fluent: `reaches " + name.name +
                "` asks whether it can be true, and `assert "
@@ -229,7 +229,7 @@ void Analyzer::checkObserverLabels(const BoundObserver &observer, const SystemMo
       diagnostics
           .warning(Warning::AbsentAction, range,
                    "'" + sourceName(model->labels->path(label)) + "' never occurs in '" + system.name + "'" +
-                       suggestion(diagnostics, text, known))
+                       suggestion(nearestName(diagnostics, text, known)))
           .note(goal, "the goal is here");
   };
   std::set<LabelId> used;

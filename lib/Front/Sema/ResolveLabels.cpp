@@ -161,10 +161,10 @@ void Analyzer::reportUndefinedVariable(StringRef name, SMRange range) {
       if (!variable.isHidden)
         candidates.push_back(variable.name);
   Diagnostic &error =
-      diagnostics.error(range, "variable '" + name + "' is not defined here" + suggestion(name, candidates));
+      diagnostics.wrongName(range, "variable '" + name + "' is not defined here", nearestName(name, candidates));
   if (hasNoVariables())
     error.note(whyNoVariables);
-  else if (!candidates.empty() && suggestion(name, candidates).empty())
+  else if (!candidates.empty() && error.meant.empty())
     error.note("the variables that can be used here: " + join(candidates, ", "));
 }
 
@@ -188,12 +188,11 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
                           ", which has no value here")
         .note("write its condition again; only formulas can name fluents");
   else if (use == UpperUse::Value)
-    diagnostics.error(range,
-                      "no constant or parameter named '" + name + "'" +
-                          suggestion(diagnostics, name, variables, constants.keys(), ranges.keys(), sets.keys()));
+    diagnostics.wrongName(range, "no constant or parameter named '" + name + "'",
+                          nearestName(diagnostics, name, variables, constants.keys(), ranges.keys(), sets.keys()));
   else
-    diagnostics.error(range, "no range or set named '" + name + "'" +
-                                 suggestion(diagnostics, name, ranges.keys(), sets.keys()));
+    diagnostics.wrongName(range, "no range or set named '" + name + "'",
+                          nearestName(diagnostics, name, ranges.keys(), sets.keys()));
 }
 
 //===----------------------------------------------------------------------===//
@@ -333,8 +332,8 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
     } else {
       diagnostics
-          .error(set.name.range,
-                 "no set named '" + set.name.name + "'" + suggestion(diagnostics, set.name.name, sets.keys()))
+          .wrongName(set.name.range, "no set named '" + set.name.name + "'",
+                     nearestName(diagnostics, set.name.name, sets.keys()))
           .note("actions start with a lower-case letter");
     }
     break;

@@ -103,9 +103,8 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
       parameterCount = composite->second->parameters.size();
       declaration = composite->second->name.range;
     } else {
-      Diagnostic &error =
-          diagnostics.error(call.name.range, "no process named '" + call.name.name + "'" +
-                                                 suggestion(diagnostics, call.name.name, processes.keys()));
+      Diagnostic &error = diagnostics.wrongName(call.name.range, "no process named '" + call.name.name + "'",
+                                                nearestName(diagnostics, call.name.name, processes.keys()));
       if (auto local = localGroups.find(call.name.name); local != localGroups.end())
         error.note(process.locals[process.groups[local->second].front()].name.range,
                    "this local process cannot be followed by ';': only a global process that ends in END can");
@@ -176,8 +175,8 @@ void Analyzer::resolveTarget(const ast::ReferenceBody &body, const ProcessModel 
   if (isGlobal)
     return reportGlobalTarget(body.target, process);
   auto locals = map_range(process.locals, [](const LocalModel &local) { return local.name.text; });
-  diagnostics.error(body.target.range, "no local process named '" + name + "' in '" + process.name.text + "'" +
-                                           suggestion(diagnostics, name, ReservedNames, locals));
+  diagnostics.wrongName(body.target.range, "no local process named '" + name + "' in '" + process.name.text + "'",
+                        nearestName(diagnostics, name, ReservedNames, locals));
 }
 
 ArrayRef<const Expression *> Analyzer::resolveArguments(const ast::Identifier &name,

@@ -246,9 +246,8 @@ const FormulaPattern *Analyzer::resolveFormulaName(const ast::NameFormula &formu
     pattern->target = declarationOf(definition);
     return pattern;
   }
-  Diagnostic &error =
-      diagnostics.error(formula.name.range, "no fluent or assertion named '" + name + "'" +
-                                                suggestion(diagnostics, name, fluents.keys(), formulas.keys()));
+  Diagnostic &error = diagnostics.wrongName(formula.name.range, "no fluent or assertion named '" + name + "'",
+                                            nearestName(diagnostics, name, fluents.keys(), formulas.keys()));
   if (invariants.contains(name))
     error.note("'" + name + "' is an invariant, which is checked by itself; a formula can use `fluent " + name +
                " = […]`");

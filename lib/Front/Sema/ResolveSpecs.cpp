@@ -28,7 +28,7 @@ const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
   const auto &[name, where] = call.callee;
   auto macro = macros.find(name);
   if (!macroNames.contains(name)) {
-    diagnostics.error(where, "no def named '" + name + "'" + suggestion(diagnostics, name, macroNames.keys()));
+    diagnostics.wrongName(where, "no def named '" + name + "'", nearestName(diagnostics, name, macroNames.keys()));
   } else if (macro == macros.end()) {
     diagnostics.error(where, "'" + name + "' is used before it is defined")
         .note(macroNames.lookup(name), "a def must come before its use, and cannot call itself");
@@ -64,8 +64,8 @@ void Analyzer::checkSpecCondition(const Name &name) {
           .error(name.range, "'" + name.text + "' has a temporal operator, and a condition on states is needed here")
           .note(assertion->name.range, "it is defined here; a controllerSpec puts `[]<>` in front by itself");
   } else if (const ast::FluentDefinition *fluent = fluents.lookup(name.text); !fluent) {
-    diagnostics.error(name.range, "no fluent or assertion named '" + name.text + "'" +
-                                      suggestion(diagnostics, name.text, formulas.keys(), fluents.keys()));
+    diagnostics.wrongName(name.range, "no fluent or assertion named '" + name.text + "'",
+                          nearestName(diagnostics, name.text, formulas.keys(), fluents.keys()));
   } else if (!model->findFluent(name.text)) {
     diagnostics.error(name.range,
                       "the fluent '" + name.text + "' has " +
@@ -139,8 +139,8 @@ void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, Compos
   }
   const auto &[name, where] = composite.spec = nameOf(definition.spec->name);
   if (!specNames.contains(name))
-    diagnostics.error(where,
-                      "no controllerSpec named '" + name + "'" + suggestion(diagnostics, name, specNames.keys()));
+    diagnostics.wrongName(where, "no controllerSpec named '" + name + "'",
+                          nearestName(diagnostics, name, specNames.keys()));
   else if (word.empty())
     diagnostics.warning(Warning::IgnoredConstruct, where,
                         "'" + name + "' has no effect without `controller` in front of the definition");

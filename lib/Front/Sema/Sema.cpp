@@ -322,8 +322,9 @@ void Analyzer::checkOverrides() {
     for (const auto &entry : formulas)
       for (const ast::Parameter &parameter : entry.second->parameters)
         candidates.push_back(parameter.name.name);
-    diagnostics.error(SMRange(), "-D " + Twine(name) + "=" + value + ": no constant or parameter is named '" + name +
-                                     "'" + suggestion(name, candidates));
+    diagnostics.wrongName(SMRange(),
+                          "-D " + Twine(name) + "=" + value + ": no constant or parameter is named '" + name + "'",
+                          nearestName(name, candidates));
   }
 }
 

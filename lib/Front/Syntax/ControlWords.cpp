@@ -95,9 +95,9 @@ ast::Definition *AstBuilder::specDefinition(P::SpecDefinitionContext *rule) {
                                                                    : static_cast<MemberForm>(member.items.size());
     const auto &[word, where] = member.word;
     if (std::optional<MemberForm> form = formOfMember(word); !form)
-      diagnostics.error(where,
-                        "a controllerSpec has no member '" + word + "'" +
-                            suggestion(word, llvm::to_vector_of<llvm::StringRef>(llvm::make_first_range(SpecMembers))));
+      diagnostics.wrongName(
+          where, "a controllerSpec has no member '" + word + "'",
+          nearestName(word, llvm::to_vector_of<llvm::StringRef>(llvm::make_first_range(SpecMembers))));
     else if (form != member.form)
       diagnostics.error(where, "this member is written like `" + word + Examples[static_cast<int>(*form)] + "`");
   }

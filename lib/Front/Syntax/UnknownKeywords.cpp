@@ -58,7 +58,7 @@ bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
     return false;
   if (!purposeInMtsa(text(i)).empty())
     return true;
-  return !beginsLine(i + 1) && ((isHeader && type(i) == T::Lower) || !suggestion(text(i), DefinitionKeywords).empty());
+  return !beginsLine(i + 1) && ((isHeader && type(i) == T::Lower) || !nearestName(text(i), DefinitionKeywords).empty());
 }
 
 void SyntaxErrorReporter::unknownKeyword(size_t i) {

@@ -107,8 +107,8 @@ private:
         lone[word->name].push_back(spellingOf(word->range));
     SmallVector<StringRef> candidates(make_first_range(owners));
     for (const auto &[old, places] : lone)
-      for (std::string nearest = suggestion(old, candidates); auto [word, owner] : owners) {
-        if (nearest.empty() || suggestion(old, word) != nearest)
+      for (StringRef nearest = nearestName(old, candidates); auto [word, owner] : owners) {
+        if (nearest.empty() || word != nearest)
           continue;
         ModelEdit &made = add(EditKind::Respell, {},
                               cat(quote(old), " becomes ", quote(word), places.size() > 1 ? " everywhere" : ""));

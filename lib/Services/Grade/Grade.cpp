@@ -25,8 +25,8 @@ static void carryMembers(Parcel &parcel, GradeHint &hint) {
 }
 
 static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
-  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.message, diagnostic.file,
-               diagnostic.notes);
+  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.meant, diagnostic.message,
+               diagnostic.file, diagnostic.notes);
   parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
 }
 

@@ -197,9 +197,8 @@ std::vector<std::string> textsWithoutSlip(StringRef text, const PlacedDiagnostic
       partition_point(tokens, [&](const TextToken &token) { return offsetOf(token) + 1 < line + error.begin.column; }) -
       tokens.begin();
   std::vector<std::string> texts;
-  StringRef meant = StringRef(error.message).split("did you mean '").second.split('\'').first;
-  if (at < tokens.size() && !meant.empty())
-    texts.push_back(applyEdits(text, {{offsetOf(tokens[at]), tokens[at].text.size(), meant.str()}}));
+  if (at < tokens.size() && !error.meant.empty())
+    texts.push_back(applyEdits(text, {{offsetOf(tokens[at]), tokens[at].text.size(), error.meant}}));
   for (size_t i = at - std::min<size_t>(at, 2); i < std::min(at + 1, tokens.size()); ++i)
     for (StringRef sign : {"", ".", ",", "(", ")", "[", "]", "{", "}", "->", "|", "||", "=", "==", ";", ":", ".."}) {
       size_t begin = offsetOf(tokens[i]), size = tokens[i].text.size();
