@@ -186,8 +186,9 @@ class GraphView {
     return Math.min(margin, Math.max(space - length - margin, start));
   }
 
-  say(text) {
+  say(text, isTimeout = false) {
     this.note.textContent = text;
+    this.hasTimedOut = isTimeout;
   }
 
   /** Draws a graph; a later call makes an earlier one void. Whether it was drawn. */
@@ -198,7 +199,7 @@ class GraphView {
     try {
       places = await layouter.place(graph, graph.options.seconds);
     } catch (error) {
-      if (turn === this.turn) this.say(`No drawing: ${error.message}.`);
+      if (turn === this.turn) this.say(`No drawing: ${error.message}.`, error.isTimeout);
       return false;
     }
     if (turn !== this.turn) return false;

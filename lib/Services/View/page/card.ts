@@ -44,7 +44,8 @@ class ComponentCard {
     this.element.classList.toggle("moved", hasMoved);
     this.element.classList.toggle("failed", hasFailed);
     const standing = (role === "shared" || parcels.get(index)?.length) && !hasFailed ? "" : shorten(story.standing(lane, position), 30);
-    const verb = role === "shared" || role === "buffer" || story.onlyProvides(lane) || standing.startsWith("held by ") ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
+    const isHeld = standing !== "" && !hasFailed && story.holderTitles(lane, position).length > 0;
+    const verb = role === "shared" || role === "buffer" || story.onlyProvides(lane) || isHeld ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
     this.badge.replaceChildren(make("span", { class: "verb" }, standing === "idle" ? "" : verb), standing);
     const parts: { name: string; state: string }[] = automaton && state !== null ? automaton.parts(state) : [];
     this.values.replaceChildren(...parts.map((part) => make("li", {}, `${part.name} in `, make("b", {}, part.state))), ...(role === "buffer"

@@ -183,7 +183,7 @@ class ExplorerView {
     const graph = automatonGraph(this.automaton, this.visibleStates(), { rankdir: this.rankdir, folded: this.folded });
     this.view.leastScale = this.isWhole ? 0 : leastScale;
     const isDrawn = await this.view.show(graph, this.state);
-    if (!isDrawn && this.isWhole && this.view.note.textContent.includes("too long")) {
+    if (!isDrawn && this.isWhole && this.view.hasTimedOut) {
       this.isWhole = false;
       this.extent.value = String(this.radius);
       return this.draw();

@@ -102,7 +102,7 @@ class Layouter {
     this.worker.terminate();
     this.worker = null;
     this.current = null;
-    job.reject(new Error("the layout takes too long"));
+    job.reject(Object.assign(new Error("the layout takes too long"), { isTimeout: true }));
     this.next();
   }
 

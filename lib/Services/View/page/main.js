@@ -411,12 +411,19 @@ class Page {
   /** How many goals have each verdict, as badges. */
   tally() {
     const { results } = this.data;
-    const kindOf = (result) => result.vacuous && result.as_wanted ? "vacuous as expected" : ["unknown", "vacuous"].includes(wordOf(result)) ? wordOf(result) : !result.as_wanted ? `${result.verdict}, not as wanted` : result.verdict === "violated" ? "violated as expected" : "holds";
-    const kinds = ["holds", "violated as expected", "vacuous as expected", "vacuous", "holds, not as wanted", "violated, not as wanted", "unknown"];
-    const tally = kinds.map((kind) => [kind, results.filter((result) => kindOf(result) === kind).length]).filter(([, number]) => number);
-    const look = (kind) => kind === "unknown" || kind.endsWith("as expected") ? "unknown" : kind === "holds" ? "holds" : "violated";
-    return tally.map(([kind, number]) =>
-      make("span", { class: `badge ${look(kind)}` }, `${verdictSigns[kind.split(/[ ,]/)[0]]} ${number} ${kind === "violated, not as wanted" ? "violated" : number > 1 ? kind.replace("holds", "hold") : kind}`));
+    const kinds = [
+      { word: "holds", asWanted: true, look: "holds", one: "holds", many: "hold" },
+      { word: "violated", asWanted: true, look: "unknown", one: "violated as expected" },
+      { word: "vacuous", asWanted: true, look: "unknown", one: "vacuous as expected" },
+      { word: "vacuous", asWanted: false, look: "violated", one: "vacuous" },
+      { word: "holds", asWanted: false, look: "violated", one: "holds, not as wanted", many: "hold, not as wanted" },
+      { word: "violated", asWanted: false, look: "violated", one: "violated" },
+      { word: "unknown", asWanted: false, look: "unknown", one: "unknown" },
+    ];
+    return kinds.flatMap(({ word, asWanted, look, one, many = one }) => {
+      const number = results.filter((result) => wordOf(result) === word && Boolean(result.as_wanted) === asWanted).length;
+      return number ? [make("span", { class: `badge ${look}` }, `${verdictSigns[word]} ${number} ${number > 1 ? many : one}`)] : [];
+    });
   }
 
   /** Takes over the frame of page.html. */

@@ -164,12 +164,17 @@ class Story {
     return [...new Map(lines.map((line) => [String(line), line as SourceLine])).values()];
   }
 
+  /** The titles of the lanes that hold this one while somebody waits for it. */
+  holderTitles(lane: Lane, position: number): string[] {
+    const wait = this.run.waits?.find(({ resource_lane }) => resource_lane === lane.index);
+    return (wait?.holders ?? []).filter(({ step = 0 }) => step <= position).map((holder) => this.lanes[holder.lane].title);
+  }
+
   /** How a lane stands, in a word or two. */
   standing(lane: Lane, position: number): string {
     const { states, parcels, values } = this.moments[position], name = states[lane.index];
     if (name === undefined || name === "ERROR") return name ?? "";
-    const wait = this.run.waits?.find(({ resource_lane }) => resource_lane === lane.index);
-    const holders = (wait?.holders ?? []).filter(({ step = 0 }) => step <= position).map((holder) => this.lanes[holder.lane].title);
+    const holders = this.holderTitles(lane, position);
     if (holders.length) return `held by ${fewOf(holders)}`;
     const own = lane.component.lane?.variables ?? [], variables = own.filter((variable) => this.showsVariable(variable));
     const textOf = (variable: string) => this.textOfValue(variable, values.get(variable) ?? "–");
