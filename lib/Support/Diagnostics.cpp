@@ -4,6 +4,7 @@
 
 #include "AllowComments.h"
 
+#include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -68,6 +69,18 @@ void DiagnosticEngine::add(const Diagnostic &diagnostic) {
 
 Diagnostic &DiagnosticEngine::error(llvm::SMRange where, const llvm::Twine &message) {
   return add(Severity::Error, where, message);
+}
+
+Diagnostic &DiagnosticEngine::error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message) {
+  Diagnostic &added = error(where, message);
+  added.cause = cause;
+  return added;
+}
+
+Diagnostic &DiagnosticEngine::wrongName(llvm::SMRange where, const llvm::Twine &message, llvm::StringRef meant) {
+  Diagnostic &added = error(where, message + suggestion(meant));
+  added.meant = meant;
+  return added;
 }
 
 Diagnostic &DiagnosticEngine::warning(Warning kind, llvm::SMRange where, const llvm::Twine &message) {
@@ -276,6 +289,8 @@ PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagno
   static constexpr const char *Severities[] = {"error", "warning", "remark", "note"};
   PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
   result.name = diagnostic.name;
+  result.cause = diagnostic.cause;
+  result.meant = diagnostic.meant;
   auto [begin, end] = diagnostic.range;
   if (unsigned buffer = begin.isValid() ? sources.FindBufferContainingLoc(begin) : 0) {
     const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);

@@ -153,7 +153,7 @@ private:
   Error reconsider(std::unique_ptr<StringError> error) {
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
-    if (StringRef(error->getMessage()).ends_with("in this file") && !editableInIncludes().empty())
+    if (error->isA(NotInFileError::classID()) && !editableInIncludes().empty())
       return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
     return {std::move(error)};
   }
@@ -458,7 +458,7 @@ private:
       result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
-    repair.outcome = outcomeName(attempt.outcome);
+    repair.outcome = attempt.outcome;
     if (repair.component.empty())
       repair.component = question.component.empty() ? question.system : question.component;
     if (repair.method.empty())

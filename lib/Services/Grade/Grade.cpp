@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon {
 
 static void carryMembers(Parcel &parcel, Mark &mark) {
-  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason);
+  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason, mark.isAboutState);
 }
 
 static void carryMembers(Parcel &parcel, GradeHint &hint) {
@@ -25,7 +25,8 @@ static void carryMembers(Parcel &parcel, GradeHint &hint) {
 }
 
 static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
-  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.message, diagnostic.file, diagnostic.notes);
+  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.meant, diagnostic.message,
+               diagnostic.file, diagnostic.notes);
   parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
 }
 
@@ -38,7 +39,7 @@ static void carryMembers(Parcel &parcel, Submission &result) {
 
 static Submission undecidedBecause(std::string reason) {
   Submission result;
-  result.status = "undecided";
+  result.status = Submission::Status::Undecided;
   result.reason = std::move(reason);
   return result;
 }
@@ -130,7 +131,8 @@ static void addHints(Exercise &exercise, ArrayRef<HandedFile> files, std::vector
   std::vector<HandedFile> failed;
   std::vector<Submission *> places;
   for (auto [file, submission] : zip(files, all))
-    if (submission.status == "failed" || (submission.status == "error" && submission.points > 0)) {
+    if (submission.status == Submission::Status::Failed ||
+        (submission.status == Submission::Status::Error && submission.points > 0)) {
       failed.push_back(file);
       places.push_back(&submission);
     }
@@ -160,7 +162,7 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
       book.skip(submission.file, "it has no " + book.system + ", and is included by " + includer);
       continue;
     }
-    size_t number = numbers.try_emplace(submission.status + submission.likeness, numbers.size()).first->second;
+    size_t number = numbers.try_emplace(submission.word() + submission.likeness, numbers.size()).first->second;
     book.groups.resize(numbers.size());
     book.groups[number].push_back(std::move(submission));
   }

@@ -255,10 +255,12 @@ static void writeAutomaton(json::OStream &json, const AutomatonReport &automaton
 }
 
 static void writeInterface(json::OStream &json, const InterfaceReport &report) {
+  static constexpr const char *Outcomes[] = {"", "unknown", "true", "false", "assumption", "given"};
+  static constexpr const char *Permissive[] = {"", "unknown", "proved", "not refuted", "refuted"};
   json.attributeObject("interface", [&] {
-    json.attribute("verdict", report.verdict);
+    json.attribute("verdict", Outcomes[static_cast<size_t>(report.outcome)]);
     json.attribute("safe", report.safe);
-    json.attribute("permissive", report.permissive);
+    json.attribute("permissive", Permissive[static_cast<size_t>(report.permissive)]);
     writeTexts(json, "alphabet", report.alphabet);
     writeTexts(json, "internal", report.internal);
     if (report.automaton)
@@ -310,7 +312,7 @@ static void writeControl(json::OStream &json, const ControlReport &report) {
 static void writeRepair(json::OStream &json, const RepairReport &report) {
   json.attributeObject("repaired", [&] {
     json.attribute("component", report.component);
-    json.attribute("outcome", report.outcome);
+    json.attribute("outcome", outcomeName(report.outcome));
     json.attribute("method", report.method);
     json.attribute("states", static_cast<int64_t>(report.states));
     writeObjects(json, "steps", report.steps, [&](const RepairStepReport &step) {

@@ -69,12 +69,20 @@ struct AssumptionReport {
 
 /// What was found out about the environments of a component (Interface/InterfaceGoals.h).
 struct InterfaceReport {
-  /// For a computed interface, this is `true` (every environment will do), `false` (none does), `assumption` or
-  /// `unknown`. For one that the user gave, it is `given`.
-  std::string verdict;
+  enum class Outcome {
+    NotBegun, ///< The search for an interface could not begin.
+    Unknown,
+    All,   ///< Every environment will do.
+    None,  ///< No environment will do.
+    Some,  ///< The automaton says which environments will do.
+    Given, ///< The user has given the interface.
+  };
+  enum class Permissive { NotBegun, Unknown, Proved, NotRefuted, Refuted };
+
+  Outcome outcome = Outcome::NotBegun;
   std::optional<AutomatonReport> automaton; ///< None if no environment will do.
   bool safe = false;
-  std::string permissive;                            ///< `proved`, `not refuted`, `refuted` or `unknown`.
+  Permissive permissive = Permissive::NotBegun;
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
   std::vector<std::string> internal;                 ///< The other actions of the component and the property.
   std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
@@ -104,11 +112,19 @@ struct RepairStepReport {
   std::string location;   ///< Where it stands, or where the trace ended.
 };
 
+enum class RepairOutcome {
+  Verified,     ///< The property holds without a repair.
+  Repaired,     ///< The property holds after the repair.
+  Trivial,      ///< The repair gives up too much, such as all executions that accept.
+  Diverges,     ///< The exact removal of traces would not end.
+  Unrepairable, ///< The method has no repair, as when the rest violates the property without the component.
+  Unknown,
+};
+
 /// The outcome of repairing a component (Selection/RepairGoals.h).
 struct RepairReport {
   std::string component;
-  /// `verified` (nothing to repair), `repaired`, `trivial`, `diverges`, `unrepairable` or `unknown`.
-  std::string outcome;
+  RepairOutcome outcome = RepairOutcome::Unknown;
   std::string method;     ///< `exact`, `approximate`, `aggressive`: the one that was taken.
   uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
   std::string source;     ///< The whole file, repaired; empty if it is not.
@@ -160,6 +176,11 @@ struct InvariantReport {
   std::vector<std::string> lines;
 };
 
+/// A bounded check of a C program is undecided because some executions go beyond the bound.
+struct CutReport {
+  std::string places; ///< Where they do, such as `loop at sum.c:4`.
+};
+
 /// A proof by contracts, or how far it has got (Contracts/ContractEngine.h).
 struct ContractReport {
   /// Some equal copies keep a contract. The last premise has no copies, and says that the guarantees are enough.
@@ -190,6 +211,24 @@ struct Attempt {
   std::string progress; ///< In words, such as "120000 states to depth 9".
 };
 
+/// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
+struct Unconfirmed {
+  Verdict verdict = Verdict::Holds;
+  std::string lack; ///< A clause that can follow "but".
+
+  /// Returns the reason for Unknown, with the given words for the two verdicts.
+  std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
+    return (verdict == Verdict::Holds ? holds : violated) + (", but " + lack);
+  }
+};
+
+/// Makes an answer, or the claim of an engine, Unknown although `found` was found.
+template <typename Result> void leaveUnconfirmed(Result &result, Verdict found, std::string lack) {
+  result.verdict = Verdict::Unknown;
+  result.unconfirmed = Unconfirmed{found, std::move(lack)};
+  result.reason = result.unconfirmed->reason();
+}
+
 /// The answer to one question.
 struct Answer {
   CheckKind kind = CheckKind::Deadlock;
@@ -209,7 +248,7 @@ struct Answer {
   std::optional<std::vector<ActionTree>> tree; ///< Simulation: what one side can do and the other cannot. Or a play.
   /// What only one kind of answer has. A run, a tree and assumptions can come with several.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
-               ContractReport>
+               ContractReport, CutReport>
       evidence;
   std::vector<AssumptionReport> assumptions;  ///< The assumptions of a rule. The one about the most sides comes first.
   std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
@@ -233,6 +272,7 @@ struct Answer {
 
   /// Deadlock: whether runs end in ERROR, if the search has found that out.
   std::optional<bool> reachesError;
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
 
   /// These give the evidence if it is of their kind, and else null or nothing.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }
@@ -261,6 +301,7 @@ struct Answer {
 constexpr const char *EndsInError = "but some runs end in ERROR";
 
 llvm::StringRef verdictName(Verdict verdict);
+llvm::StringRef outcomeName(RepairOutcome outcome);
 llvm::StringRef checkKindName(CheckKind kind);
 
 } // namespace tenon

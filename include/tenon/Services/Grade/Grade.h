@@ -42,11 +42,23 @@ struct Criterion {
 
 /// How a submission does on one criterion.
 struct Mark {
-  std::string verdict; ///< `holds`, `violated`, `vacuous` or `unknown`.
-  std::vector<std::string> trace = {}, cycle = {};
-  std::string reason = {}; ///< What is wrong at the end of the run.
+  enum class Verdict { Holds, Violated, Vacuous, Unknown };
 
-  bool holds() const { return verdict == "holds"; }
+  Verdict verdict = Verdict::Unknown;
+  std::vector<std::string> trace = {}, cycle = {};
+  std::string reason = {};   ///< What is wrong at the end of the run.
+  bool isAboutState = false; ///< The reason describes the state after the run, as `it is stuck` does.
+
+  bool holds() const { return verdict == Verdict::Holds; }
+  /// Gives the mark a reason that describes the state after its run.
+  void endWith(std::string state) {
+    reason = std::move(state);
+    isAboutState = true;
+  }
+  /// Returns the reason as reports show it after the run.
+  std::string shownReason() const { return isAboutState ? "then " + reason : reason; }
+  /// Returns the verdict as reports name it.
+  std::string word() const;
 };
 
 /// A change of the student's text. With all of its hints, a submission passes.
@@ -56,10 +68,12 @@ struct GradeHint {
 };
 
 struct Submission {
+  enum class Status { Passed, Failed, Error, Undecided };
+
   std::string file;
-  std::string student, id;      ///< They are known only when grading by student, and the id only from an export.
-  std::string status = "error"; ///< `passed`, `failed`, `error` or `undecided`.
-  std::string reason;           ///< Why it is undecided.
+  std::string student, id; ///< They are known only when grading by student, and the id only from an export.
+  Status status = Status::Error;
+  std::string reason; ///< Why it is undecided.
   double points = 0;
   std::vector<Mark> marks; ///< One for each criterion, or none.
   std::vector<GradeHint> hints;
@@ -74,6 +88,9 @@ struct Submission {
   std::vector<std::string> includes;             ///< Real paths, or those within an archive.
   std::vector<std::string> inputs;               ///< All files that its process has read.
   bool lacksSystem = false;
+
+  /// Returns the status as reports name it.
+  std::string word() const;
 };
 
 /// Why a file or folder is not graded.
