@@ -80,10 +80,11 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   if (labels.empty() || !warned.insert(assertion.name.text).second)
     return;
   const LabelTable &table = *lowering.theModel().labels;
-  table.sortUnique(labels);
-  bool many = labels.size() > 1;
+  std::vector<LabelId> absent = labels;
+  table.sortUnique(absent);
+  bool many = absent.size() > 1;
   const LabelSpelling &spelling = lowering.memo<LastActions>().spellingOf(occurring);
-  LabelId named = spelling.mostTelling(labels, table);
+  LabelId named = spelling.mostTelling(absent, table);
   std::string text = table.text(named).str(), offer = spelling.suggestion(table.path(named));
   if (offer.empty())
     offer = offerFor(labels, lowering.memo<LastActions>().actionsOf(system, lowering));
