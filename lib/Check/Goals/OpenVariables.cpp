@@ -120,17 +120,22 @@ static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, 
 std::vector<const ComponentModel *> componentsBeside(StringRef definition, const SystemModel &alone,
                                                      const Model &model) {
   SetVector<const ComponentModel *> others;
+  std::vector<const SystemLeaf *> own = threadsOf(&alone);
   for (const CompositeModel &composite : model.composites) {
     std::vector<const SystemLeaf *> threads = threadsOf(model.systemOf(composite));
     SmallPtrSet<const void *, 4> copies;
     for (const SystemLeaf *leaf : threads)
       if (const void *copy = copyAround(*leaf, definition))
         copies.insert(copy);
+    // Among several copies, the first one with the same arguments is the definition itself.
+    auto self = find_if(threads, [&](const SystemLeaf *leaf) {
+      return own.size() == 1 && leaf->component == own.front()->component && copyAround(*leaf, definition);
+    });
     for (const SystemLeaf *leaf : threads)
-      if (copies.size() > (copyAround(*leaf, definition) ? 1 : 0))
+      if (copies.size() > (copyAround(*leaf, definition) ? 1 : 0) && (self == threads.end() || leaf != *self))
         others.insert(leaf->component);
   }
-  if (std::vector<const SystemLeaf *> own = threadsOf(&alone); own.size() == 1)
+  if (own.size() == 1)
     for (const ComponentModel &component : model.components)
       if (component.declaredName != own.front()->definition)
         others.insert(&component);

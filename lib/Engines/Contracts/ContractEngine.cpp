@@ -83,7 +83,7 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
   Finding finding = checkOn(alone, contract, task, budget);
   if (finding.verdict() != Verdict::Holds)
     return finding;
-  std::vector<const VariableModel *> changed = variablesChangedByOthers(name, alone->system, lowering.theModel());
+  std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, lowering.theModel());
   if (changed.empty())
     return finding;
   if (Error obstacle = leafNetworkAlone(name, ownArgumentsOf(contract), lowering, changed).moveInto(disturbed))
@@ -92,8 +92,8 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
   if (finding.verdict() != Verdict::Violated)
     return finding;
   SetVector<StringRef> names;
-  for (const VariableModel *variable : changed)
-    names.insert(variable->written.root);
+  for (const ChangedVariable &variable : changed)
+    names.insert(variable.declared->written.root);
   auto &evidence = std::get<RuleEvidence>(finding.found);
   evidence.verdict = Verdict::Unknown;
   evidence.counterexample.reset();

@@ -214,7 +214,7 @@ static std::optional<LabelId> openToEnvironment(ProgramSystem &system, const Cha
 }
 
 Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<Value> arguments, Lowering &lowering,
-                                                ArrayRef<const VariableModel *> changed) {
+                                                ArrayRef<ChangedVariable> changed) {
   const Model &model = lowering.theModel();
   std::optional<SystemModel> system =
       flattenAlone(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));

@@ -3,6 +3,8 @@
 #ifndef TENON_LIB_ENGINES_CONTRACTS_COPIES_H
 #define TENON_LIB_ENGINES_CONTRACTS_COPIES_H
 
+#include "Interference.h"
+
 #include "tenon/Lower/Lower.h"
 
 #include "llvm/ADT/MapVector.h"
@@ -49,8 +51,7 @@ struct Copy {
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkOf(llvm::StringRef system, Lowering &lowering);
 /// The same for a definition by itself. The environment may store any value in the `changed` shared variables.
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkAlone(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
-                                                      Lowering &lowering,
-                                                      llvm::ArrayRef<const VariableModel *> changed = {});
+                                                      Lowering &lowering, llvm::ArrayRef<ChangedVariable> changed = {});
 
 /// The outermost copies of these definitions. It fails with UnfitSystem if one shares a variable with other parts.
 llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions, const LeafNetwork &whole,

@@ -42,7 +42,34 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction::Store &
   return true;
 }
 
-static void addChangedVariables(const ComponentModel &component, const Model &model, StringSet<> &changed) {
+static void addStore(const ProgramAction::Store &store, ChangedVariable &changed) {
+  auto addElement = [&](Term index) {
+    if (index->op() != TermOp::Constant)
+      changed.isWhole = true;
+    else if (const DynamicAPInt &number = index->constant().numerator;
+             number >= 0 && number < changed.declared->type.size)
+      changed.elements.insert(static_cast<int64_t>(number));
+  };
+  if (store.index)
+    return addElement(store.index);
+  SetVector<Term> values;
+  values.insert(store.value);
+  for (size_t next = 0; next != values.size();) {
+    Term value = values[next++];
+    if (value->op() == TermOp::Store) {
+      addElement(value->operand(1));
+      values.insert(value->operand(0));
+    } else if (value->op() == TermOp::IfThenElse) {
+      values.insert(value->operand(1));
+      values.insert(value->operand(2));
+    } else if (value->op() != TermOp::Variable || value->variable() != store.variable) {
+      changed.isWhole = true;
+    }
+  }
+}
+
+static void addChanges(const ComponentModel &component, const Model &model,
+                       MutableArrayRef<ChangedVariable> variables) {
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
@@ -51,24 +78,25 @@ static void addChangedVariables(const ComponentModel &component, const Model &mo
       const ProgramVariable &variable = program.variables[store.variable];
       bool onlyDelays = variable.written && variable.written->isMutex &&
                         (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, store, terms));
-      if (variable.isShared && !onlyDelays)
-        changed.insert(variable.name);
+      for (ChangedVariable &changed : variables)
+        if (variable.isShared && !onlyDelays && changed.declared->name == variable.name)
+          addStore(store, changed);
     }
 }
 
-std::vector<const VariableModel *> variablesChangedByOthers(StringRef definition, const SystemModel &alone,
-                                                            const Model &model) {
-  std::vector<const VariableModel *> variables;
+std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, const SystemModel &alone,
+                                                      const Model &model) {
+  std::vector<ChangedVariable> variables;
   for (const SystemLeaf &leaf : alone.leaves)
     if (leaf.component && leaf.component->isShared)
-      append_range(variables, make_pointer_range(leaf.component->variables));
+      for (const VariableModel &variable : leaf.component->variables)
+        variables.push_back({&variable});
   if (variables.empty())
     return variables;
-  StringSet<> changed;
   for (const ComponentModel *other : componentsBeside(definition, alone, model))
     if (!other->shared.empty())
-      addChangedVariables(*other, model, changed);
-  erase_if(variables, [&](const VariableModel *variable) { return !changed.contains(variable->name); });
+      addChanges(*other, model, variables);
+  erase_if(variables, [](const ChangedVariable &changed) { return !changed.isWhole && changed.elements.empty(); });
   return variables;
 }
 
@@ -83,16 +111,20 @@ static Term nextInCycle(Term value, const ProgramVariable &variable, TermContext
                           terms.number(value->sort(), *variable.low), next);
 }
 
-void addInterference(ProgramSystem &system, ArrayRef<const VariableModel *> variables) {
+void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables) {
   TermContext &terms = *system.terms;
   for (Program &provider : make_filter_range(system.components, std::mem_fn(&Program::isShared)))
     for (VariableId id = 0; id < provider.variables.size(); ++id) {
       const ProgramVariable &variable = provider.variables[id];
-      if (!is_contained(map_range(variables, std::mem_fn(&VariableModel::name)), variable.name))
+      const auto *changed =
+          find_if(variables, [&](const ChangedVariable &one) { return one.declared->name == variable.name; });
+      if (changed == variables.end())
         continue;
       Term whole = terms.variable(id, variable.sort);
       bool isArray = variable.sort.kind == SortKind::Array;
       for (uint64_t element = 0; element < (isArray ? variable.sort.length : 1); ++element) {
+        if (!changed->isWhole && !changed->elements.contains(static_cast<int64_t>(element)))
+          continue;
         Term index = isArray ? terms.integer(static_cast<int64_t>(element)) : nullptr;
         Term next = nextInCycle(isArray ? terms.select(whole, index) : whole, variable, terms);
         provider.transitions.emplace_back().action = ProgramAction::assignment(id, next, index);

@@ -5,15 +5,23 @@
 
 #include "tenon/Lower/Lower.h"
 
+#include <set>
+
 namespace tenon {
+
+struct ChangedVariable {
+  const VariableModel *declared = nullptr;
+  bool isWhole = false;            ///< Any element may change.
+  std::set<int64_t> elements = {}; ///< Otherwise, only these of an array do.
+};
 
 /// The shared variables and buffers of a definition by itself that components beside it may change. A mutex is among
 /// them only if one of those may free it without having taken it, since to hold it only makes the definition wait.
-std::vector<const VariableModel *> variablesChangedByOthers(llvm::StringRef definition, const SystemModel &alone,
-                                                            const Model &model);
+std::vector<ChangedVariable> variablesChangedByOthers(llvm::StringRef definition, const SystemModel &alone,
+                                                      const Model &model);
 
 /// Lets these variables take any value between any two steps. The programs still have their own variables.
-void addInterference(ProgramSystem &system, llvm::ArrayRef<const VariableModel *> variables);
+void addInterference(ProgramSystem &system, llvm::ArrayRef<ChangedVariable> variables);
 
 } // namespace tenon
 
