@@ -10,6 +10,8 @@
 
 #include "AmongChannels.h"
 
+#include "tenon/Lower/ProgramLowering.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -44,14 +46,55 @@ ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, 
   return inside;
 }
 
+static bool isMadeOfParts(const SystemLeaf &leaf) {
+  return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
+}
+
+/// The messages that a leaf names beside their plain channel.
+static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
+  std::vector<LabelId> named;
+  for (LabelId label : own.labels())
+    append_range(named, labelsInSystem(label, leaf, *own.table()));
+  return valuesInLeaf(channels.valuesAmong(named), leaf, own);
+}
+
+void addValueOfEvent(Program &program, LabelId event, LabelId value) {
+  program.events.push_back(value);
+  for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
+    program.transitions.push_back(transition);
+    if (transition.action.label == event)
+      program.transitions.emplace_back(transition).action.label = value;
+  }
+}
+
+Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
+                                     Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  ChannelNames channels(specification, model);
+  for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
+    Alphabet own(model.labels, program.events);
+    ChannelValues values = valuesInLeaf(outer, leaf, own);
+    if (isMadeOfParts(leaf) && !values.empty()) {
+      for (const auto &inner : namedValuesOf(leaf, own, channels))
+        values.insert(inner);
+      LoweredLts lts = lowering.process(leaf, values);
+      if (!lts)
+        return lts.failure();
+      program = programOf(*lts, leaf.name);
+    }
+    for (const auto &[event, messages] : values)
+      for (LabelId message : messages)
+        if (!is_contained(program.events, message))
+          addValueOfEvent(program, event, message);
+  }
+  return parts;
+}
+
 LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
   LoweredLts plain = process(leaf);
-  if (!plain || channels.empty() || (leaf.kind != DefinitionKind::Composite && leaf.kind != DefinitionKind::Constraint))
+  if (!plain || channels.empty() || !isMadeOfParts(leaf))
     return plain;
-  std::vector<LabelId> named;
-  for (LabelId label : plain->alphabet().labels())
-    append_range(named, labelsInSystem(label, leaf, *model.labels));
-  ChannelValues values = valuesInLeaf(channels.valuesAmong(named), leaf, plain->alphabet());
+  ChannelValues values = namedValuesOf(leaf, plain->alphabet(), channels);
   return values.empty() ? plain : process(leaf, values);
 }
 

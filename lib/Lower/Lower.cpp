@@ -290,7 +290,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   if (const SystemModel *data = !arguments.empty() ? nullptr
                                 : composite        ? model.systemOf(*composite)
                                                    : model.findSystem(defaultSystemName(model)))
-    return dataNetwork(*data);
+    return dataNetwork(*data, values);
   if (composite && composite->system) {
     std::optional<SystemModel> instance = flatten(composite, arguments, model, evaluator, {});
     return instance ? dataNetwork(*instance) : std::nullopt;

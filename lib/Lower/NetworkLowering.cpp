@@ -212,13 +212,14 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
 // Finite data
 //===----------------------------------------------------------------------===//
 
-Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system) {
-  if (auto cached = dataCache.find(system.name); cached != dataCache.end())
+Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system, ChannelValues outer) {
+  outer.remove_if([&](const auto &entry) { return channelsOf(system.name).find(entry.first) != nullptr; });
+  if (auto cached = dataCache.find(system.name); cached != dataCache.end() && outer.empty())
     return cached->second;
   if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
     return std::nullopt;
-  if (!system.isFlat)
-    return lowerApart(system, budget);
+  if (!system.isFlat || !outer.empty())
+    return lowerApart(system, budget, {}, outer);
   // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
   // the parts and the whole are tried in turn, with a limit of transitions that grows.
   // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
@@ -300,8 +301,11 @@ Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_r
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
-                                                       function_ref<void(ProgramSystem &)> extend) {
+                                                       function_ref<void(ProgramSystem &)> extend,
+                                                       const ChannelValues &outer) {
   Lowered<SystemParts> parts = lowerParts(system, *this);
+  if (parts && !outer.empty())
+    parts = withOuterValues(std::move(*parts), system, outer, *this);
   if (!parts)
     return parts.failure();
   SystemChannels channels(system, model);
@@ -333,7 +337,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
   DividedNetwork divided{*network, operandsOf(system, *network)};
-  return extend ? divided : dataCache[system.name] = divided;
+  return extend || !outer.empty() ? divided : dataCache[system.name] = divided;
 }
 
 } // namespace tenon

@@ -201,9 +201,10 @@ private:
   /// The composites in `whole` are composed first, beside those that always are.
   Lowered<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                          llvm::DenseSet<const CompositeModel *> whole, const ChannelValues &values);
-  Lowered<DividedNetwork> dataNetwork(const SystemModel &system);
+  Lowered<DividedNetwork> dataNetwork(const SystemModel &system, ChannelValues outer = {});
   Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
-                                     llvm::function_ref<void(ProgramSystem &)> extend = {});
+                                     llvm::function_ref<void(ProgramSystem &)> extend = {},
+                                     const ChannelValues &outer = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
   bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.

@@ -2,44 +2,77 @@
 
 #include "CoveredChannels.h"
 
+#include "tenon/Front/Sema/Conditions.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-static void remarkOnCovered(const Participant &who, LabelId written, Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  SMRange place = placeOfAction(who, written, model);
-  if (!lowering.isFirstWarningAt(place))
-    return;
-  std::string name = sourceName(model.labels->path(written));
+/// The channels of which all values are among the labels.
+static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelNames &channels) {
+  DenseMap<LabelId, DenseSet<LabelId>> values;
+  for (LabelId label : named)
+    if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+        suffix && suffix->isWhole() && suffix->channel->carries(suffix->message->values))
+      values[suffix->name].insert(label);
+  DenseSet<LabelId> covered;
+  for (const auto &[name, all] : values)
+    if (channels.find(name)->messageCount() == static_cast<int64_t>(all.size()))
+      covered.insert(name);
+  return covered;
+}
+
+static void remarkOnCovered(LabelId written, StringRef process, SMRange place, Lowering &lowering) {
   lowering.theDiagnostics()
       .remark(Warning::UnmatchedLabel, place,
-              "this plain '" + name + "' matches no message, because " + who.leaf.definition +
-                  " names every value of that channel elsewhere")
+              "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
+                  "' matches no message, because " + process + " names every value of that channel elsewhere")
       .note("a plain name stands only for the values that its process does not name; write the values here, too");
 }
 
 void remarkOnCoveredChannels(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
   const ChannelNames &channels = lowering.channelsOf(system);
-  LabelTable &labels = *lowering.theModel().labels;
+  const Model &model = lowering.theModel();
   for (const Participant &who : participants) {
     if (channels.empty() || who.leaf.kind != DefinitionKind::Process)
       continue;
-    MapVector<LabelId, LabelId> writtenNames;
-    DenseMap<LabelId, DenseSet<LabelId>> namedValues;
+    std::vector<LabelId> named;
     for (const Participant::Part &part : who.parts)
-      for (LabelId label : labelsInSystem(part.written, who.leaf, labels)) {
-        if (part.isDone && channels.find(label))
-          writtenNames[label] = part.written;
-        if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
-            suffix && suffix->isWhole() && suffix->channel->carries(suffix->message->values))
-          namedValues[suffix->name].insert(label);
-      }
-    for (auto [name, written] : writtenNames)
-      if (size_t named = namedValues[name].size();
-          named != 0 && channels.find(name)->messageCount() == static_cast<int64_t>(named))
-        remarkOnCovered(who, written, lowering);
+      append_range(named, labelsInSystem(part.written, who.leaf, *model.labels));
+    DenseSet<LabelId> covered = coveredChannels(named, channels);
+    auto isCovered = [&](LabelId label) { return covered.contains(label); };
+    for (const Participant::Part &part : who.parts)
+      if (part.isDone && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
+        remarkOnCovered(part.written, who.leaf.definition, placeOfAction(who, part.written, model), lowering);
   }
+}
+
+static void remarkOnCoveredIn(const BoundObserver &observer, const ChannelNames &channels, Lowering &lowering) {
+  DenseSet<LabelId> covered = coveredChannels(observer.alphabet, channels);
+  for (const ObserverState &state : observer.states)
+    for (const ObserverTransition &transition : state.transitions)
+      for (LabelId label : transition.labels)
+        if (transition.target != ErrorTarget && covered.erase(label))
+          remarkOnCovered(label, observer.name, transition.range, lowering);
+}
+
+void remarkOnCoveredChannels(const Question &question, Lowering &lowering) {
+  bool isReversed = question.aim == Goal::Kind::Simulates;
+  const std::string &system = isReversed ? question.property : question.system;
+  if (lowering.channelsOf(system).empty())
+    return;
+  if (question.observer())
+    remarkOnCoveredIn(*question.observer(), lowering.channelsOf(system), lowering);
+  std::vector<StringRef> watchers{isReversed ? question.system : question.property};
+  if (const ContractModel *contract = question.goal ? question.goal->contract.get() : nullptr) {
+    watchers.clear();
+    for (const auto &clause : concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees))
+      if (clause.arguments.empty()) // Others have never been lowered with their defaults, which may be wrong.
+        watchers.push_back(clause.name.text);
+  }
+  for (StringRef name : watchers)
+    if (lowering.theModel().findDefinition(name) && !isTarget(name))
+      remarkOnCoveredChannels(participantsOf(name, lowering), system, lowering);
 }
 
 } // namespace tenon

@@ -1,15 +1,21 @@
 //===- CoveredChannels.h - A plain channel that stands for no value -------===//
+//
+// A plain `c` stands for the values that its process does not name. If the process names all of them, it gets a remark.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_CHECK_REVIEW_COVEREDCHANNELS_H
 #define TENON_LIB_CHECK_REVIEW_COVEREDCHANNELS_H
 
+#include "tenon/Check/Goals/Question.h"
 #include "tenon/Lower/Participants.h"
 
 namespace tenon {
 
-/// A plain `c` stands for the values that its process does not name. This remarks on each process among the
-/// participants that has a plain `c` and also names all values of that channel in `system`.
+/// Looks at the processes among the participants, beside the channels of `system`.
 void remarkOnCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
+/// Looks at the property, the specification or the clauses of a question.
+void remarkOnCoveredChannels(const Question &question, Lowering &lowering);
 
 } // namespace tenon
 

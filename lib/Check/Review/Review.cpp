@@ -365,6 +365,7 @@ void Review::annotate(Answer &result, Subject &subject) {
 void Review::run(std::vector<Answer> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
+  remarkOnCoveredChannels(question, lowering);
   if (question.aim == Goal::Kind::Simulates)
     markIfNothingCompared(results.front(), question.system, subjectOf(question.property).actions);
   if (!question.isAboutClosedSystem())
@@ -378,9 +379,6 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     markIfNothingCompared(results.front(), question.property, subject.actions);
   } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
-    if (!lowering.channelsOf(question.system).empty() && lowering.theModel().findDefinition(watcher->name) &&
-        !lowering.theModel().hasData(watcher->name) && !isTarget(watcher->name))
-      remarkOnCoveredChannels(participantsOf(watcher->name, lowering), question.system, lowering);
     // An observer gets this warning when it is bound to the system.
     if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
