@@ -5,6 +5,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Saturation/Saturation.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
@@ -131,7 +132,7 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
                      raw_ostream &os) {
   switch (format) {
   case EmitFormat::Fsp:
-    return writeFsp(lts, name, os);
+    return writeFsp(lts, unqualifiedName(name), os);
   case EmitFormat::Aut:
     writeAut(lts, os, style);
     return Error::success();

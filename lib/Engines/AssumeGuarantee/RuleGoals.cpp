@@ -221,6 +221,8 @@ public:
     own.jobs = task.jobs;
     own.certify = task.certify;
     if (takesData(task)) {
+      if (lowering.theModel().findSystem(question.system)->leaves.size() < 2)
+        return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: it has a single component");
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }

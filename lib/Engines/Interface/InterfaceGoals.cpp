@@ -9,6 +9,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -183,7 +184,8 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
 
 std::string freshInterfaceName(const Model &model, StringRef component) {
   bool isUpper = none_of(component, [](char c) { return isLower(c); });
-  std::string base = component.str() + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface"), name = base;
+  std::string base = unqualifiedName(component).str() + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface"),
+              name = base;
   for (unsigned i = 2; model.findDefinition(name); ++i)
     name = base + std::to_string(i);
   return name;

@@ -2,6 +2,7 @@
 
 #include "Reporter.h"
 
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 
@@ -51,7 +52,7 @@ static api::Verdict published(Verdict verdict) {
 static api::Result published(const Answer &answer) {
   api::Result result;
   result.kind = checkKindName(answer.kind);
-  result.system = answer.system;
+  result.system = unqualifiedName(answer.system);
   result.property = answer.property;
   result.verdict = published(answer.verdict);
   result.isVacuous = answer.vacuous;

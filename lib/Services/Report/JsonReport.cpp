@@ -6,6 +6,7 @@
 #include "tenon/Services/Report/ReportParts.h"
 
 #include "tenon/Config/Version.h"
+#include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -389,7 +390,9 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     if (!file.empty())
       json.attribute("file", utf8(file));
     json.attribute("kind", checkKindName(result.kind));
-    json.attribute("system", utf8(result.system));
+    json.attribute("system", utf8(unqualifiedName(result.system)));
+    if (unqualifiedName(result.system) != result.system)
+      json.attribute("qualified_system", utf8(result.system));
     json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(utf8(result.property)));
     json.attribute("method", result.method.empty() ? "direct" : result.method);
     if (!result.fairness.empty())

@@ -51,6 +51,7 @@ class Page {
     this.unpacked = new Map();
     for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run", "diagnostics"])
       data[list] = data[list] || [];
+    for (const result of data.results) result.system = result.qualified_system ?? result.system;
     for (const number of data.naming_culprits || []) data.results[number].namesCulprit = true;
     for (const number of data.foreign_counts || []) delete data.results[number].states;
     this.isProgram = !data.systems.length && !data.definitions.length;
