@@ -78,13 +78,22 @@ private:
            (rest.front().isNumber() || value == "true" || value == "false" || (type.named && type.named->find(value)));
   }
 
+  /// The text of a process has the action also where a guard keeps it out of the alphabet.
+  bool isWrittenIn(const Participant &participant, LabelPath name) const {
+    const ProcessModel *process = model.findProcess(participant.leaf.definition);
+    std::optional<LabelId> label = model.labels->find(name);
+    return process && label && placeOfAction(participant, *label, model).Start != process->name.range.Start;
+  }
+
   bool hasAction(const Participant &participant, LabelPath name) const {
-    return !isWatcher(participant.leaf) && any_of(participant.parts, [&](const Participant::Part &part) {
-      LabelPath action = model.labels->path(part.label);
-      std::optional<uint32_t> channel = model.findChannel(part.written);
-      return startsWith(action, name) || (channel && startsWith(name, action) &&
-                                          model.channels[*channel].valuesNamed(name.drop_front(action.size())));
-    });
+    if (isWatcher(participant.leaf))
+      return false;
+    return isWrittenIn(participant, name) || any_of(participant.parts, [&](const Participant::Part &part) {
+             LabelPath action = model.labels->path(part.label);
+             std::optional<uint32_t> channel = model.findChannel(part.written);
+             return startsWith(action, name) || (channel && startsWith(name, action) &&
+                                                 model.channels[*channel].valuesNamed(name.drop_front(action.size())));
+           });
   }
 
   /// One formula can be asked of several systems, of which only some have the action.

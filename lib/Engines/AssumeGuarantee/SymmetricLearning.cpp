@@ -284,7 +284,10 @@ void SymmetricLearning::show(std::vector<Action> actions) {
 }
 
 SymmetricResult SymmetricLearning::run() {
-  while (!isOver()) {
+  // A property may start in ERROR, and no assumption can exclude the empty word.
+  if (none_of(sides, [](const auto &side) { return side->isPreciselyLegal({}); }))
+    result.violation.emplace();
+  while (!result.violation && !isOver()) {
     if (!all_of(sides, [&](const auto &side) { return side->settleOwnPremise(result); }))
       break;
     std::optional<Word> word = findUncovered();
