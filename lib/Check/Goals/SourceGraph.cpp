@@ -4,6 +4,7 @@
 #include "SourceCertificate.h"
 #include "SourceInput.h"
 
+#include "tenon/Check/Reference/Progress.h"
 #include "tenon/Lower/FormulaLabels.h"
 #include "tenon/Lower/SystemGraph.h"
 
@@ -195,8 +196,17 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
   ProgressRequirement asked = requirement;
   // The default test lists every label by itself, and names no channel.
   if (!asked.every) {
-    asked.condition = withValues(asked.condition, graph->values);
-    asked.labels = withValues(asked.labels, graph->values);
+    std::vector<reference::Progress> tests;
+    if (errorToBool(reference::progressTestsNamed({answer.property}, sourceOf(lowering)).moveInto(tests)))
+      return std::nullopt;
+    auto labelsOf = [&](ArrayRef<reference::Words> names) {
+      std::vector<LabelId> labels;
+      for (const reference::Words &name : names)
+        labels.push_back(labelOfWords(name, *occurring.table()));
+      return withValues(labels, graph->values);
+    };
+    const auto &[condition, labels] = tests.front();
+    asked = {condition.has_value(), condition ? labelsOf(*condition) : std::vector<LabelId>(), labelsOf(labels)};
   }
   return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0}, lowering.theBudget()));
 }
@@ -280,14 +290,26 @@ private:
 
 } // namespace
 
+/// An assertion that is written nowhere stands for the progress tests of its name.
+static Expected<reference::Formula> formulaInSource(const AssertionModel &assertion, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (const auto *definition = dyn_cast_or_null<ast::FormulaDefinition>(definitionAt(assertion.name.range, model)))
+    return reference::formulaOf(*definition, sourceOf(lowering));
+  StringSet<> names;
+  for (const ProgressTest *test : model.findProgressTests(assertion.name.text))
+    names.insert(test->name);
+  Expected<std::vector<reference::Progress>> tests = reference::progressTestsNamed(names, sourceOf(lowering));
+  if (!tests)
+    return tests.takeError();
+  return reference::formulaOf(*tests);
+}
+
 std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const AssertionModel &assertion,
                                                     bool byPrefix, const Alphabet &occurring) const {
   if (!mayHaveRun(answer))
     return false;
-  const auto *definition =
-      dyn_cast_or_null<ast::FormulaDefinition>(definitionAt(assertion.name.range, lowering.theModel()));
   reference::Formula written;
-  if (definition && errorToBool(reference::formulaOf(*definition, sourceOf(lowering)).moveInto(written)))
+  if (errorToBool(formulaInSource(assertion, lowering).moveInto(written)))
     return std::nullopt;
   std::vector<reference::Condition> conditions;
   for (const reference::Fluent &fluent : written.fluents)
@@ -297,10 +319,6 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
   if (!graph)
     return std::nullopt;
   FormulaOverSource over(written, *graph, graph->values);
-  // The formula for a progress test is written nowhere, and has only actions.
-  if (!definition)
-    over.formula = withLabels(assertion.formula.get(),
-                              [&](std::vector<LabelId> &labels) { labels = withValues(labels, graph->values); });
   TemporalFormula formula = graph->beginsWithChoice ? afterInitialChoice(*over.formula) : *over.formula;
   FormulaQuestion asked{over.model, formula, question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));

@@ -24,6 +24,7 @@ public:
   Ports leaf(const ast::Definition &definition, ArrayRef<Words> arguments);
   Ports everything();
   void addBuffers();
+  bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
 
@@ -156,6 +157,13 @@ static bool isDeclaredProperty(const ast::Definition &definition) {
   return isa<ast::FormulaDefinition>(definition) && cast<ast::FormulaDefinition>(definition).property;
 }
 
+/// `minimal` "has no effect on a composition that is also `property` or `deterministic`."
+bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file) {
+  const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
+  return composite && !composite->spec && !file.source.isLikeLtsa &&
+         (!composite->modifiers.minimal || composite->modifiers.property || composite->modifiers.deterministic);
+}
+
 Ports Assembler::leaf(const ast::Definition &definition, ArrayRef<Words> arguments) {
   if (const auto *written = dyn_cast<ast::ComponentDefinition>(&definition))
     return component(*written, arguments);
@@ -165,8 +173,7 @@ Ports Assembler::leaf(const ast::Definition &definition, ArrayRef<Words> argumen
   part.arguments = arguments;
   if (part.kind == Port::Owner::Property && file.source.ignoresProperties) {
     part.process = &file.keep({{}, {Process::Place()}});
-  } else if (composite && !composite->spec && !composite->modifiers.minimal && !composite->modifiers.deterministic &&
-             !file.source.isLikeLtsa) {
+  } else if (composite && isProductOfLeaves(definition, file)) {
     Assembler inner(file);
     inner.result.ports = inner.composition(*composite, arguments);
     if (const std::optional<ast::PriorityClause> &priority = composite->priority)
@@ -276,10 +283,43 @@ Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &
   return std::move(result);
 }
 
-Assembly::Part propertyPart(const ast::Definition &definition, Definitions &file) {
+Assembly::Part partOf(const ast::Definition &definition, ArrayRef<Words> arguments, Definitions &file) {
   Assembler assembler(file);
-  assembler.leaf(definition, {});
+  assembler.leaf(definition, arguments);
   return std::move(assembler.result.parts.front());
+}
+
+//===----------------------------------------------------------------------===//
+// Idle states
+//===----------------------------------------------------------------------===//
+
+/// Buffers and shared variables are always idle. So is a provider at its end, and a component that can restart.
+bool Assembler::hasIdleState(const ast::Definition &definition) {
+  auto isMarked = std::mem_fn(&ast::LocalProcess::idle);
+  if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
+    return any_of(process->locals, isMarked);
+  if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition))
+    return channel->capacity && !is_contained(file.source.queues, channel);
+  if (isa<ast::ImportDefinition>(definition)) { // Reading one that the system lacks could report errors.
+    auto read = file.processes.find({&definition, {}});
+    return read != file.processes.end() && any_of(read->second.states, std::mem_fn(&Process::Place::isIdle));
+  }
+  const auto *written = dyn_cast<ast::ComponentDefinition>(&definition);
+  if (!written)
+    return false;
+  Uses uses = usesOf(*written, {});
+  return uses.hasIdle || !uses.shared.empty() || written->restarts || any_of(written->locals, isMarked) ||
+         !Instance(file, 0, written).operations.empty();
+}
+
+/// This looks at each component with the defaults of its parameters, while the translation knows all instances.
+bool hasIdleStates(Definitions &file) {
+  if (!file.hasIdle)
+    file.hasIdle = any_of(file.source.definitions,
+                          [&](const ast::Definition *definition) { return Assembler(file).hasIdleState(*definition); });
+  if (*file.hasIdle != file.source.hasIdle)
+    file.giveUp("it is unclear whether the model has idle states");
+  return *file.hasIdle;
 }
 
 } // namespace tenon::reference

@@ -46,8 +46,14 @@ struct Assembly {
 /// composition. The time is O(ports × depth²). The result means nothing if the file has an obstacle afterwards.
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file);
 
-/// A property of plain FSP as one leaf.
-Assembly::Part propertyPart(const ast::Definition &definition, Definitions &file);
+/// A definition of plain FSP as one leaf.
+Assembly::Part partOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
+
+/// Whether it is a composition of which the interpreter makes a process by itself.
+bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file);
+
+/// Whether some definition, in any system, has an idle state. If the Source says otherwise, that is an obstacle.
+bool hasIdleStates(Definitions &file);
 
 } // namespace tenon::reference
 

@@ -110,9 +110,14 @@ static std::set<State> afterSilentSteps(const Process &process, SmallVector<Stat
   return reached;
 }
 
-/// "A `property` composition is made deterministic." That "merges all states that the same trace can reach. The merged
-/// state is ERROR if any of them is ERROR, or can reach it by silent steps." There is none with too many states.
-static std::optional<Process> propertyOf(const Process &product, Definitions &file) {
+/// `deterministic` "merges all states that the same trace can reach. The merged state is ERROR if any of them is ERROR,
+/// or can reach it by silent steps. It is END only if all of them are. It is idle if one of them is idle, and each of
+/// the others is idle, is END or has a silent step."
+std::optional<Process> madeDeterministic(const Process &product, Definitions &file) {
+  auto mayStay = [](const Process::Place *place) {
+    return place->isIdle || place->isEnd ||
+           is_contained(map_range(place->transitions, std::mem_fn(&Process::Transition::action)), Process::Silent);
+  };
   Process result{product.alphabet, {}};
   StateNumbers<std::set<State>> merged;
   if (merged.numberOf(afterSilentSteps(product, {0})) == ErrorState)
@@ -121,22 +126,31 @@ static std::optional<Process> propertyOf(const Process &product, Definitions &fi
     if (merged.order.size() > MaxComposedStates || !file.goesOn())
       return std::nullopt;
     std::map<uint32_t, SmallVector<State>> targets;
+    SmallVector<const Process::Place *> members;
     for (State state : *merged.order[result.states.size()])
-      for (const Process::Transition &transition : product.states[state].transitions)
+      members.push_back(&product.states[state]);
+    for (const Process::Place *member : members)
+      for (const Process::Transition &transition : member->transitions)
         if (transition.action != Process::Silent)
           targets[transition.action].push_back(transition.target);
     Process::Place &place = result.states.emplace_back();
+    place.isEnd = all_of(members, std::mem_fn(&Process::Place::isEnd));
+    place.isIdle = any_of(members, std::mem_fn(&Process::Place::isIdle)) && all_of(members, mayStay);
     for (const auto &[action, states] : targets)
       place.transitions.push_back({action, merged.numberOf(afterSilentSteps(product, states))});
   }
-  makeProperty(result);
   return result;
 }
 
 const Process &processOf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
-  std::optional<Process> own = part.composed ? ProductWriter(*part.composed, channels, file).run() : std::nullopt;
-  if (own && part.kind == Port::Owner::Property)
-    own = propertyOf(*own, file);
+  bool isOfProcesses = part.composed && none_of(part.composed->parts, std::mem_fn(&Assembly::Part::component));
+  std::optional<Process> own = isOfProcesses ? ProductWriter(*part.composed, channels, file).run() : std::nullopt;
+  // "A `property` composition is made deterministic."
+  bool isProperty = part.kind == Port::Owner::Property;
+  if (own && (isProperty || cast<ast::CompositeDefinition>(part.definition)->modifiers.deterministic))
+    own = madeDeterministic(*own, file);
+  if (own && isProperty)
+    makeProperty(*own);
   if (own)
     return file.keep(std::move(*own));
   Messages named;
@@ -150,7 +164,7 @@ const Process &processOf(const Assembly::Part &part, const Channels &channels, D
 
 /// "If a model has idle states, a property that is composed into the system counts as idle in all its states."
 std::unique_ptr<Leaf> processLeaf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
-  return processLeaf(processOf(part, channels, file), part.kind == Port::Owner::Property && file.source.hasIdle, file);
+  return processLeaf(processOf(part, channels, file), part.kind == Port::Owner::Property && hasIdleStates(file), file);
 }
 
 } // namespace tenon::reference

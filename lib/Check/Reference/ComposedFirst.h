@@ -8,6 +8,9 @@
 
 namespace tenon::reference {
 
+/// There is no result if it has more than MaxComposedStates.
+std::optional<Process> madeDeterministic(const Process &product, Definitions &file);
+
 /// The process of a part that is no component and no buffer. `channels` are those of the system, by the names that the
 /// part has for them. The file keeps the result, and may get an obstacle.
 const Process &processOf(const Assembly::Part &part, const Channels &channels, Definitions &file);

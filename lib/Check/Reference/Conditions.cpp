@@ -4,6 +4,8 @@
 
 #include "Machine.h"
 
+#include "tenon/Check/Reference/Progress.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -168,6 +170,42 @@ Expected<Formula> formulaOf(const ast::FormulaDefinition &assertion, const Sourc
   if (Error obstacle = file.takeObstacle())
     return obstacle;
   return Formula{std::move(root), std::move(writer.fluents)};
+}
+
+//===----------------------------------------------------------------------===//
+// Progress tests
+//===----------------------------------------------------------------------===//
+
+Expected<std::vector<Progress>> progressTestsNamed(const StringSet<> &names, const Source &source) {
+  Definitions file(source);
+  std::vector<Progress> tests;
+  for (const ast::Definition *definition : source.definitions)
+    if (const auto *test = dyn_cast<ast::ProgressDefinition>(definition))
+      PlainScope(file, *test).forEach(test->indices, [&](const Words &indices, const PlainScope &scope) {
+        if (names.contains(textOf(followedBy(test->name.name.str(), indices))))
+          tests.push_back({test->condition ? std::optional(scope.labelsOf(*test->condition)) : std::nullopt,
+                           scope.labelsOf(*test->labels)});
+      });
+  if (tests.empty() || tests.size() != names.size())
+    file.giveUp("a progress test is not defined");
+  if (Error obstacle = file.takeObstacle())
+    return obstacle;
+  return tests;
+}
+
+Formula formulaOf(ArrayRef<Progress> tests) {
+  using Node = Formula::Node;
+  auto recurs = [](const std::vector<Words> &labels) {
+    Node occurs{.kind = Node::Kind::Action, .labels = labels};
+    Node comes{Node::Kind::Unary, ast::TemporalUnary::Eventually, {}, {occurs}};
+    return Node{Node::Kind::Unary, ast::TemporalUnary::Always, {}, {comes}};
+  };
+  Node all{Node::Kind::Binary, {}, ast::TemporalBinary::And};
+  for (const auto &[condition, labels] : tests)
+    all.operands.push_back(
+        condition ? Node{Node::Kind::Binary, {}, ast::TemporalBinary::Implies, {recurs(*condition), recurs(labels)}}
+                  : recurs(labels));
+  return {std::move(all), {}};
 }
 
 //===----------------------------------------------------------------------===//

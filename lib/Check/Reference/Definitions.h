@@ -27,7 +27,7 @@ struct Uses {
   llvm::SetVector<Name> actions;
   llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
   llvm::StringSet<> shared;
-  bool hasAccept = false;
+  bool hasAccept = false, hasIdle = false;
 };
 
 /// What a function does, with all that it calls (docs/semantics.md, Functions).
@@ -125,6 +125,7 @@ public:
   Channels sharedChannels;           ///< Those without buffers.
   std::shared_ptr<Variables> shared; ///< The shared variables as they start.
   std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
+  std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
   size_t depth = 0; ///< So many definitions are being written out within each other.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.

@@ -6,6 +6,8 @@
 
 #include "Processes.h"
 
+#include "ComposedFirst.h"
+
 #include "llvm/ADT/BitVector.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -240,8 +242,15 @@ const Process &processOf(const ast::Definition &definition, ArrayRef<Words> argu
   if (!file.goesOn())
     return process;
   const auto *written = dyn_cast<ast::ProcessDefinition>(&definition);
-  bool isWritten = written && !written->modifiers.minimal && !written->modifiers.deterministic;
-  return process = isWritten ? ProcessWriter(*written, arguments, file).run() : file.translate(definition, arguments);
+  std::optional<Process> own;
+  if (written && !written->modifiers.minimal) {
+    own = ProcessWriter(*written, arguments, file).run();
+    if (written->modifiers.deterministic)
+      own = madeDeterministic(*own, file);
+  } else if (isProductOfLeaves(definition, file)) {
+    own = processOf(partOf(definition, arguments, file), {}, file);
+  }
+  return process = own ? std::move(*own) : file.translate(definition, arguments);
 }
 
 } // namespace tenon::reference

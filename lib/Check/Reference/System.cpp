@@ -145,7 +145,7 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   }
   const auto *observer = dyn_cast<ast::ProcessDefinition>(&property);
   if (!observer || !watchesData(*observer, file))
-    return watcherFor(processOf(propertyPart(property, file), composition.visibleChannels(), file));
+    return watcherFor(processOf(partOf(property, {}, file), composition.visibleChannels(), file));
   Instance instance(file, watcherPosition);
   instance.locals = observer->locals;
   instance.parameters = variablesOf(PlainScope(file, property, observer->parameters).bindings);

@@ -277,6 +277,7 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
     visitBlock(unfair->body);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
+    found.hasIdle = true;
     visit(idle->marked);
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
     visit(*locked);
