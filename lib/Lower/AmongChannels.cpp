@@ -35,23 +35,86 @@ const ChannelNames &Lowering::channelsOf(StringRef system) const {
 
 ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
   LabelTable &labels = *own.table();
+  DenseSet<LabelId> named;
+  for (LabelId action : own.labels())
+    for (LabelId label : labelsInSystem(action, leaf, labels))
+      named.insert(label);
   ChannelValues inside;
-  for (LabelId action : values.empty() ? std::vector<LabelId>() : own.labels())
+  for (LabelId action : own.labels())
     for (LabelId channel : labelsInSystem(action, leaf, labels))
       for (LabelId value : values.lookup(channel))
-        if (LabelId label = labels.extended(action, labels.after(channel, value)); !is_contained(inside[action], label))
+        if (LabelId label = labels.extended(action, labels.after(channel, value));
+            (own.contains(label) || !named.contains(value)) && !is_contained(inside[action], label))
           inside[action].push_back(label);
   return inside;
 }
 
+/// The names that these actions of a leaf have when one of its operations applies.
+static std::vector<LabelId> namesBefore(const LabelOperation *operation, const SystemLeaf &leaf,
+                                        ArrayRef<LabelId> actions, LabelTable &labels) {
+  size_t level = find(leaf.operations, operation) - leaf.operations.begin();
+  std::vector<LabelId> names;
+  for (LabelId action : actions)
+    followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
+  return names;
+}
+
+bool hasLongerLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const LongerLabel &longer, LabelTable &labels) {
+  return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
+}
+
+void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
+                       function_ref<bool(const LongerLabel &)> isOfChannel) {
+  LabelTable &labels = *model.labels;
+  DenseMap<const LabelOperation *, DenseSet<LabelId>> unused;
+  for (LabelId action : actions)
+    for (const LongerLabel &longer : longerLabels(action, leaf, labels))
+      if ((!isOfChannel || !isOfChannel(longer)) &&
+          none_of(namesBefore(longer.operation, leaf, actions, labels),
+                  [&](LabelId name) { return labels.covers(longer.label, name); }))
+        unused[longer.operation].insert(longer.label);
+  for (const LabelOperation *&operation : leaf.operations) {
+    DenseSet<LabelId> dropped = unused.lookup(operation);
+    if (dropped.empty())
+      continue;
+    auto store = std::make_shared<std::pair<LabelOperation, std::shared_ptr<const void>>>(*operation, leaf.store);
+    LabelOperation &rest = store->first;
+    llvm::erase_if(rest.labels, [&](LabelId label) { return dropped.contains(label); });
+    llvm::erase_if(rest.oldToNew, [&](const auto &clause) { return dropped.contains(clause.first); });
+    rest.listed = LabelMatcher(model.labels, rest.labels);
+    rest.relabelling = Relabelling(model.labels, rest.oldToNew);
+    operation = &rest;
+    leaf.store = store;
+  }
+}
+
+std::optional<SyncRules> rulesWithValues(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
+                                         const ChannelValues &values, const Model &model, const Budget &budget) {
+  for (auto [leaf, lts] : zip(system.leaves, plain))
+    dropUnusedClauses(leaf, lts->alphabet().labels(), model);
+  std::optional<SyncRules> rules = resolveRules(system, actions, model, std::identity(), budget);
+  if (!rules)
+    return rules;
+  for (SyncRule &rule : rules->all)
+    if (none_of(values, [&](const auto &channel) { return is_contained(channel.second, rule.name); }))
+      llvm::erase_if(rule.parts, [&](const SyncRule::Part &part) {
+        return !plain[part.action.leaf]->alphabet().contains(part.action.label);
+      });
+  llvm::erase_if(rules->all, [](const SyncRule &rule) { return rule.parts.empty(); });
+  return rules;
+}
+
+/// The leaf is composed before it is renamed, so its own names tell which values it has.
 LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
   LoweredLts plain = process(leaf);
   if (!plain || channels.empty() || (leaf.kind != DefinitionKind::Composite && leaf.kind != DefinitionKind::Constraint))
     return plain;
-  std::vector<LabelId> named;
-  for (LabelId label : plain->alphabet().labels())
-    append_range(named, labelsInSystem(label, leaf, *model.labels));
-  ChannelValues values = valuesInLeaf(channels.valuesAmong(named), leaf, plain->alphabet());
+  ChannelNames joined(*model.labels);
+  for (LabelId action : plain->alphabet().labels())
+    for (LabelId name : labelsInSystem(action, leaf, *model.labels))
+      if (const ChannelModel *channel = channels.find(name); channel && channel != &ChannelNames::signal())
+        joined.add(action, *channel);
+  ChannelValues values = joined.valuesAmong(plain->alphabet().labels());
   return values.empty() ? plain : process(leaf, values);
 }
 

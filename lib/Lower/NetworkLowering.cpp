@@ -152,7 +152,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
   std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator, {staysWhole, isWithinBudget});
   if (!system)
     return LoweringFailure::at(limit, budget);
-  std::vector<LtsRef> processes;
+  std::vector<LtsRef> plain, processes;
   std::vector<LeafAction> actions;
   std::vector<std::pair<uint32_t, const Substitute *>> outlined;
   // A process that runs this composite in sequence goes on at its END.
@@ -167,6 +167,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     if (!isWithinBudget(number))
       return LoweringFailure::at(limit, budget);
     LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
+    plain.push_back(lts);
     if (lts && !isOutlined && !values.empty())
       lts = process(system->leaves[number], valuesInLeaf(values, system->leaves[number], lts->alphabet()));
     if (!lts)
@@ -175,8 +176,8 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     for (LabelId label : processes.back()->alphabet().labels())
       actions.push_back({number, label});
   }
-  std::optional<SyncRules> rules = resolveRules(
-      *system, actions, model, [](LabelId label) { return label; }, budget);
+  std::optional<SyncRules> rules = values.empty() ? resolveRules(*system, actions, model, std::identity(), budget)
+                                                  : rulesWithValues(*system, actions, plain, values, model, budget);
   if (!rules)
     return LoweringFailure::outOf(budget);
   if (!rules->merged.empty() && (composesLikeLtsa || rules->tooManyWays)) {
