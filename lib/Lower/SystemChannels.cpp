@@ -2,6 +2,7 @@
 
 #include "SystemChannels.h"
 
+#include "AmongChannels.h"
 #include "DataTerms.h"
 #include "SharedAccesses.h"
 
@@ -167,11 +168,16 @@ void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel
 }
 
 /// An event with the name of a channel stands for all its values, so it follows those that go their own way.
-void SystemChannels::splitEvents(uint32_t leaf, Program &program) {
-  for (LabelId event : std::vector(program.events))
-    for (const LongerLabel &longer : longerLabels(event, system.leaves[leaf], labels)) {
+/// The result is the leaf as it renames the new events.
+SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
+  SystemLeaf result = system.leaves[leaf];
+  const std::vector<LabelId> events = program.events;
+  DenseSet<LabelId> settled(events.begin(), events.end());
+  auto isOfChannel = [&](const LongerLabel &longer) { return namedValues.contains({longer.operation, longer.label}); };
+  for (LabelId event : events)
+    for (const LongerLabel &longer : longerLabels(event, result, labels)) {
       LabelId own = labels.extended(event, longer.parts);
-      if (!namedValues.contains({longer.operation, longer.label}) || is_contained(program.events, own))
+      if (!isOfChannel(longer) || !settled.insert(own).second || hasLongerLabel(result, events, longer, labels))
         continue;
       program.events.push_back(own);
       splitOff.push_back({leaf, own});
@@ -181,6 +187,17 @@ void SystemChannels::splitEvents(uint32_t leaf, Program &program) {
           program.transitions.emplace_back(transition).action.label = own;
       }
     }
+  // A value that has been renamed can be renamed again.
+  auto isOfValue = [&](const LongerLabel &longer) {
+    for (auto [user, values] : zip(system.leaves, singleValues))
+      if (is_contained(user.operations, longer.operation) &&
+          hasLongerLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
+        return true;
+    return isOfChannel(longer);
+  };
+  if (!result.component)
+    dropUnusedClauses(result, events, model, isOfValue);
+  return result;
 }
 
 /// The message with these single values, as constants.
@@ -351,6 +368,7 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
 Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen) {
   ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
   std::vector<LtsRef> processes;
+  SystemModel split = system;
   DenseSet<std::pair<uint32_t, LabelId>> used;
   for (const LeafAction &action : connected)
     used.insert({action.leaf, action.label});
@@ -361,7 +379,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
     processes.push_back(leaf.component ? nullptr : lowering.process(leaf, known));
     if (!namedValues.empty())
-      splitEvents(number, program);
+      split.leaves[number] = splitEvents(number, program);
     for (LabelId event : program.events)
       connected.push_back({number, event});
     for (LabelId channel : program.channels)
@@ -369,7 +387,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
         connected.push_back({number, channel, LeafAction::Role::Reads});
   }
   std::optional<SyncRules> rules = resolveRules(
-      system, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
+      split, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
   if (!rules)
     return LoweringFailure::outOf(lowering.theBudget());
   if (rules->tooManyWays)

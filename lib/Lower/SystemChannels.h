@@ -57,7 +57,7 @@ private:
     std::vector<int64_t> values;
   };
   void findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role);
-  void splitEvents(uint32_t leaf, Program &program);
+  SystemLeaf splitEvents(uint32_t leaf, Program &program);
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void admitPassing(ProgramAction &read) const;

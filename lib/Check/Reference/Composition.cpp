@@ -128,6 +128,12 @@ void Composition::addRenamedValue(const Port &port) {
     channels[port.scope][name.drop_back(count)] = port.channel;
 }
 
+/// A value of a process's plain `c` only joins communications. It is no action by itself if no component has it.
+static bool isPassed(const Port &value, const Ports &ports) {
+  return any_of(ports,
+                [&](const Port &end) { return end.channel && end.scope == value.scope && end.name == value.name; });
+}
+
 Composition::Composition(const Ports &ports, const Channels &outer, Definitions &file)
     : file(file), channels{{0, outer}} {
   for (const Port &port : ports)
@@ -138,6 +144,8 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
       addRenamedValue(port);
   for (const Port &port : ports) {
     Label label = labelOf(port.name, channels[port.scope]);
+    if (port.only && !label.channel && !isPassed(port, ports))
+      continue;
     Junction &junction =
         junctions.try_emplace({port.scope, label.path}, Junction{file.nameOf(label.path), port.scope, label.channel})
             .first->second;
@@ -152,6 +160,8 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
     if (port.channel && port.only && (port.channel->isOperation() || (label.channel && !isValue)))
       file.giveUp("one value takes the place of a whole channel or operation");
   }
+  if (hasOpenQuestion())
+    file.giveUp("it is unclear who takes part in a value that is renamed");
   for (Junction &junction : make_second_range(junctions))
     junction.partners = WayFinder(file).inParallel(junction.members);
   for (Member &end : all)
@@ -171,7 +181,7 @@ ArrayRef<const Composition::Member *> Composition::membersOf(uint32_t leaf, Name
 static Composition::Way wayOf(const Members &ports) {
   SmallDenseSet<uint32_t> naming;
   for (const Composition::Member *port : ports)
-    if (!port->channel && port->message && !port->only)
+    if (!port->channel && port->message)
       naming.insert(port->leaf);
   Composition::Way way;
   for (const Composition::Member *port : ports)

@@ -66,6 +66,8 @@ public:
 
 private:
   void addRenamedValue(const Port &port);
+  /// See OpenQuestions.cpp.
+  bool hasOpenQuestion() const;
 
   Definitions &file;
   std::map<uint32_t, Channels> channels; ///< By scopes.

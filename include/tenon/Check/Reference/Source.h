@@ -56,14 +56,14 @@ struct Source {
 
   std::vector<const ast::Definition *> queues; ///< The channels with buffers that are shared, or count as shared.
   llvm::StringSet<> library;                   ///< The names of the definitions that come from the built-in library.
-  bool hasIdle = false;                        ///< Some definition, in any system, has an idle state.
+  bool hasIdle = false;                        ///< Some definition, in any system, has an idle state. This is checked.
   bool isLikeLtsa = false;                     ///< Expressions are evaluated as with `--compat=ltsa`.
   bool ignoresProperties = false;              ///< Each `property` is a process without actions.
   const Budget *budget = nullptr;              ///< It limits the work of putting a system together.
 
   /// Gives a process that the interpreter does not write out, or nothing after an error. These are imports, formulas
-  /// that are processes, controllers, and what is `minimal` or `deterministic`. So is a composition that is run in
-  /// sequence, and one that is composed first if it has more than MaxComposedStates or is read like LTSA.
+  /// that are processes, controllers, and what is `minimal`. So is what is composed first, run in sequence or
+  /// `deterministic` if it has more than MaxComposedStates, and such a composition with components or read like LTSA.
   ///
   /// Without arguments, the defaults apply. The name of a channel also stands for its `Messages`, in each part that
   /// does not name them.

@@ -375,7 +375,7 @@ BehaviorComparison compareBehavior(const SystemModel &system, StringRef property
     return {.isComplete = false};
   std::unique_ptr<reference::System> source;
   if (Error obstacle = interpret(system, lowering, options).moveInto(source))
-    return {"the interpreter declines: " + toString(std::move(obstacle))};
+    return {.difference = "the interpreter declines: " + toString(std::move(obstacle)), .isDeclined = true};
 
   Place place = initialPlace(*programs);
   bool startsBroken = is_contained(ArrayRef(place).take_front(system.leaves.size()), ErrorLocation);

@@ -11,6 +11,7 @@ struct BehaviorComparison {
   std::string difference = {}; ///< A shortest run after which the two differ, and how. It is empty if there is none.
   bool isComplete = true;      ///< All runs were compared, and not only the short ones.
   size_t states = 0;
+  bool isDeclined = false; ///< The interpreter does not take the system, and `difference` says why.
 };
 
 /// Compares all runs of a system with data, step by step, in its translation to programs and in the reference

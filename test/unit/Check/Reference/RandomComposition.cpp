@@ -32,7 +32,7 @@ private:
   std::string value() { return concat({"[", choices.below(2), "]"}); }
   std::string statement(Operand &owner);
   Operand component();
-  Operand process(const std::string &joined);
+  Operand process();
   Operand composedFirst();
   std::string relabelling(Operand &operand);
   std::string hiding(const Operand &operand);
@@ -43,7 +43,7 @@ private:
 
   Choices choices;
   bool hasProviders;
-  /// Single values are renamed or hidden, which buffers and operations rule out. Processes then have no plain channels.
+  /// Single values are renamed or hidden, which buffers and operations rule out.
   bool partsValues;
   bool hasComponent = false;
   int definitions = 0;
@@ -91,41 +91,40 @@ Operand CompositionWriter::component() {
   return result;
 }
 
-Operand CompositionWriter::process(const std::string &joined) {
+Operand CompositionWriter::process() {
   Operand result{newName("P")};
   auto label = [&] {
     if (choices.percent(65))
       return result.labels.emplace_back(action(), LabelKind::Action).first;
-    return concat({result.labels.emplace_back(joined, LabelKind::Channel).first,
-                   partsValues || choices.percent(50) ? value() : ""});
+    return concat(
+        {result.labels.emplace_back(channel(), LabelKind::Channel).first, choices.percent(50) ? value() : ""});
   };
-  auto next = [&] { return choices.word({"L[0]", "L[0]", "L[1 - i]", "L[1 - i]", "END", "STOP", "Once; L[i]"}); };
-  text += concat({result.text, "(N=1) = L[0], ", choices.percent(15) ? "idle " : "", "L[i:0..N] = (", label(), " -> ",
-                  next(), " | when (i < N) ", label(), " -> ", label(), " -> ", next(), ")",
+  auto next = [&] {
+    return choices.word({"L[0]", "L[0]", "L[1 - i]", "L[1 - i]", "END", "STOP", "Once; L[i]", "Pair; END"});
+  };
+  text += concat({choices.percent(15) ? "deterministic " : "", result.text, "(N=1) = L[0], ",
+                  choices.percent(15) ? "idle " : "", "L[i:0..N] = (", label(), " -> ", next(), " | when (i < N) ",
+                  label(), " -> ", label(), " -> ", next(), ")",
                   choices.word({"", "", "", "", " + {a}", " / {out/a.b}", " \\ {b}"}), ".\n"});
   return result;
 }
 
 Operand CompositionWriter::composedFirst() {
-  Operand result = process("c"), other = process("c");
+  Operand result = process(), other = process();
   llvm::append_range(result.labels, other.labels);
-  std::string name = newName("F"), modifier = choices.word({"compose ", "compose ", "property ", ""});
+  std::string name = newName("F"), modifier = choices.word({"compose ", "compose ", "property ", "deterministic ", ""});
   text += concat({modifier, "||", name, " = (", std::exchange(result.text, name), " || ", other.text, ")",
                   modifier.empty() ? choices.word({" << {a}", " >> {b, c}"}) : "", hiding(result), ".\n"});
   return result;
 }
 
-/// A buffer never gets two names.
 std::string CompositionWriter::relabelling(Operand &operand) {
-  bool hasBuffer = false;
   std::vector<std::string> clauses;
   for (int count = choices.between(1, 3); count > 0 && !operand.labels.empty(); --count) {
     auto [old, kind] = choices.pick(operand.labels);
-    if (kind == LabelKind::Buffer && std::exchange(hasBuffer, true))
-      continue;
     std::string image = kind == LabelKind::Action    ? choices.word({"a", "a", "b", "a.b", "{a, out}"})
                         : kind == LabelKind::Channel ? choices.word({"c", "c", "d", "p.c", "{c, d}"})
-                        : kind == LabelKind::Buffer  ? choices.word({"q", "r", "p.q"})
+                        : kind == LabelKind::Buffer  ? choices.word({"q", "r", "p.q", "{q, r}"})
                                                      : choices.word({"get", "p.get"});
     if (kind == LabelKind::Channel && partsValues && choices.percent(60)) {
       old += value();
@@ -175,7 +174,7 @@ Operand CompositionWriter::parallel(int leaves) {
 Operand CompositionWriter::operand(int leaves) {
   if (leaves == 1 && choices.percent(85))
     return !std::exchange(hasComponent, true) || choices.percent(60) ? component()
-           : choices.percent(70)                                     ? process(channel())
+           : choices.percent(70)                                     ? process()
                                                                      : composedFirst();
   Operand result = parallel(leaves);
   if (choices.percent(75)) {
@@ -197,7 +196,8 @@ std::string CompositionWriter::property(const Operand &system) {
 
 std::string CompositionWriter::write() {
   text = concat({"channel c, p.c : 0..1;\nchannel d : 0..", choices.word({"1", "1", "2"}), ";\n",
-                 "shared channel link : 0..1;\nvoid mark(0..1 i) { b[i]; }\nOnce = (b -> END).\n"});
+                 "shared channel link : 0..1;\nvoid mark(0..1 i) { b[i]; }\nOnce = (b -> END).\n",
+                 "||Pair = (Once || a:Once)", choices.word({"", " \\ {b}", " << {a}"}), ".\n"});
   if (hasProviders)
     text +=
         concat({"channel q, r : 0..1 buffer 1;\nset Status = {ok, ", choices.word({"out", "failed", "failed, _failed"}),

@@ -35,12 +35,14 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
   return text.ok() ? std::optional(all) : std::nullopt;
 }
 
-void compareRuns(std::string (*write)(uint64_t), uint64_t wanted) {
-  uint64_t complete = 0, partial = 0, refused = 0;
+void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDeclined = 0) {
+  uint64_t complete = 0, partial = 0, refused = 0, declined = 0;
   for (uint64_t seed = 0; complete < wanted; ++seed) {
     std::string source = write(seed);
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
+    if (comparison && comparison->isDeclined && ++declined <= maxDeclined)
+      continue;
     if (!comparison && isLongRun())
       llvm::errs() << "seed " << seed << " is refused:\n" << text.diagnostics();
     ++(!comparison ? refused : comparison->isComplete ? complete : partial);
@@ -49,7 +51,7 @@ void compareRuns(std::string (*write)(uint64_t), uint64_t wanted) {
   }
   if (isLongRun())
     llvm::outs() << complete << " models agree in all runs, " << partial << " in their short runs; " << refused
-                 << " were refused\n";
+                 << " were refused, and " << declined << " declined\n";
 }
 
 TEST(Translation, HasTheRunsOfTheInterpreter) {
@@ -65,7 +67,7 @@ TEST(Translation, HasTheRunsOfWaitingThreads) {
 }
 
 TEST(Translation, HasTheRunsOfCompositions) {
-  compareRuns(randomComposition, systemsToTry(400));
+  compareRuns(randomComposition, systemsToTry(400), /*maxDeclined=*/systemsToTry(400) / 50);
 }
 
 TEST(Translation, HasCertifiedLivenessOfProtocols) {
