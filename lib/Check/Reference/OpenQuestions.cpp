@@ -38,6 +38,15 @@ static bool regainsValue(const Composition::Member &port, const Composition &com
          });
 }
 
+/// The plain `c` of a process has lost a value to another name, and some component still passes it as one of `c`.
+static bool meetsLostValue(const Composition::Member &port) {
+  return !port.channel && any_of(port.exceptions, [&](const Message &value) {
+    auto passes = [&](const Composition::Member *end) { return end->channel && end->carries(value); };
+    auto keeps = [&](const Composition::Member *own) { return own->leaf == port.leaf && own->carries(value); };
+    return any_of(port.junction->members, passes) && none_of(port.junction->members, keeps);
+  });
+}
+
 /// The plain `c` of a process joins several channels, and a value of one of them goes its own way.
 static bool joinsSeveralChannels(const Composition::Member &port, const Composition &composition) {
   auto joinsChannel = [](const Composition::Member *other) { return !other->only && other->junction->channel; };
@@ -86,7 +95,7 @@ static bool hasMergedValues(const Composition::Member &plain, uint32_t border, c
 
 bool Composition::hasOpenQuestion() const {
   return any_of(all, [&](const Member &port) {
-    return regainsValue(port, *this) || joinsSeveralChannels(port, *this) ||
+    return regainsValue(port, *this) || meetsLostValue(port) || joinsSeveralChannels(port, *this) ||
            any_of(port.borders, [&](const auto &border) {
              return hasUnevenUsers(port, border.first) || hasMergedValues(port, border.first, border.second);
            });
