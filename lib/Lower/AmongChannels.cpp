@@ -37,11 +37,16 @@ const ChannelNames &Lowering::channelsOf(StringRef system) const {
 
 ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
   LabelTable &labels = *own.table();
+  DenseSet<LabelId> named;
+  for (LabelId action : own.labels())
+    for (LabelId label : labelsInSystem(action, leaf, labels))
+      named.insert(label);
   ChannelValues inside;
-  for (LabelId action : values.empty() ? std::vector<LabelId>() : own.labels())
+  for (LabelId action : own.labels())
     for (LabelId channel : labelsInSystem(action, leaf, labels))
       for (LabelId value : values.lookup(channel))
-        if (LabelId label = labels.extended(action, labels.after(channel, value)); !is_contained(inside[action], label))
+        if (LabelId label = labels.extended(action, labels.after(channel, value));
+            (own.contains(label) || !named.contains(value)) && !is_contained(inside[action], label))
           inside[action].push_back(label);
   return inside;
 }
@@ -50,12 +55,26 @@ static bool isMadeOfParts(const SystemLeaf &leaf) {
   return leaf.kind == DefinitionKind::Composite || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// The messages that a leaf names beside their plain channel.
+/// The messages that a leaf names beside their plain channel. It is composed before it is renamed, so its own names
+/// tell which values it has.
 static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, const ChannelNames &channels) {
-  std::vector<LabelId> named;
-  for (LabelId label : own.labels())
-    append_range(named, labelsInSystem(label, leaf, *own.table()));
-  return valuesInLeaf(channels.valuesAmong(named), leaf, own);
+  ChannelNames joined(*own.table());
+  for (LabelId action : own.labels())
+    for (LabelId name : labelsInSystem(action, leaf, *own.table()))
+      if (const ChannelModel *channel = channels.find(name); channel && channel != &ChannelNames::signal())
+        joined.add(action, *channel);
+  return joined.valuesAmong(own.labels());
+}
+
+LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+                                  Lowering &lowering) {
+  LoweredLts own = lowering.process(leaf, channels);
+  if (!own || outer.empty())
+    return own;
+  ChannelValues values = valuesInLeaf(outer, leaf, own->alphabet());
+  for (const auto &inner : namedValuesOf(leaf, own->alphabet(), channels))
+    values.insert(inner);
+  return lowering.process(leaf, values);
 }
 
 void addValueOfEvent(Program &program, LabelId event, LabelId value) {
@@ -72,22 +91,74 @@ Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &speci
   const Model &model = lowering.theModel();
   ChannelNames channels(specification, model);
   for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
-    Alphabet own(model.labels, program.events);
-    ChannelValues values = valuesInLeaf(outer, leaf, own);
-    if (isMadeOfParts(leaf) && !values.empty()) {
-      for (const auto &inner : namedValuesOf(leaf, own, channels))
-        values.insert(inner);
-      LoweredLts lts = lowering.process(leaf, values);
+    if (!leaf.component) {
+      LoweredLts lts = processWithOuterValues(leaf, channels, outer, lowering);
       if (!lts)
         return lts.failure();
       program = programOf(*lts, leaf.name);
+      continue;
     }
-    for (const auto &[event, messages] : values)
+    for (const auto &[event, messages] : valuesInLeaf(outer, leaf, Alphabet(model.labels, program.events)))
       for (LabelId message : messages)
         if (!is_contained(program.events, message))
           addValueOfEvent(program, event, message);
   }
   return parts;
+}
+
+/// The names that these actions of a leaf have when one of its operations applies.
+static std::vector<LabelId> namesBefore(const LabelOperation *operation, const SystemLeaf &leaf,
+                                        ArrayRef<LabelId> actions, LabelTable &labels) {
+  size_t level = find(leaf.operations, operation) - leaf.operations.begin();
+  std::vector<LabelId> names;
+  for (LabelId action : actions)
+    followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
+  return names;
+}
+
+bool hasLongerLabel(const SystemLeaf &leaf, ArrayRef<LabelId> actions, const LongerLabel &longer, LabelTable &labels) {
+  return is_contained(namesBefore(longer.operation, leaf, actions, labels), longer.label);
+}
+
+void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model &model,
+                       function_ref<bool(const LongerLabel &)> isOfChannel) {
+  LabelTable &labels = *model.labels;
+  DenseMap<const LabelOperation *, DenseSet<LabelId>> unused;
+  for (LabelId action : actions)
+    for (const LongerLabel &longer : longerLabels(action, leaf, labels))
+      if ((!isOfChannel || !isOfChannel(longer)) &&
+          none_of(namesBefore(longer.operation, leaf, actions, labels),
+                  [&](LabelId name) { return labels.covers(longer.label, name); }))
+        unused[longer.operation].insert(longer.label);
+  for (const LabelOperation *&operation : leaf.operations) {
+    DenseSet<LabelId> dropped = unused.lookup(operation);
+    if (dropped.empty())
+      continue;
+    auto store = std::make_shared<std::pair<LabelOperation, std::shared_ptr<const void>>>(*operation, leaf.store);
+    LabelOperation &rest = store->first;
+    llvm::erase_if(rest.labels, [&](LabelId label) { return dropped.contains(label); });
+    llvm::erase_if(rest.oldToNew, [&](const auto &clause) { return dropped.contains(clause.first); });
+    rest.listed = LabelMatcher(model.labels, rest.labels);
+    rest.relabelling = Relabelling(model.labels, rest.oldToNew);
+    operation = &rest;
+    leaf.store = store;
+  }
+}
+
+std::optional<SyncRules> rulesWithValues(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
+                                         const ChannelValues &values, const Model &model, const Budget &budget) {
+  for (auto [leaf, lts] : zip(system.leaves, plain))
+    dropUnusedClauses(leaf, lts->alphabet().labels(), model);
+  std::optional<SyncRules> rules = resolveRules(system, actions, model, std::identity(), budget);
+  if (!rules)
+    return rules;
+  for (SyncRule &rule : rules->all)
+    if (none_of(values, [&](const auto &channel) { return is_contained(channel.second, rule.name); }))
+      llvm::erase_if(rule.parts, [&](const SyncRule::Part &part) {
+        return !plain[part.action.leaf]->alphabet().contains(part.action.label);
+      });
+  llvm::erase_if(rules->all, [](const SyncRule &rule) { return rule.parts.empty(); });
+  return rules;
 }
 
 LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {

@@ -18,7 +18,8 @@ public:
 
   /// Gives the parts the labels of the system's rules. They keep their own variables, and events still name values.
   /// There is nothing after an error or at a limit. With `isOpen`, the environment calls what nobody else does.
-  Lowered<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen);
+  /// `outer` has the messages that withOuterValues() has given to the parts.
+  Lowered<ProgramSystem> connect(SystemParts parts, Lowering &lowering, bool isOpen, const ChannelValues &outer = {});
   /// The actions that connect() has found rules for.
   llvm::ArrayRef<LeafAction> leafActions() const { return connected; }
 
@@ -57,7 +58,7 @@ private:
     std::vector<int64_t> values;
   };
   void findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role);
-  void splitEvents(uint32_t leaf, Program &program);
+  SystemLeaf splitEvents(uint32_t leaf, Program &program);
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void admitPassing(ProgramAction &read) const;
