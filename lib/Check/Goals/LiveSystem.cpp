@@ -55,6 +55,7 @@ std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> 
     return (a == LabelTable::Tau) != (b == LabelTable::Tau) ? a == LabelTable::Tau : table.isBefore(a, b);
   });
   std::vector<std::string> result;
+  result.reserve(sorted.size());
   for (LabelId label : sorted)
     result.push_back(table.text(label).str());
   return result;

@@ -1,6 +1,7 @@
 //===- Transform.cpp - Operators on one LTS -------------------------------===//
 
 #include "tenon/Core/Lts/Transform.h"
+
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Refinement.h"
 #include "tenon/Core/Lts/Subsets.h"

@@ -80,7 +80,7 @@ static void takeSteps(RemovalResult &removal, const AgrResult &result) {
 
 Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const RemovalQuestion &question,
                                      const RemovalOptions &options, const Budget &budget, const Budget &limits) {
-  using enum AgrResult::Outcome;
+  using enum RepairOutcome;
   constexpr unsigned MaxRounds = 60;
   RemovalResult removal;
   RepairedText written{text.str()};

@@ -116,7 +116,7 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
   if (name != system.name)
     reading.assumed.push_back(formatv("{0} stands for {1}", name, system.name));
   for (const auto &[from, to] : renaming.patterns)
-    reading.assumed.push_back(from + " stands for " + to);
+    reading.assumed.push_back(formatv("{0} stands for {1}", from, to));
   if (renaming.patterns.empty())
     return;
   std::set<std::string> pairs;

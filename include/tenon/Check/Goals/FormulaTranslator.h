@@ -13,6 +13,7 @@
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Core/Ltl/FluentValuations.h"
 #include "tenon/Core/Search/Liveness.h"
+#include "tenon/Front/Sema/Model.h"
 
 namespace tenon {
 

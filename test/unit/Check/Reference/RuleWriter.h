@@ -7,6 +7,8 @@
 
 #include "llvm/Support/SaveAndRestore.h"
 
+#include "llvm/ADT/StringRef.h"
+
 #include <map>
 
 namespace tenon::test::source {
