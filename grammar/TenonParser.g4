@@ -383,7 +383,7 @@ expr
 additive : operands+=operand (ops+=(Plus | Minus | Star | Slash | Percent) operands+=operand)* ;
 
 operand
-  : sign=(Plus | Minus | Bang)?
+  : signs+=(Plus | Minus | Bang)?
     ( integer=Integer
     | macro=(Upper | Next | Until | WeakUntil) args=dataArguments
     | name=(Lower | Upper | Next | Until | WeakUntil)
@@ -405,15 +405,15 @@ dataExpr
   ;
 
 dataOperand
-  : sign=(Plus | Minus | Bang | Tilde)?
+  : signs+=(Plus | Minus | Bang | Tilde)*
     ( integer=Integer
     | decimal=Decimal
     | list=ListMark LeftBrace (items+=dataExpr (Comma items+=dataExpr)*)? RightBrace
     | SizeOf counted=dataOperand
-    | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* args=dataArguments?
+    | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* (args=dataArguments parts+=pathStep*)?
     | quantifier=(Forall | Exists | Count | Sum | Min | Max) (LeftBracket indices+=indexSpec RightBracket)+
       quantified=dataOperand
-    | LeftParen inner=dataExpr RightParen
+    | LeftParen inner=dataExpr RightParen parts+=pathStep*
     | Quote constant=constantLabel
     | Hash sizeOf=set
     | At LeftParen elementOf=set Comma position=expr RightParen

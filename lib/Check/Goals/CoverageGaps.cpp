@@ -2,36 +2,20 @@
 
 #include "CoverageGaps.h"
 
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/StateNames.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// The bodies that stand directly within a body.
-static std::vector<const ast::ProcessBody *> bodiesWithin(const ast::ProcessBody &body) {
-  std::vector<const ast::ProcessBody *> inner;
-  if (const auto *conditional = dyn_cast<ast::IfBody>(&body)) {
-    append_range(inner, map_range(conditional->branches, std::mem_fn(&ast::IfBody::Branch::body)));
-    if (conditional->otherwise)
-      inner.push_back(conditional->otherwise);
-  } else if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body)) {
-    append_range(inner, map_range(choice->alternatives, std::mem_fn(&ast::Alternative::body)));
-  }
-  return inner;
-}
-
 void collectSequels(const ast::ProcessDefinition &process, StringSet<> &names) {
-  std::vector<const ast::ProcessBody *> pending;
-  append_range(pending, map_range(process.locals, std::mem_fn(&ast::LocalProcess::body)));
-  while (!pending.empty()) {
-    const ast::ProcessBody *body = pending.back();
-    pending.pop_back();
-    append_range(pending, bodiesWithin(*body));
-    if (const auto *reference = dyn_cast<ast::ReferenceBody>(body))
+  ast::walk(&process, [&](ast::Node node) {
+    if (const auto *reference = node.as<ast::ReferenceBody>())
       for (const ast::SequentialCall &call : reference->calls)
         names.insert(call.name.name);
-  }
+    return true;
+  });
 }
 
 namespace {
@@ -79,31 +63,14 @@ void GapFinder::visit(const ast::Statement *statement) {
   }
   if (!hasRun(statement->range))
     return add(GapKind::Statement, statement->range);
-  if (const auto *conditional = dyn_cast<ast::IfStatement>(statement)) {
-    for (const ast::IfStatement::Branch &branch : conditional->branches)
-      visit(branch.body);
-    visit(conditional->otherwise);
-  } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
-    visit(loop->body);
-  } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
-    for (ArrayRef<const ast::Statement *> branch : select->branches) {
-      if (branch.empty())
-        continue;
-      SMRange whole(branch.front()->range.Start, branch.back()->range.End);
-      hasRun(whole) ? visit(branch) : add(GapKind::Alternative, whole);
-    }
-  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
-    visit(atomic->body);
-  } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
-    visit(guarded->step);
-  } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
-    visit(choice->body);
-  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
-    visit(unfair->body);
-  } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
-    visit(idle->marked);
-  } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
-    visit(locked->body);
+  const auto *select = dyn_cast<ast::SelectStatement>(statement);
+  if (!select)
+    return ast::forEachChild(statement, [&](ast::Node child) { visit(child.as<ast::Statement>()); });
+  for (ArrayRef<const ast::Statement *> branch : select->branches) {
+    if (branch.empty())
+      continue;
+    SMRange whole(branch.front()->range.Start, branch.back()->range.End);
+    hasRun(whole) ? visit(branch) : add(GapKind::Alternative, whole);
   }
 }
 
@@ -120,12 +87,11 @@ void GapFinder::visit(const ast::Alternative &alternative) {
 }
 
 void GapFinder::visit(const ast::ProcessBody &body) {
-  if (const auto *choice = dyn_cast<ast::ChoiceBody>(&body))
-    for (const ast::Alternative *alternative : choice->alternatives)
+  ast::walk(&body, [&](ast::Node node) {
+    if (const auto *alternative = node.as<ast::Alternative>())
       visit(*alternative);
-  else
-    for (const ast::ProcessBody *inner : bodiesWithin(body))
-      visit(*inner);
+    return node.is<ast::ProcessBody>();
+  });
 }
 
 std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places) {

@@ -43,6 +43,8 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
     return read(frame, {cast<ast::NameExpr>(e).name, e.range}, {});
   case Kind::Path:
     return read(frame, cast<ast::PathExpr>(e).root, cast<ast::PathExpr>(e).steps);
+  case Kind::Part:
+    return part(frame, cast<ast::PartExpr>(e));
   case Kind::Paren:
     frame.node = cast<ast::ParenExpr>(e).inner;
     return;
@@ -120,6 +122,29 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     noteReading({*value, place.cell});
     yield(std::move(*value));
   }
+}
+
+/// "The whole value is computed first, and then the indices."
+void Machine::part(Frame &frame, const ast::PartExpr &e) {
+  if (frame.values.empty())
+    return evaluate(*e.whole);
+  if (!hasIndices(frame, e.steps, 1))
+    return;
+  const Type *type = typeOf(*e.whole);
+  Datum value = frame.values.front();
+  size_t next = 1;
+  for (const ast::PathStep &step : e.steps) {
+    Datum position = step.index ? frame.values[next++]
+                                : Datum::ofInt(llvm::find(type->members, step.name.name) - type->members.begin());
+    const Integer &number = position.number.numerator;
+    if (number < 0 || number >= static_cast<int64_t>(type->partCount()))
+      return yield(fail());
+    if (position.kind == Datum::Kind::Undefined || value.kind == Datum::Kind::Undefined)
+      return yield({});
+    type = &type->part(static_cast<int64_t>(number));
+    value = Datum(value.parts[static_cast<int64_t>(number)]);
+  }
+  yield(std::move(value));
 }
 
 /// "`&&`, `||` … stop as soon as their value is known." "A component goes to ERROR when it divides by zero."

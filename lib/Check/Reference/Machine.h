@@ -185,6 +185,7 @@ private:
   void evaluate(const ast::Expr &e, const Type *expected = nullptr);
   void run(Frame &frame, const ast::Expr &e);
   void read(Frame &frame, const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps);
+  void part(Frame &frame, const ast::PartExpr &e);
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);

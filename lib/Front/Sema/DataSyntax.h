@@ -3,14 +3,11 @@
 #ifndef TENON_LIB_FRONT_SEMA_DATASYNTAX_H
 #define TENON_LIB_FRONT_SEMA_DATASYNTAX_H
 
-#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Front/Syntax/Walk.h"
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 
 namespace tenon {
-
-/// Whether `isSought` holds for some part of an expression; asked from the outside in, up to the first.
-bool anyPart(const ast::Expr &e, llvm::function_ref<bool(const ast::Expr &)> isSought);
 
 /// Whether the outermost part of an expression is one that FSP's own expressions do not have.
 bool isDataOnly(const ast::Expr &e);

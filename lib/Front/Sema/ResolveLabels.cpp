@@ -96,6 +96,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     return refuseData(expr, "a decimal number");
   case ast::Expr::Kind::Path:
     return refuseData(expr, "a variable of a component");
+  case ast::Expr::Kind::Part:
+    return refuseData(expr, "a member or an element");
   case ast::Expr::Kind::Call:
     if (const auto &call = cast<ast::CallExpr>(expr); isUpper(call.callee.name))
       return resolveCall(call);

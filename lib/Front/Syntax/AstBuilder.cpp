@@ -334,10 +334,11 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
   for (OperandRule *rule : operands)
     built.push_back(operand(rule));
   for (size_t i = 0; i < ops.size(); ++i)
-    if (token(ops[i]).type == TokenType::StarStar && operands[i]->sign)
+    if (token(ops[i]).type == TokenType::StarStar && !operands[i]->signs.empty())
       diagnostics
-          .error(range(operands[i]->sign), "it is not clear what this sign is of: `" +
-                                               tokens.spelling(token(operands[i]->sign)) + "` or `**` first?")
+          .error(range(operands[i]->signs.back()), "it is not clear what this sign is of: `" +
+                                                       tokens.spelling(token(operands[i]->signs.back())) +
+                                                       "` or `**` first?")
           .note("write parentheses: `-(x**2)` or `(-x)**2`");
   return resolveOperators<const Expr *>(
       built, ops.size(), precedence, [&](const Expr *left, size_t i, const Expr *right) -> const Expr * {
@@ -346,10 +347,62 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
       });
 }
 
+/// FSP has one sign, as in LTSA. Over data, `--x` and `x-- - y` are refused, because C gives them another meaning.
+void AstBuilder::checkSigns(llvm::ArrayRef<antlr4::Token *> signs) {
+  if (signs.size() == 1 && token(signs.front()).type == TokenType::Tilde)
+    refuseOutsideData(range(signs.front()), "the operator `~`");
+  if (signs.size() < 2)
+    return;
+  if (dialect == Dialect::Fsp) {
+    diagnostics.error(range(signs[1]), "an operand can have one sign only")
+        .note("use parentheses: `" + identifier(signs[0]).name + "(" + identifier(signs[1]).name + "x)`");
+    return;
+  }
+  for (const antlr4::Token *sign : signs) {
+    size_t begin = tokens.at(token(sign).index - 1).begin, end = token(sign).end;
+    llvm::StringRef pair = tokens.source().slice(begin, end);
+    if (pair != "++" && pair != "--")
+      continue;
+    if (sign == signs.front())
+      diagnostics.error(tokens.range(begin, end),
+                        "`x" + pair + "` is a statement, and cannot stand within an expression");
+    else
+      diagnostics.error(tokens.range(begin, end), "`" + pair + "` stands behind its variable, as in `x" + pair + "`")
+          .note("it is a statement, and cannot stand within an expression; two signs need a space between them");
+    return;
+  }
+}
+
+static UnaryOperator unaryOperator(size_t type) {
+  return type == TokenType::Plus    ? UnaryOperator::Plus
+         : type == TokenType::Minus ? UnaryOperator::Minus
+         : type == TokenType::Bang  ? UnaryOperator::Not
+                                    : UnaryOperator::Complement;
+}
+
 template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rule) {
+  // The limit on nesting already covers the first sign.
+  DepthScope scope(*this, rule->signs.empty() ? 0 : rule->signs.size() - 1, rule->start);
+  const antlr4::Token *first = rule->signs.empty() ? rule->start : tokens.get(token(rule->signs.back()).index + 1);
+  const Expr *result = nullptr;
+  if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>)
+    if (!rule->parts.empty()) {
+      const Expr *whole = unsignedOperand(rule, span(first, tokens.get(token(rule->parts.front()->start).index - 1)));
+      refuseOutsideData(range(rule->parts.front()), "a member or an element");
+      result = context.create<PartExpr>(span(first, rule->stop), whole, pathSteps(rule->parts));
+    }
+  if (!result)
+    result = unsignedOperand(rule, span(first, rule->stop));
+  if (scope.exceeded())
+    return result;
+  checkSigns(rule->signs);
+  for (const antlr4::Token *sign : llvm::reverse(rule->signs))
+    result = context.create<UnaryExpr>(span(sign, rule->stop), unaryOperator(token(sign).type), result);
+  return result;
+}
+
+template <typename OperandRule> const Expr *AstBuilder::unsignedOperand(OperandRule *rule, llvm::SMRange where) {
   constexpr bool IsData = std::is_same_v<OperandRule, P::DataOperandContext>;
-  const antlr4::Token *first = rule->sign ? tokens.get(token(rule->sign).index + 1) : rule->start;
-  llvm::SMRange where = span(first, rule->stop);
   const Expr *result = nullptr;
   if constexpr (IsData) {
     if (rule->decimal) {
@@ -387,16 +440,7 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
     result = context.create<SetSizeExpr>(where, set(rule->sizeOf));
   else
     result = context.create<SetElementExpr>(where, set(rule->elementOf), expr(rule->position));
-  if (!rule->sign)
-    return result;
-  size_t sign = token(rule->sign).type;
-  if (sign == TokenType::Tilde)
-    refuseOutsideData(range(rule->sign), "the operator `~`");
-  UnaryOperator op = sign == TokenType::Plus    ? UnaryOperator::Plus
-                     : sign == TokenType::Minus ? UnaryOperator::Minus
-                     : sign == TokenType::Bang  ? UnaryOperator::Not
-                                                : UnaryOperator::Complement;
-  return context.create<UnaryExpr>(range(rule), op, result);
+  return result;
 }
 
 const Expr *AstBuilder::expr(P::ExprContext *rule) {
@@ -433,11 +477,9 @@ template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *r
   return context.create<ConditionalExpr>(range(rule), condition, whenTrue, expr(rule->whenFalse));
 }
 
-/// A name and what follows it.
-const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
-  Identifier root = identifier(rule->name);
+llvm::ArrayRef<PathStep> AstBuilder::pathSteps(const std::vector<P::PathStepContext *> &rules) {
   std::vector<PathStep> steps;
-  for (P::PathStepContext *item : rule->steps) {
+  for (P::PathStepContext *item : rules) {
     PathStep step;
     step.range = range(item);
     if (item->name)
@@ -446,6 +488,13 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
       step.index = expr(item->index);
     steps.push_back(step);
   }
+  return context.copy(steps);
+}
+
+/// A name and what follows it.
+const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
+  Identifier root = identifier(rule->name);
+  llvm::ArrayRef<PathStep> steps = pathSteps(rule->steps);
   if (rule->args) {
     bool isBits = root.name == "bits" && steps.size() == 1 && steps[0].index;
     if (!steps.empty() || token(rule->name).type == TokenType::Lower)
@@ -461,7 +510,7 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
   if (steps.empty())
     return context.create<NameExpr>(root);
   refuseOutsideData(steps.front().range, steps.front().index ? "an element of an array" : "a name with a dot");
-  return context.create<PathExpr>(where, root, context.copy(steps));
+  return context.create<PathExpr>(where, root, steps);
 }
 
 const LabelElement *AstBuilder::calleeLabel(Identifier root, llvm::ArrayRef<PathStep> steps) {
@@ -649,11 +698,9 @@ IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
     spec.kind = IndexSpec::Kind::Set;
     spec.set = difference(context.create<LabelSet>(name->range, Identifier{name->name, name->range}), rule->minus);
     spec.low = nullptr;
-  } else if (spec.variable && !isUpperName(spec.low) && !(isOverData && spec.setVariable())) {
+  } else if (spec.variable && !isUpperName(spec.low) && (!isOverData || llvm::isa<IntegerExpr>(spec.low))) {
     diagnostics.error(spec.low->range, "expected a range or a set for the variable `" + spec.variable->name + "`")
-        .note("a range is written `" + spec.variable->name + ":0..3`; " +
-              (isOverData ? "of sets, it takes one variable, as in `[i:s]`, and `i in t` can narrow that"
-                          : "a single value needs no variable"));
+        .note("a range is written `" + spec.variable->name + ":0..3`; a single value needs no variable");
   }
   return spec;
 }
@@ -1111,15 +1158,23 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
 // Types and declarations
 //===----------------------------------------------------------------------===//
 
-/// In `0..N[3]` the parser has taken the size for an index of the constant.
-static void detachSizes(grammar::TenonParser::DataTypeContext *type) {
-  auto *last = type->base->high->operands.back();
-  if (last->stop != type->stop || last->args || last->steps.empty() ||
-      !llvm::all_of(last->steps, [](auto *step) { return step->index; }))
+/// In `0..N[3]` and `0..(N-1)[3]`, the parser has taken the size for an index of the bound's last operand.
+void AstBuilder::detachSizes(P::DataTypeContext *type) {
+  llvm::SmallVector<antlr4::ParserRuleContext *, 4> around;
+  P::DataExprContext *bound = type->base->high;
+  for (; bound->whenFalse; bound = bound->whenFalse)
+    around.push_back(bound);
+  P::DataOperandContext *last = bound->operands.back();
+  for (; last->quantified || last->counted; last = last->quantified ? last->quantified : last->counted)
+    around.push_back(last);
+  std::vector<P::PathStepContext *> &steps = last->name && !last->args ? last->steps : last->parts;
+  if (last->stop != type->stop || steps.empty() || !llvm::all_of(steps, [](auto *step) { return step->index; }))
     return;
-  for (auto *step : std::exchange(last->steps, {}))
+  last->stop = tokens.get(token(steps.front()->start).index - 1);
+  for (antlr4::ParserRuleContext *rule : around)
+    rule->stop = last->stop;
+  for (P::PathStepContext *step : std::exchange(steps, {}))
     type->sizes.push_back(step->index);
-  last->stop = last->name;
 }
 
 TypeName AstBuilder::dataType(P::DataTypeContext *rule) {

@@ -50,6 +50,7 @@ private:
   ast::Definition *componentDefinition(P::ComponentDefinitionContext *rule);
   ast::Definition *structDefinition(P::StructDefinitionContext *rule);
   ast::Formal formal(P::FormalContext *rule);
+  void detachSizes(P::DataTypeContext *type);
   ast::TypeName dataType(P::DataTypeContext *rule);
   ast::Declaration declaration(P::DeclarationContext *rule);
   ast::Definition *sharedDefinition(P::SharedDefinitionContext *rule, llvm::SMRange whole);
@@ -89,6 +90,9 @@ private:
   template <typename OperandRule>
   const ast::Expr *operators(const std::vector<OperandRule *> &operands, const std::vector<antlr4::Token *> &ops);
   template <typename OperandRule> const ast::Expr *operand(OperandRule *rule);
+  template <typename OperandRule> const ast::Expr *unsignedOperand(OperandRule *rule, llvm::SMRange where);
+  void checkSigns(llvm::ArrayRef<antlr4::Token *> signs);
+  llvm::ArrayRef<ast::PathStep> pathSteps(const std::vector<P::PathStepContext *> &rules);
   template <typename ExprRule> const ast::Expr *conditionalExpr(ExprRule *rule);
   const ast::Expr *path(P::DataOperandContext *rule, llvm::SMRange where);
   const ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);

@@ -60,8 +60,12 @@ bool SyntaxErrorReporter::habitOfC() {
     error(at, "an empty list of parameters is written `()`");
     return true;
   }
-  size_t i = type(at - 1) == type(at) ? at - 1 : at;
-  if (is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i) && type(i + 2) == T::Lower) {
+  // A statement can begin with the bound of a range, so the parser takes `++` for two signs and stops behind `x`.
+  size_t i = at;
+  auto isStep = [&] { return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i); };
+  while (i > first && !isStep() && !is(i - 1, {T::Semicolon, T::LeftBrace, T::RightBrace}))
+    --i;
+  if (isStep() && type(i + 2) == T::Lower && !is(i - 1, {T::Lower, T::Integer}) && !beginsLine(i + 2)) {
     std::string sign = (text(i) + text(i)).str();
     error(i, "`" + sign + "` stands behind its variable, as in `x" + sign + "`")
         .note("it is a statement, and cannot stand within an expression");

@@ -109,7 +109,7 @@ private:
     size_t name = behindIndices(i + 1);
     if (type(i) == T::SetType) {
       name = behindIndices(closing(i));
-    } else if (type(i) == T::Lower) {
+    } else if (type(i) == T::Lower && type(i + 1) != T::LeftParen) {
       if (typeWord(text(i)) == T::Lower)
         return 0;
     } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
@@ -123,11 +123,14 @@ private:
     // The limit keeps a long sum from being read again at each of its signs.
     size_t limit = i + MaxNesting;
     for (bool hasDots = false; i < limit; hasDots |= type(i++) == T::DotDot) {
-      i += is(i, {T::Minus, T::Hash});
+      while (i < limit && is(i, {T::Minus, T::Hash, T::Tilde}))
+        ++i;
+      i += (isUpper(i) || type(i) == T::Lower) && type(i + 1) == T::LeftParen;
       if (!isUpper(i) && !is(i, {T::Integer, T::LeftParen}))
         return 0;
       i = type(i) == T::LeftParen ? closing(i) : i + 1;
-      if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft}))
+      if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft, T::ShiftRight,
+                  T::Ampersand, T::Bar, T::Caret}))
         return hasDots ? behindIndices(i) : 0;
     }
     return 0;
@@ -350,7 +353,7 @@ private:
     if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
       return around != Content::Actions;
     if (type(i - 1) == T::Colon)
-      return type(i - 3) != T::LeftBracket;
+      return type(i - 3) != T::LeftBracket || is(closing(i), {T::Bar, T::Ampersand, T::Minus});
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
 

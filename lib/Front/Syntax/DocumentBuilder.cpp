@@ -589,8 +589,7 @@ void DocumentBuilder::expr(const Expr &expr) {
     this->expr(*cast<SetElementExpr>(expr).position);
     return out.text(")");
   case Expr::Kind::Unary:
-    out.text(spellingOf(cast<UnaryExpr>(expr).op));
-    return this->expr(*cast<UnaryExpr>(expr).operand);
+    return unary(cast<UnaryExpr>(expr));
   case Expr::Kind::Binary:
     return binary(cast<BinaryExpr>(expr));
   case Expr::Kind::Paren:
@@ -600,7 +599,11 @@ void DocumentBuilder::expr(const Expr &expr) {
   case Expr::Kind::Decimal:
     return out.text(cast<DecimalExpr>(expr).spelling);
   case Expr::Kind::Path:
-    return path(cast<PathExpr>(expr));
+    out.text(cast<PathExpr>(expr).root.name);
+    return pathSteps(cast<PathExpr>(expr).steps);
+  case Expr::Kind::Part:
+    this->expr(*cast<PartExpr>(expr).whole);
+    return pathSteps(cast<PartExpr>(expr).steps);
   case Expr::Kind::List:
     return list("{", cast<ListExpr>(expr).items, "}");
   case Expr::Kind::Quantifier: {
@@ -627,9 +630,17 @@ void DocumentBuilder::expr(const Expr &expr) {
   }
 }
 
-void DocumentBuilder::path(const PathExpr &path) {
-  out.text(path.root.name);
-  for (const PathStep &step : path.steps) {
+/// `- -n` needs its space, because `--` is an operator of its own.
+void DocumentBuilder::unary(const UnaryExpr &expr) {
+  out.text(spellingOf(expr.op));
+  const auto *inner = dyn_cast<UnaryExpr>(expr.operand);
+  if (inner && inner->op == expr.op && (expr.op == UnaryOperator::Plus || expr.op == UnaryOperator::Minus))
+    out.space();
+  this->expr(*expr.operand);
+}
+
+void DocumentBuilder::pathSteps(ArrayRef<PathStep> steps) {
+  for (const PathStep &step : steps) {
     if (step.index) {
       out.text("[");
       expr(*step.index);

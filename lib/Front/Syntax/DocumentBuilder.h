@@ -31,7 +31,8 @@ public:
 
 private:
   void binary(const ast::BinaryExpr &expr);
-  void path(const ast::PathExpr &path);
+  void unary(const ast::UnaryExpr &expr);
+  void pathSteps(llvm::ArrayRef<ast::PathStep> steps);
   void call(const ast::CallExpr &call);
   void index(const ast::IndexSpec &index);
   void indices(llvm::ArrayRef<ast::IndexSpec> indices);

@@ -45,6 +45,8 @@ ResolvedType ResolvedType::of(const ast::IndexSpec &index, const ast::Definition
                               ArrayRef<const ast::Definition *> system) {
   if (!index.setVariable())
     return of(index, system);
+  if (!isa<ast::NameExpr, ast::PathExpr>(index.low))
+    return {};
   const auto *path = dyn_cast<ast::PathExpr>(index.low);
   StringRef root = path ? path->root.name : cast<ast::NameExpr>(index.low)->name;
   ResolvedType type;

@@ -3,6 +3,7 @@
 #include "Features.h"
 
 #include "tenon/Front/Syntax/Printer.h"
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -198,20 +199,11 @@ json::Value outlineOf(const Snapshot &snapshot) {
 //===----------------------------------------------------------------------===//
 
 static void collectParts(const ast::CompositeBody *body, std::set<StringRef> &parts) {
-  if (!body)
-    return;
-  if (const auto *conditional = dyn_cast<ast::CompositeIf>(body)) {
-    for (const ast::CompositeIf::Branch &branch : conditional->branches)
-      collectParts(branch.body, parts);
-    collectParts(conditional->otherwise, parts);
-  } else if (const auto *forall = dyn_cast<ast::CompositeForall>(body)) {
-    collectParts(forall->body, parts);
-  } else if (const auto *parallel = dyn_cast<ast::CompositeParallel>(body)) {
-    for (const ast::CompositeBody *operand : parallel->operands)
-      collectParts(operand, parts);
-  } else {
-    parts.insert(cast<ast::CompositeInstance>(body)->name.name);
-  }
+  ast::walk(body, [&](ast::Node node) {
+    if (const auto *instance = node.as<ast::CompositeInstance>())
+      parts.insert(instance->name.name);
+    return true;
+  });
 }
 
 std::vector<Question> questionsOf(const ParsedText &parsed) {

@@ -69,6 +69,7 @@ public:
     Conditional,
     List,
     Quantifier,
+    Part,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;
@@ -96,6 +97,8 @@ public:
 class NameExpr : public Expr {
 public:
   explicit NameExpr(Identifier name) : Expr(Kind::Name, name.range), name(name.name) {}
+  /// Whether it is `??`, which a repair fills. The parser reports a hole as an error, and then reads it as a name.
+  bool isHole() const { return name == "??"; }
   llvm::StringRef name;
   static bool classof(const Expr *e) { return e->kind() == Kind::Name; }
 };
@@ -162,7 +165,7 @@ public:
   static bool classof(const Expr *e) { return e->kind() == Kind::Decimal; }
 };
 
-/// `.name` or `[index]` behind a name.
+/// `.name` or `[index]` behind a name, a call or parentheses.
 struct PathStep {
   llvm::SMRange range;         ///< With the dot or the brackets.
   Identifier name;             ///< Empty for an index.
@@ -177,6 +180,16 @@ public:
   Identifier root;
   llvm::ArrayRef<PathStep> steps; ///< At least one.
   static bool classof(const Expr *e) { return e->kind() == Kind::Path; }
+};
+
+/// `get().b`, `row(1)[i]`, `(c ? p : q).a`: a member or an element of a value that is no variable.
+class PartExpr : public Expr {
+public:
+  PartExpr(llvm::SMRange range, const Expr *whole, llvm::ArrayRef<PathStep> steps)
+      : Expr(Kind::Part, range), whole(whole), steps(steps) {}
+  const Expr *whole;              ///< A CallExpr or a ParenExpr.
+  llvm::ArrayRef<PathStep> steps; ///< At least one.
+  static bool classof(const Expr *e) { return e->kind() == Kind::Part; }
 };
 
 /// `f(x, y)`; also the conversions `int(x)`, `real(x)` and `bits[8](x)`.
@@ -225,12 +238,19 @@ struct IndexSpec {
   const Expr *high = nullptr;    ///< The range's upper bound.
   const LabelSet *set = nullptr; ///< Kind::Set: an explicit set `{…}` or a difference.
 
-  /// The variable of a type `set<T>` whose members it ranges over, as in `[m:net]`, or else null.
+  /// Whether its variable ranges over `false` and `true`, as in `[b:bool]`.
+  bool isOverBool() const {
+    const auto *name = kind == Kind::Expression && variable ? llvm::dyn_cast<NameExpr>(low) : nullptr;
+    return name && name->name == "bool";
+  }
+
+  /// The expression over whose members its variable ranges, as in `[m:net]` or `[m:a | b]`, or else null. That is any
+  /// expression but a bare upper-case name and `bool`. Sema checks that its type is a `set<T>`.
   const Expr *setVariable() const {
-    if (kind != Kind::Expression || !variable)
+    if (kind != Kind::Expression || !variable || isOverBool())
       return nullptr;
     const auto *name = llvm::dyn_cast<NameExpr>(low);
-    return llvm::isa<PathExpr>(low) || (name && (name->name.front() < 'A' || name->name.front() > 'Z')) ? low : nullptr;
+    return name && name->name.front() >= 'A' && name->name.front() <= 'Z' ? nullptr : low;
   }
 };
 

@@ -185,10 +185,11 @@ private:
       break;
     case Kind::Path:
       os << llvm::cast<ast::PathExpr>(e)->root.name;
-      list(llvm::cast<ast::PathExpr>(e)->steps, [this](const ast::PathStep &step) {
-        os << step.name.name;
-        expr(step.index);
-      });
+      steps(llvm::cast<ast::PathExpr>(e)->steps);
+      break;
+    case Kind::Part:
+      expr(llvm::cast<ast::PartExpr>(e)->whole);
+      steps(llvm::cast<ast::PartExpr>(e)->steps);
       break;
     case Kind::List:
       exprs(llvm::cast<ast::ListExpr>(e)->items);
@@ -211,6 +212,12 @@ private:
       break;
     }
     os << ')';
+  }
+  void steps(llvm::ArrayRef<ast::PathStep> items) {
+    list(items, [this](const ast::PathStep &step) {
+      os << step.name.name;
+      expr(step.index);
+    });
   }
   void exprs(llvm::ArrayRef<const ast::Expr *> items) {
     list(items, [this](const ast::Expr *e) { expr(e); });

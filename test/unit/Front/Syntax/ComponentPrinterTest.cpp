@@ -46,6 +46,39 @@ TEST(ComponentPrinter, DefinitionsEndBeforeComponents) {
   EXPECT_EQ(parsed.file.definitions.size(), 8u);
 }
 
+TEST(ComponentPrinter, SignsAndPartsSurvive) {
+  for (std::string e : {"!!b", "- -n", "+ +n", "-~-+x", "a - - -b", "get().b", "-m[1].row(1)[i].a", "(c ? p : q).a",
+                        "#f().members", "count [m:a | b][n:{1} | f()][t:bool] (t)"}) {
+    std::string text = "component C { x = " + e + "; }";
+    ParsedText parsed(text);
+    ASSERT_TRUE(parsed.ok()) << parsed.errors();
+    EXPECT_NE(parsed.print().find("x = " + e + ";"), std::string::npos) << parsed.print();
+    EXPECT_EQ(roundTripFailure(text), "");
+  }
+}
+
+TEST(ComponentPrinter, IncrementsAreNoSigns) {
+  for (std::string statement :
+       {"--x;", "++a[i].b;", "if (b) ++x;", "y = --x;", "y = !++x;", "y = x++ + 1;", "y = x---1;", "for (;; ++i) a;"})
+    EXPECT_NE(ParsedText("component C { " + statement + " }").errors().find("cannot stand within an expression"),
+              std::string::npos)
+        << statement;
+  EXPECT_TRUE(ParsedText("component C { y = x--1; c!!b; }").ok());
+  for (const char *plain : {"P = (a[- -1] -> P).", "const N = - -2", "const N = (!!2)"})
+    EXPECT_NE(ParsedText(plain).errors().find("one sign only"), std::string::npos) << plain;
+}
+
+TEST(ComponentPrinter, BracketsBehindABoundAreSizes) {
+  for (std::string bound : {"N", "(N-1)", "-(N)", "F(2)", "f(2)", "N > 0 ? 1 : (2)", "sum [i:0..2] (i)"}) {
+    ParsedText parsed("struct S { 0.." + bound + "[3][4] x; }");
+    ASSERT_TRUE(parsed.ok()) << parsed.errors();
+    const ast::TypeName &type = llvm::cast<ast::StructDefinition>(parsed.file.definitions.front())->members[0].type;
+    EXPECT_EQ(type.sizes.size(), 2u) << bound;
+    EXPECT_EQ(std::string(type.high->range.Start.getPointer(), type.high->range.End.getPointer()), bound);
+  }
+  EXPECT_EQ(ParsedText("shared f(1)..F(2) x; 0..f(3) g() { return 0; }").errors(), "");
+}
+
 std::string repeat(llvm::StringRef text, unsigned count) {
   std::string result;
   for (unsigned i = 0; i < count; ++i)
@@ -69,6 +102,7 @@ TEST(ComponentPrinter, DeepNestingIsRefused) {
     EXPECT_NE(parsed.errors().find("nested more than"), std::string::npos) << parsed.errors();
   }
   EXPECT_FALSE(ParsedText("component C { int x; x = " + repeat("x > 0 ? 1 : ", 3000) + " 1; }").ok());
+  EXPECT_FALSE(ParsedText("component C { int x; x = " + repeat("-~", 3000) + " 1; }").ok());
   EXPECT_FALSE(ParsedText("component C { int x; x = " + repeat("x+", 3000) + " 1; }").ok());
 }
 
