@@ -59,7 +59,7 @@ void Machine::startOver(Frame &frame) {
 }
 
 void Machine::noteReading(Reading reading) {
-  if (reading.cell.leaf != Cell::Shared)
+  if (reading.cell.leaf != Cell::Shared || isAnswering)
     return;
   auto noting = find_if(thread.frames, [](const Frame &frame) {
     return frame.asStatement<ast::ClaimStatement>() && frame.phase == NotesReadings;

@@ -6,6 +6,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
+static constexpr int64_t MaxIndexValues = 65536;
+
 /// If the call is that of a `def`, this visits its expression in the scope of its parameters.
 bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<void(const ast::Expr &)> visit) {
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
@@ -28,24 +30,36 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e); choice && !machine.typeOf(e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
   const Type *type = machine.typeOf(e);
+  if (!type && isa<ast::NameExpr, ast::LabelConstantExpr>(e))
+    return machine.numbered(machine.compute(e), e.range.Start).type;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     expandsMacro(*call, [&](const ast::Expr &body) { type = typeOf(body); });
-  return type && type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr>(e) ? &intType() : type;
+  return type && type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr, ast::PartExpr>(e) ? &intType()
+                                                                                                       : type;
 }
 
 std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index) {
-  constexpr int64_t MaxValues = 65536;
   if (std::optional<Datum> value = machine.constant(index))
     return {*value};
   const Type *type = typeOf(index);
   Bounds bounds = boundsOf(index);
   std::vector<Datum> values;
-  if (!bounds || bounds->second - bounds->first > MaxValues)
+  if (!bounds || bounds->second - bounds->first > MaxIndexValues)
     file.giveUp("the index of a label has too many values");
   else
     for (Integer value = bounds->first; value <= bounds->second; ++value)
       values.push_back(Datum::ofNumber(value, type ? *type : intType()));
   return values;
+}
+
+Domain Machine::UseFinder::allowedBy(const ast::IndexSpec &index) {
+  if (index.setVariable())
+    return Domain(*typeOf(*index.low)->setOf);
+  Bounds low = index.high ? boundsOf(*index.low) : std::nullopt, high = low ? boundsOf(*index.high) : std::nullopt;
+  if (index.high && !high)
+    return Domain::unknown();
+  Domain all = high ? Domain(file.rangeType(low->first, high->second)) : machine.domainOf(index, {});
+  return all.size() > MaxIndexValues ? Domain(std::vector{Datum::filled(*all[0].type, Datum::Kind::Undefined)}) : all;
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::hull(ArrayRef<Bounds> all) {
@@ -60,9 +74,11 @@ Machine::UseFinder::Bounds Machine::UseFinder::hull(ArrayRef<Bounds> all) {
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
-  if (std::optional<Datum> value = machine.constant(e); value && value->kind == Datum::Kind::Number)
-    return std::pair(value->number.numerator, value->number.numerator);
-  if (const Type *type = typeOf(e); type && (type->kind != Type::Kind::Int || isa<ast::NameExpr, ast::PathExpr>(e)))
+  if (Datum value = machine.numbered(machine.constant(e).value_or(Datum()), e.range.Start);
+      value.kind == Datum::Kind::Number)
+    return std::pair(value.number.numerator, value.number.numerator);
+  if (const Type *type = typeOf(e);
+      type && (type->kind != Type::Kind::Int || isa<ast::NameExpr, ast::PathExpr, ast::PartExpr>(e)))
     return type->bounds;
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return boundsOf(*paren->inner);
@@ -81,7 +97,38 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
   if (const Type *set = unary && unary->op == ast::UnaryOperator::Size ? machine.typeOf(*unary->operand) : nullptr)
     return std::pair(Integer(0), Integer(set->size));
   Bounds operand = unary ? boundsOf(*unary->operand) : std::nullopt;
+  if (operand && unary->op == ast::UnaryOperator::Complement)
+    return std::pair(-operand->second - 1, -operand->first - 1);
   return operand && unary->op == ast::UnaryOperator::Minus ? std::pair(-operand->second, -operand->first) : operand;
+}
+
+/// A power counts as a product.
+Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base, const Bounds &exponent) {
+  constexpr int64_t MaxFactors = 4096;
+  if (!exponent || exponent->second > MaxFactors)
+    return std::nullopt;
+  Bounds product = std::pair(Integer(1), Integer(1)), all = product;
+  for (Integer factors(1); factors <= exponent->second; ++factors) {
+    product = boundsOf(ast::BinaryOperator::Multiply, product, base);
+    all = factors <= exponent->first ? product : hull({all, product});
+  }
+  return all;
+}
+
+/// A mask that is not negative bounds an `&`. Otherwise the result has no more digits than the operands.
+Machine::UseFinder::Bounds Machine::UseFinder::boundsOfBits(ast::BinaryOperator op, const Bounds &left,
+                                                            const Bounds &right) {
+  Bounds masked;
+  for (const Bounds &mask : {left, right})
+    if (op == ast::BinaryOperator::BitAnd && mask && mask->first >= 0 && (!masked || mask->second < masked->second))
+      masked = std::pair(Integer(0), mask->second);
+  Bounds both = hull({left, right});
+  if (masked || !both)
+    return masked;
+  Integer limit(1);
+  while (limit <= both->second || limit <= -both->first)
+    limit *= 2;
+  return std::pair(both->first < 0 ? -limit : Integer(0), limit - 1);
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(ast::BinaryOperator op, const Bounds &left,
@@ -94,13 +141,15 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(ast::BinaryOperator op, 
   }
   if (op == Op::Divide && left && (!right || right->first != right->second || right->first <= 0))
     return std::pair(-magnitude(left), magnitude(left));
-  if (op == Op::Power && right) {
-    Bounds product = std::pair(Integer(1), Integer(1));
-    for (Integer factors(0); factors < right->first; ++factors)
-      product = boundsOf(Op::Multiply, product, left);
-    return product;
-  }
-  if (!left || !right || !is_contained({Op::ShiftLeft, Op::Add, Op::Subtract, Op::Multiply, Op::Divide}, op))
+  if (op == Op::Power)
+    return boundsOfPowers(left, right);
+  if (op == Op::ShiftLeft)
+    return boundsOf(Op::Multiply, left, boundsOfPowers(std::pair(Integer(2), Integer(2)), right));
+  if (op == Op::ShiftRight)
+    return hull({left, std::pair(Integer(0), Integer(0))});
+  if (op == Op::BitAnd || op == Op::BitOr || op == Op::BitXor)
+    return boundsOfBits(op, left, right);
+  if (!left || !right || !is_contained({Op::Add, Op::Subtract, Op::Multiply, Op::Divide}, op))
     return std::nullopt;
   std::vector<Bounds> corners;
   for (const Integer &a : {left->first, left->second})
@@ -126,16 +175,25 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExpr &e) {
   std::vector<Bounds> terms;
+  bool mayLackTerms = false, isCounted = true;
   forEach(e.indices, Variable::Life::Constant, [&] {
     terms.push_back(boundsOf(*e.operand));
+    for (const ast::IndexSpec &index : e.indices) {
+      mayLackTerms |= index.setVariable() || machine.hasVariableBounds(index);
+      isCounted &= machine.find(index.variable->name)->isConstant();
+    }
     return true;
   });
+  const std::pair zero(Integer(0), Integer(0));
+  if (terms.empty())
+    return zero;
   if (e.word >= ast::QuantifierExpr::Word::Min || !hull(terms))
     return hull(terms);
-  const std::pair zero(Integer(0), Integer(0));
+  if (!isCounted)
+    return std::nullopt;
   std::pair sum = zero;
   for (Bounds &term : terms) {
-    if (any_of(e.indices, std::mem_fn(&ast::IndexSpec::setVariable)))
+    if (mayLackTerms)
       term = hull({term, zero});
     sum = {sum.first + term->first, sum.second + term->second};
   }
@@ -174,6 +232,29 @@ void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment
   const_cast<Variable &>(*machine.find(name)) = unknown(declared, *type);
 }
 
+/// Whether the types let the outermost operator of an expression fail.
+bool Machine::UseFinder::mayFail(const ast::Expr &e) {
+  using Op = ast::BinaryOperator;
+  const auto *path = dyn_cast<ast::PathExpr>(&e);
+  const auto *part = dyn_cast<ast::PartExpr>(&e);
+  ArrayRef<ast::PathStep> steps = path ? path->steps : part ? part->steps : ArrayRef<ast::PathStep>();
+  for (auto [i, step] : enumerate(steps))
+    if (step.index) {
+      const Type *array = path ? machine.typeOf(path->root, steps.take_front(i))
+                               : machine.typeOf(ast::PartExpr(e.range, part->whole, steps.take_front(i)));
+      Bounds inside = std::pair(Integer(0), Integer(array ? array->size : 0) - 1);
+      if (hull({inside, boundsOf(*step.index)}) != inside)
+        return true;
+    }
+  const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
+  if (binary && is_contained({Op::ShiftLeft, Op::ShiftRight, Op::Power}, binary->op)) {
+    Bounds count = boundsOf(*binary->rhs);
+    return !count || count->first < 0;
+  }
+  return binary && (binary->op == Op::Divide || binary->op == Op::Remainder) &&
+         !isTrue(machine.constant(*binary->rhs).value_or(Datum()).number);
+}
+
 /// Whether an argument cannot fail, and keeps its value during a call. Between the steps of a provider, its operations
 /// may change the variables at its top.
 bool Machine::UseFinder::isSteady(const ast::Expr &e, const Effects &during) {
@@ -188,18 +269,10 @@ bool Machine::UseFinder::isSteady(const ast::Expr &e, const Effects &during) {
         (isAtTop && !isAtomic && !machine.instance->operations.empty()))
       return false;
   }
-  for (auto [i, step] : enumerate(path ? path->steps : ArrayRef<ast::PathStep>()))
-    if (step.index) {
-      Bounds inside = std::pair(Integer(0), Integer(machine.typeOf(path->root, path->steps.take_front(i))->size) - 1);
-      if (hull({inside, boundsOf(*step.index)}) != inside)
-        return false;
-    }
-  if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
-      binary && (binary->op == ast::BinaryOperator::Divide || binary->op == ast::BinaryOperator::Remainder))
-    if (!isTrue(machine.constant(*binary->rhs).value_or(Datum()).number))
-      return false;
+  if (mayFail(e))
+    return false;
   return isa<ast::QuantifierExpr>(e) ||
-         all_of(operandsOf(e), [&](const ast::Expr *operand) { return isSteady(*operand, during); });
+         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isSteady(*operand, during); });
 }
 
 } // namespace tenon::reference

@@ -24,17 +24,20 @@ public:
     Queue queue = queueOf(state);
     Prospect prospect{{}, std::nullopt, /*hasEnded=*/false, /*isIdle=*/true};
     if (queue.size() < capacity)
-      prospect.offers.push_back({Offer::Kind::Read, input, {}, type, nullptr, false, [this, queue](const Datum &value) {
-                                   return written(queue, value);
-                                 }});
+      prospect.offers.push_back(
+          {Offer::Kind::Read, input, {}, type, nullptr, false, [this, queue](const Datum &value, const Memory &) {
+             return written(queue, value);
+           }});
     // "`reordering`: Any queued value may be read next."
     for (size_t i = 0; i < queue.size() && (i == 0 || definition->reordering); ++i)
-      prospect.offers.push_back({Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
-                                 [this, queue, i](const Datum &) { return Outcomes{{{stateOf(without(queue, i))}}}; }});
+      prospect.offers.push_back(
+          {Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
+           [this, queue, i](const Datum &, const Memory &) { return Outcomes{{{stateOf(without(queue, i))}}}; }});
     // "`c.clear;` empties the buffer."
-    prospect.offers.push_back({Offer::Kind::Action, clear, {}, nullptr, nullptr, false, [this](const Datum &) {
-                                 return Outcomes{{{stateOf({})}}};
-                               }});
+    prospect.offers.push_back(
+        {Offer::Kind::Action, clear, {}, nullptr, nullptr, false, [this](const Datum &, const Memory &) {
+           return Outcomes{{{stateOf({})}}};
+         }});
     return prospect;
   }
 

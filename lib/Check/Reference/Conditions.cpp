@@ -19,11 +19,13 @@ namespace tenon::reference {
 using IndexNames = SmallVector<StringRef, 4>;
 
 static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Definitions &file) {
-  if (const auto *name = dyn_cast<ast::NameExpr>(&e))
-    return !isUpper(name->name.front()) && !is_contained(indices, name->name);
-  const auto *call = dyn_cast<ast::CallExpr>(&e);
-  return isa<ast::PathExpr, ast::QuantifierExpr>(e) || (call && !file.find<ast::MacroDefinition>(call->callee.name)) ||
-         any_of(operandsOf(e), [&](const ast::Expr *operand) { return isAboutData(*operand, indices, file); });
+  return ast::anyPart(e, [&](const ast::Expr &part) {
+    if (const auto *name = dyn_cast<ast::NameExpr>(&part))
+      return !isUpper(name->name.front()) && !is_contained(indices, name->name);
+    const auto *call = dyn_cast<ast::CallExpr>(&part);
+    return isa<ast::PathExpr, ast::QuantifierExpr>(part) ||
+           (call && !file.find<ast::MacroDefinition>(call->callee.name));
+  });
 }
 
 /// "`[e]` is a constraint if it mentions a shared variable or that of a component." The result is e, or else null.

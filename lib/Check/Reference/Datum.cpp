@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/ErrorHandling.h"
 
 using namespace llvm;
 
@@ -160,6 +161,10 @@ static bool areEqual(const Datum &left, const Datum &right) {
 }
 
 static Datum power(const Datum &base, Integer exponent) {
+  constexpr int64_t MaxExponent = 1 << 18;
+  if (exponent > MaxExponent && base.type->kind != Type::Kind::Bits &&
+      (abs(base.number.numerator) > 1 || base.number.denominator != 1))
+    report_bad_alloc_error("no room for the result of a shift or a power");
   Datum result = wrap(Integer(1), *base.type), square = base;
   for (; exponent != 0; exponent /= 2) {
     if (exponent % 2 != 0)
@@ -170,17 +175,29 @@ static Datum power(const Datum &base, Integer exponent) {
   return result;
 }
 
-/// "A shift by N to `2**N-1` places gives 0."
-static Datum shift(bool isLeft, const Datum &value, const Integer &distance, const Type &type) {
-  if (type.kind == Type::Kind::Bits && distance >= static_cast<int64_t>(type.size))
-    return wrap({}, type);
-  Integer factor = powerOfTwo(static_cast<unsigned>(static_cast<int64_t>(distance)));
-  return wrap(isLeft ? value.number.numerator * factor : floorDiv(value.number.numerator, factor), type);
+/// "A shift has the type of its left operand", and "`>>` rounds down."
+static Datum shift(bool isLeft, const Datum &value, Integer distance) {
+  Integer number = value.number.numerator;
+  if (isLeft && number != 0)
+    return wrap(value.number * power(wrap(Integer(2), *value.type), distance).number, *value.type);
+  for (; distance > 0 && number != 0 && number != -1; --distance)
+    number = floorDiv(number, Integer(2));
+  return wrap(number, *value.type);
 }
 
-/// "`s | t`, `s & t`, `s - t`: union, intersection and difference." "`s <= t`: whether `s` is a subset of `t`."
+/// `a & b` "on two's complement of unlimited width", where `-a - 1` has just the digits that `a` lacks.
+static Integer commonDigits(const Integer &a, const Integer &b) {
+  return a < 0 ? b - commonDigits(-a - 1, b) : b < 0 ? commonDigits(b, a) : bitwise(TermOp::BitAnd, a, b);
+}
+
+/// "`s | t`, `s & t`, `s - t`: union, intersection and difference." "`s <= t`, `s < t`: whether `s` is a subset of `t`,
+/// or a proper one."
 static Datum combineSets(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   using Op = ast::BinaryOperator;
+  if (op == Op::Greater || op == Op::GreaterEqual)
+    return combineSets(op == Op::Greater ? Op::Less : Op::LessEqual, right, left);
+  if (op == Op::Less)
+    return areEqual(left, right) ? Datum::ofBool(false) : combineSets(Op::LessEqual, left, right);
   Datum result = left;
   for (auto [flag, other] : zip(result.parts, right.parts)) {
     bool a = isTrue(flag.number), b = isTrue(other.number);
@@ -203,11 +220,11 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
   case Op::And:
     return Datum::ofBool(isTrue(a) && isTrue(b));
   case Op::BitOr:
-    return wrap(bitwise(TermOp::BitOr, a.numerator, b.numerator), *type);
+    return wrap(a.numerator + b.numerator - commonDigits(a.numerator, b.numerator), *type);
   case Op::BitXor:
-    return wrap(bitwise(TermOp::BitXor, a.numerator, b.numerator), *type);
+    return wrap(a.numerator + b.numerator - 2 * commonDigits(a.numerator, b.numerator), *type);
   case Op::BitAnd:
-    return wrap(bitwise(TermOp::BitAnd, a.numerator, b.numerator), *type);
+    return wrap(commonDigits(a.numerator, b.numerator), *type);
   case Op::Equal:
     return Datum::ofBool(areEqual(left, right));
   case Op::NotEqual:
@@ -222,7 +239,10 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
     return Datum::ofBool(!(a < b));
   case Op::ShiftLeft:
   case Op::ShiftRight:
-    return shift(op == Op::ShiftLeft, left, b.numerator, *type);
+  case Op::Power: // "A negative distance or exponent fails."
+    if (b.numerator < 0)
+      return std::nullopt;
+    return op == Op::Power ? power(left, b.numerator) : shift(op == Op::ShiftLeft, left, b.numerator);
   case Op::Add:
     return wrap(a + b, *type);
   case Op::Subtract:
@@ -237,8 +257,6 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
     if (b.numerator == 0)
       return std::nullopt;
     return wrap(truncatingRemainder(a.numerator, b.numerator), *type);
-  case Op::Power:
-    return power(left, b.numerator);
   case Op::In: // The right side lists the members.
     return Datum::ofBool(any_of(right.parts, [&](const Datum &member) { return areEqual(left, member); }));
   }

@@ -39,7 +39,7 @@ struct Effects {
   bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
   bool mayVary = false;  ///< A second run may differ although the same shared variables and calls give the same values.
   unsigned accesses = 0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
-  llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Those of its own variables that it assigns.
+  llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Its own variables that it assigns, unless they hide one.
   std::set<llvm::StringRef> changed = {};              ///< The other variables that it assigns.
 
   bool onlyComputes() const { return !acts && !hasSteps; }
@@ -126,7 +126,8 @@ public:
   std::shared_ptr<Variables> shared; ///< The shared variables as they start.
   std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
   std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
-  size_t depth = 0; ///< So many definitions are being written out within each other.
+  size_t depth = 0;       ///< So many definitions are being written out within each other.
+  bool isPartial = false; ///< A step from the state at hand has too many ways, and some were left out.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.
   /// The statements that have run for the value of a constant, by their beginnings.

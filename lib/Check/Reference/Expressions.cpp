@@ -87,6 +87,25 @@ Datum Machine::asLabel(const Datum &value) {
   return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
 }
 
+/// "A member needs no expected type if only one enumeration has it." This gives a label that type, or the type of the
+/// value that it is compared with.
+Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
+  if (value.kind != Datum::Kind::Label)
+    return value;
+  if (other.type)
+    return convert(value, *other.type).value_or(value);
+  for (const ast::Definition *definition : file().source.definitions) {
+    if (!isa<ast::SetDefinition>(definition) || !isDefinedAt(definition, place))
+      continue;
+    ArrayRef<Words> set = file().source.sets.at(definition->name.name);
+    if (!is_contained(set, value.label) || (other.kind == Datum::Kind::Label && !is_contained(set, other.label)))
+      continue;
+    if (Datum member = file().membersOf(set)[llvm::find(set, value.label) - set.begin()]; member.type)
+      return member;
+  }
+  return value;
+}
+
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
 /// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
@@ -118,6 +137,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   if (isShared(root) && !beginsAccess())
     return;
   Place place = locate(root, steps, frame.values);
+  if (!place.variable) // "It fails if there is no such component."
+    return yield(fail());
   if (std::optional<Datum> value = load(place)) {
     noteReading({*value, place.cell});
     yield(std::move(*value));
@@ -130,19 +151,18 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
     return evaluate(*e.whole);
   if (!hasIndices(frame, e.steps, 1))
     return;
-  const Type *type = typeOf(*e.whole);
   Datum value = frame.values.front();
   size_t next = 1;
   for (const ast::PathStep &step : e.steps) {
-    Datum position = step.index ? frame.values[next++]
-                                : Datum::ofInt(llvm::find(type->members, step.name.name) - type->members.begin());
+    if (value.kind == Datum::Kind::Undefined)
+      break;
+    ArrayRef<StringRef> members = value.type->members;
+    Datum position = step.index ? numbered(frame.values[next++], step.range.Start)
+                                : Datum::ofInt(llvm::find(members, step.name.name) - members.begin());
     const Integer &number = position.number.numerator;
-    if (number < 0 || number >= static_cast<int64_t>(type->partCount()))
+    if (number < 0 || number >= std::ssize(value.parts))
       return yield(fail());
-    if (position.kind == Datum::Kind::Undefined || value.kind == Datum::Kind::Undefined)
-      return yield({});
-    type = &type->part(static_cast<int64_t>(number));
-    value = Datum(value.parts[static_cast<int64_t>(number)]);
+    value = position.kind == Datum::Kind::Undefined ? Datum() : Datum(value.parts[static_cast<int64_t>(number)]);
   }
   yield(std::move(value));
 }
@@ -153,12 +173,15 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   if (e.op == Op::In)
     return membership(frame, e);
   // A list or a label takes the type of the other side.
-  bool compares = is_contained({Op::Equal, Op::NotEqual, Op::LessEqual, Op::BitOr, Op::BitAnd, Op::Subtract}, e.op);
+  bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
+  bool compares = orders || is_contained({Op::Equal, Op::NotEqual, Op::BitOr, Op::BitAnd, Op::Subtract}, e.op);
   if (frame.values.empty() && frame.expected && frame.expected->setOf)
     return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
     return evaluate(*e.lhs, compares ? typeOf(*e.rhs) : nullptr);
   if (frame.values.size() == 2) {
+    for (size_t side = 0; orders && side < 2; ++side)
+      frame.values[side] = numbered(frame.values[side], e.range.Start, frame.values[1 - side]);
     std::optional<Datum> value = apply(e.op, frame.values[0], frame.values[1]);
     return yield(value ? std::move(*value) : fail());
   }
@@ -181,6 +204,20 @@ bool Machine::isWithinQuantifier() const {
   return false;
 }
 
+/// The value with this type, whatever the bounds of that are.
+static Datum adapted(Datum value, const Type &type) {
+  if (value.kind == Datum::Kind::Number && !type.isCompound())
+    return wrap(value.number, type);
+  if (value.kind == Datum::Kind::Label && type.kind == Type::Kind::Enum)
+    return convert(value, type).value_or(value);
+  if (value.kind == Datum::Kind::Parts && !value.type && value.parts.size() == type.partCount()) {
+    value.type = &type;
+    for (auto [position, part] : enumerate(value.parts))
+      part = adapted(part, type.part(position));
+  }
+  return value;
+}
+
 /// Only one side of `?:` is evaluated, but "an integer literal takes the numeric type that it is used with", which may
 /// be the other's.
 void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
@@ -194,12 +231,7 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
         noteBranch(*e.condition, effectsOf(*side));
     return evaluate(isFirst ? *e.whenTrue : *e.whenFalse, frame.expected ? frame.expected : type);
   }
-  Datum value = frame.values.back();
-  if (type && !type->isCompound() && value.kind == Datum::Kind::Number)
-    value = wrap(value.number, *type);
-  else if (type && type->kind == Type::Kind::Enum && value.kind == Datum::Kind::Label)
-    value = convert(value, *type).value_or(value);
-  yield(std::move(value));
+  yield(type ? adapted(frame.values.back(), *type) : Datum(frame.values.back()));
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
@@ -212,37 +244,11 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
            frame.expected && next < frame.expected->partCount() ? &frame.expected->part(next) : nullptr);
 }
 
-/// "One copy of its condition for each value, in order, [joined] with `&&` or `||`." Each index has a frame, whose
-/// phase is the number of the index, and which counts its values.
-void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
-  if (e.isAggregate() || any_of(e.indices, std::mem_fn(&ast::IndexSpec::setVariable)))
-    return fold(frame, e);
-  if (!frame.values.empty()) {
-    if (frame.phase + 1 == e.indices.size() && mayMeetMark())
-      noteBranch(*e.operand, effectsOf(*e.operand));
-    if (holds(frame.values.front()) != e.isUniversal())
-      return yield(Datum::ofBool(!e.isUniversal()));
-    frame.values.clear();
-    frame.locals.clear();
-    ++frame.count;
-  }
-  const ast::IndexSpec &index = e.indices[frame.phase];
-  std::vector<Datum> values = domainOf(index);
-  if (frame.count == values.size())
-    return yield(Datum::ofBool(e.isUniversal()));
-  if (index.variable)
-    frame.locals.push_back({&*index.variable, values[frame.count], Variable::Life::Constant});
-  if (uint32_t next = frame.phase + 1; next < e.indices.size())
-    push(static_cast<const ast::Expr *>(&e)).phase = next;
-  else
-    evaluate(*e.operand);
-}
-
-/// "`int(x)`, `real(x)` and `bits[8](x)` convert from integers or bits, and the last wraps around."
+/// "`int(x)`, `real(x)` and `bits[8](x)` convert …, and the last wraps around."
 void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.arguments.front());
-  const Datum &value = frame.values.front();
+  Datum value = numbered(frame.values.front(), e.range.Start);
   yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
 }
 

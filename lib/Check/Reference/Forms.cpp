@@ -9,38 +9,6 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-static void appendIndices(const ast::LabelElement &label, SmallVectorImpl<const ast::Expr *> &operands) {
-  for (const ast::LabelPart &part : label.parts)
-    if (part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression)
-      operands.push_back(part.index.low);
-}
-
-SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e) {
-  SmallVector<const ast::Expr *, 4> operands;
-  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
-    operands = {unary->operand};
-  else if (const auto *binary = dyn_cast<ast::BinaryExpr>(&e))
-    operands = {binary->lhs, binary->rhs};
-  else if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
-    operands = {paren->inner};
-  else if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
-    operands = {choice->condition, choice->whenTrue, choice->whenFalse};
-  else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
-    operands = {quantifier->operand};
-  else if (const auto *list = dyn_cast<ast::ListExpr>(&e))
-    append_range(operands, list->items);
-  if (const auto *call = dyn_cast<ast::CallExpr>(&e)) {
-    if (call->label)
-      appendIndices(*call->label, operands);
-    append_range(operands, call->arguments);
-  }
-  if (const auto *path = dyn_cast<ast::PathExpr>(&e))
-    for (const ast::PathStep &step : path->steps)
-      if (step.index)
-        operands.push_back(step.index);
-  return operands;
-}
-
 const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && !file.find<ast::MacroDefinition>(call->callee.name) ? call->label : nullptr;
@@ -67,7 +35,7 @@ bool Machine::namesChosen(const ast::Expr &e) const {
       for (const ast::IndexSpec &index : chosen->indices)
         if (&*index.variable == named->name)
           return true;
-  return any_of(operandsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand); });
+  return any_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand); });
 }
 
 /// Whether it is an expression of plain FSP, which has only numbers, constants, parameters and indices.
@@ -77,13 +45,13 @@ bool Machine::isPlain(const ast::Expr &e) const {
     return own ? own->life == Variable::Life::Index : isUpper(name->name.front());
   }
   return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr>(e) && !calleeOf(e, file()) &&
-         all_of(operandsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
+         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
 }
 
 bool Machine::isPlain(const ast::LabelElement &label) const {
-  SmallVector<const ast::Expr *, 4> indices;
-  appendIndices(label, indices);
-  return all_of(indices, [&](const ast::Expr *index) { return isPlain(*index); });
+  return all_of(label.parts, [&](const ast::LabelPart &part) {
+    return !part.index.low || part.index.high || isPlain(*part.index.low);
+  });
 }
 
 /// Goes through a function or an expression, with the names that are declared within it.
@@ -94,40 +62,48 @@ public:
 
   void visit(const ast::FunctionStatement &function) {
     found.hasSteps |= function.result.kind == ast::TypeName::Kind::Void;
-    visit(function.result);
-    for (const ast::Formal &formal : function.formals) {
-      visit(formal.type);
-      locals.push_back(formal.name.name);
-    }
-    visit(function.body);
+    visitChildren(&function);
   }
 
-  void visit(const ast::Expr *e) {
-    if (!e)
-      return;
-    SaveAndRestore scope(locals);
-    unsigned before = found.accesses;
-    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e))
-      declare(quantifier->indices);
-    const auto *name = dyn_cast<ast::NameExpr>(e);
-    const auto *path = dyn_cast<ast::PathExpr>(e);
-    if (name || path)
-      read(name ? name->name : path->root.name);
-    if (const ast::LabelElement *callee = calleeOf(*e, machine.file()))
-      visitCall(*callee, /*usesResult=*/true);
-    for (const ast::Expr *operand : operandsOf(*e))
-      visit(operand);
-    found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
+  void visit(ast::Node node) {
+    if (const auto *e = node.as<ast::Expr>())
+      return visit(*e);
+    if (const auto *statement = node.as<ast::Statement>())
+      return visit(*statement);
+    if (const auto *type = node.as<ast::TypeName>())
+      return visit(*type);
+    if (const auto *item = node.as<ast::Declarator>())
+      return visit(*item);
+    visitChildren(node);
+    if (const auto *simple = node.as<ast::SimpleStatement>())
+      note(*simple);
+    if (const auto *formal = node.as<ast::Formal>())
+      locals.push_back(formal->name.name);
+    if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable)
+      locals.push_back(index->variable->name);
   }
 
   Effects found;
 
 private:
-  void declare(ArrayRef<ast::IndexSpec> indices) {
-    for (const ast::IndexSpec &index : indices) {
-      visit(index.setVariable());
-      locals.push_back(index.variable->name);
-    }
+  void visitChildren(ast::Node node) {
+    ast::forEachChild(node, [&](ast::Node child) { visit(child); });
+  }
+
+  void visit(const ast::Expr &e) {
+    SaveAndRestore scope(locals);
+    unsigned before = found.accesses;
+    const auto *name = dyn_cast<ast::NameExpr>(&e);
+    const auto *path = dyn_cast<ast::PathExpr>(&e);
+    if (name || path)
+      read(name ? name->name : path->root.name);
+    if (const ast::LabelElement *callee = calleeOf(e, machine.file()))
+      visitCall(*callee, /*usesResult=*/true);
+    if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width) // No run computes the width.
+      visit(*call->arguments.front());
+    else
+      visitChildren(&e);
+    found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
   bool isAtTop(StringRef name) const {
@@ -142,7 +118,7 @@ private:
     found.readsOwn |= isAtTop(name);
   }
 
-  /// Whether "some operation of that name assigns a variable of its component".
+  /// Whether "some operation of that name assigns a variable of its component, or a shared one".
   bool changesProvider(StringRef name) const {
     return any_of(machine.file().source.definitions, [&](const ast::Definition *definition) {
       Instance provider(machine.file(), 0, dyn_cast<ast::ComponentDefinition>(definition));
@@ -152,7 +128,6 @@ private:
       Machine answering(provider);
       EffectFinder finder(answering, operation, Frame::Sight::Component);
       finder.visit(*operation);
-      finder.visit(operation->guard);
       return finder.found.acts;
     });
   }
@@ -182,25 +157,17 @@ private:
         (type.kind == ast::TypeName::Kind::Named && machine.namedType(type.name.name).kind != Type::Kind::Enum);
   }
 
-  void visit(const ast::Declaration &declaration) {
-    visit(declaration.type);
-    for (const ast::Declarator &item : declaration.items) {
-      visit(item.initial);
-      found.hasSteps |= !item.initial;
-      found.mayVary |= !item.initial;
-      found.hasRanges |= !item.sizes.empty();
-      locals.push_back(item.name.name);
-    }
+  void visit(const ast::Declarator &item) {
+    if (item.initial)
+      visit(*item.initial);
+    found.hasSteps |= !item.initial;
+    found.mayVary |= !item.initial;
+    found.hasRanges |= !item.sizes.empty();
+    locals.push_back(item.name.name);
   }
 
-  void visit(const ast::SimpleStatement &simple) {
+  void note(const ast::SimpleStatement &simple) {
     using Kind = ast::SimpleStatement::Kind;
-    SmallVector<const ast::Expr *, 4> operands{simple.value};
-    appendIndices(*simple.target, operands);
-    if (simple.place)
-      appendIndices(*simple.place, operands);
-    for (const ast::Expr *operand : concat<const ast::Expr *const>(operands, simple.arguments))
-      visit(operand);
     if (simple.kind == Kind::Call) {
       found.hasSteps = true;
       return visitCall(*simple.target, /*usesResult=*/false);
@@ -208,9 +175,9 @@ private:
     bool assigns = simple.kind == Kind::Assign || simple.kind == Kind::Step;
     const ast::LabelElement *changed = assigns ? simple.target : simple.place;
     bool isOwn = changed && is_contained(locals, changed->parts.front().name);
-    if (isOwn)
+    if (isOwn && count(locals, changed->parts.front().name) == 1)
       found.assigned.push_back(changed->parts.front().name);
-    else if (changed)
+    else if (changed && !isOwn)
       found.changed.insert(changed->parts.front().name);
     found.acts |= !assigns || !isOwn;
     found.mayVary |= simple.kind == Kind::Read;
@@ -220,85 +187,41 @@ private:
     }
   }
 
+  void note(const ast::Statement &statement) {
+    const auto *claim = dyn_cast<ast::ClaimStatement>(&statement);
+    const auto *jump = dyn_cast<ast::JumpStatement>(&statement);
+    found.hasSteps |= !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement,
+                           ast::StepStatement, ast::EmptyStatement>(statement);
+    found.mayVary |=
+        (claim && !claim->isAssert) ||
+        isa<ast::LoopStatement, ast::SelectStatement, ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(
+            statement);
+    found.acts |= (jump && jump->word == ast::JumpStatement::Word::Accept) ||
+                  isa<ast::UnfairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
+  }
+
+  /// A declaration lasts to the end of its block, or of its branch.
+  void visit(const ast::Statement &statement) {
+    note(statement);
+    if (isa<ast::DeclareStatement, ast::IdleStatement>(statement))
+      return visitChildren(&statement);
+    if (const auto *block = dyn_cast<ast::BlockStatement>(&statement))
+      return visitBlock(block->items);
+    if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
+      for (ArrayRef<const ast::Statement *> branch : select->branches)
+        visitBlock(branch);
+      return;
+    }
+    SaveAndRestore scope(locals);
+    ast::forEachChild(&statement, [&](ast::Node child) {
+      child.is<ast::Statement>() ? visitBlock(child.as<ast::Statement>()) : visit(child);
+    });
+  }
+
   void visitBlock(ArrayRef<const ast::Statement *> items) {
     SaveAndRestore scope(locals);
     for (const ast::Statement *item : items)
-      visit(item);
-  }
-
-  void visit(const ast::LoopStatement &loop) {
-    SaveAndRestore scope(locals);
-    if (loop.declaration)
-      visit(*loop.declaration);
-    if (loop.initial)
-      visit(*loop.initial);
-    if (loop.step)
-      visit(*loop.step);
-    visit(loop.condition);
-    visit(loop.body);
-  }
-
-  void visit(const ast::SynchronizedStatement &locked) {
-    found.acts = true;
-    SmallVector<const ast::Expr *, 4> indices;
-    if (locked.lock)
-      appendIndices(*locked.lock, indices);
-    for (const ast::Expr *index : indices)
-      visit(index);
-    visitBlock(locked.body);
-  }
-
-  void visit(const ast::Statement *statement) {
-    if (!statement || isa<ast::EmptyStatement>(statement))
-      return;
-    found.hasSteps |=
-        !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement, ast::StepStatement>(
-            statement);
-    found.mayVary |=
-        isa<ast::LoopStatement, ast::SelectStatement, ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(
-            statement);
-    if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
-      visitBlock(block->items);
-    } else if (const auto *declared = dyn_cast<ast::DeclareStatement>(statement)) {
-      visit(declared->declaration);
-    } else if (const auto *choice = dyn_cast<ast::IfStatement>(statement)) {
-      for (const ast::IfStatement::Branch &branch : choice->branches) {
-        visit(branch.condition);
-        visitBlock(branch.body);
-      }
-      visitBlock(choice->otherwise);
-    } else if (const auto *back = dyn_cast<ast::ReturnStatement>(statement)) {
-      visit(back->value);
-    } else if (const auto *step = dyn_cast<ast::StepStatement>(statement)) {
-      visit(step->step);
-    } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
-      visit(*loop);
-    } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
-      for (ArrayRef<const ast::Statement *> branch : select->branches)
-        visitBlock(branch);
-    } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement)) {
-      found.mayVary |= !claim->isAssert;
-      visit(claim->condition);
-    } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
-      visit(atomic->body);
-    } else if (const auto *when = dyn_cast<ast::WhenStatement>(statement)) {
-      visit(when->condition);
-      visit(when->step);
-    } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
-      SaveAndRestore scope(locals);
-      declare(chosen->indices);
-      visit(chosen->body);
-    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
-      found.acts = true;
-      visitBlock(unfair->body);
-    } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
-      found.acts = true;
-      visit(idle->marked);
-    } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
-      visit(*locked);
-    } else {
-      found.acts |= cast<ast::JumpStatement>(statement)->word == ast::JumpStatement::Word::Accept;
-    }
+      visit(*item);
   }
 
   const Machine &machine;

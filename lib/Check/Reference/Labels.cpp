@@ -62,10 +62,6 @@ bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
 }
 
 std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
-  // "An index ranges over … all values of a record."
-  if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low);
-      name && index.variable && !standsForSeveral(index) && file().find<ast::StructDefinition>(name->name))
-    return file().candidatesOf(file().setType(namedType(name->name)));
   if (!standsForSeveral(index))
     return {asIndex(compute(*index.low))};
   if (index.kind == ast::IndexSpec::Kind::Set)

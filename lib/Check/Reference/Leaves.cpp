@@ -18,8 +18,8 @@ uint32_t ThreadStore::numberOf(Thread thread) {
 }
 
 /// The end of an offer that depends on no partner.
-static std::function<Outcomes(const Datum &)> always(Outcome outcome) {
-  return [outcome = std::move(outcome)](const Datum &) { return Outcomes{{outcome}}; };
+static std::function<Outcomes(const Datum &, const Memory &)> always(Outcome outcome) {
+  return [outcome = std::move(outcome)](const Datum &, const Memory &) { return Outcomes{{outcome}}; };
 }
 
 namespace {
@@ -35,9 +35,13 @@ public:
     return outcomeOf(std::move(machine));
   }
 
-  Prospect prospectOf(uint32_t state, const Scene &scene) override {
+  Prospect prospectOf(uint32_t state, const Scene &scene) override { return prospectWith(nullptr, state, scene); }
+  Profile profile(bool isSure, const Scene &scene) override;
+
+private:
+  Prospect prospectWith(const Memory &memory, uint32_t state, const Scene &scene) {
     const Thread &thread = store[state];
-    Ways ways = machineAt(thread, scene).step();
+    Ways ways = machineAt(thread, scene, memory).step();
     // "After its last statement [a provider] keeps taking calls, and counts as idle."
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
     bool staysOn = isProvider || canRestart();
@@ -46,6 +50,9 @@ public:
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
     if (ways.missing)
       return prospect;
+    prospect.mayShare = !scene.shared->empty();
+    if (ways.usesShared)
+      prospect.after = [this, state, &scene](const Memory &stored) { return prospectWith(stored, state, scene); };
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
     for (Machine &machine : ways.waiting)
@@ -69,13 +76,10 @@ public:
       prospect.offers.push_back(
           {.kind = Offer::Kind::Action,
            .label = instance.file->nameOf({"restart"}),
-           .finish = [this, state, &scene](const Datum &) { return restarted(store[state], scene); }});
+           .finish = [this, state, &scene](const Datum &, const Memory &) { return restarted(store[state], scene); }});
     return prospect;
   }
 
-  Profile profile(bool isSure, const Scene &scene) override;
-
-private:
   /// "It can also restart after its last statement, where it counts as idle."
   bool canRestart() const { return instance.component && instance.component->restarts; }
 
@@ -90,8 +94,12 @@ private:
     machines.front().ran = {instance.component->crash};
     for (auto [number, variable] : enumerate(old.variables)) {
       std::vector<Datum> values{isDurable(variable) ? variable.value : machines.front().thread.variables[number].value};
-      if (bool isPartial = false; !isDurable(variable) && values.front().has(Datum::Kind::Unset))
-        values = valuesOf(*variable.value.type, *variable.value.type, isPartial);
+      if (!isDurable(variable) && values.front().has(Datum::Kind::Unset))
+        values = valuesOf(*variable.value.type, *variable.value.type, instance.file->isPartial);
+      if (values.size() > MaxWays / machines.size()) {
+        instance.file->isPartial = true;
+        values.resize(1);
+      }
       for (const Machine &machine : std::exchange(machines, {}))
         for (const Datum &value : values)
           machines.emplace_back(machine).thread.variables[number].value = value;
@@ -111,11 +119,16 @@ private:
     });
   }
 
-  Machine machineAt(const Thread &thread, const Scene &scene) const {
-    Machine machine(instance, thread, scene.shared);
+  Machine machineAt(const Thread &thread, const Scene &scene, const Memory &memory = nullptr) const {
+    Machine machine(instance, thread, memory ? memory : scene.shared);
     machine.surroundings = instance.component ? nullptr : scene.surroundings;
     machine.notesStatements = scene.notesStatements;
     return machine;
+  }
+
+  /// "The half in which a partner fails stores nothing."
+  static Memory storedBy(const Machine &machine) {
+    return machine.hasWrittenShared && !machine.hasFailed ? machine.shared : nullptr;
   }
 
   Outcome outcomeOf(Machine machine) {
@@ -124,7 +137,7 @@ private:
             machine.hasFailed,
             machine.isDoubtful,
             std::move(machine.result),
-            machine.hasWrittenShared ? machine.shared : nullptr,
+            storedBy(machine),
             machine.hasReadShared,
             std::move(machine.ran),
             machine.isUnfair};
@@ -132,7 +145,7 @@ private:
 
   Outcomes outcomesOf(Ways ways) {
     assert(ways.waiting.empty() && "a step has one communication");
-    Outcomes outcomes{{}, ways.missing, ways.isBlocked};
+    Outcomes outcomes{.missing = ways.missing, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
     for (Machine &machine : ways.done) {
       outcomes.mayWait |= machine.hasGuessed;
       outcomes.all.push_back(outcomeOf(std::move(machine)));
@@ -156,9 +169,9 @@ private:
                 labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.takes};
     if (offer.kind == Offer::Kind::Call && offer.label)
       offer.gives = instance.file->signature(offer.label->back()).result;
-    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value) {
-      return outcomesOf(machine->resume(value));
-    };
+    offer.shared = storedBy(machine);
+    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](
+                       const Datum &value, const Memory &memory) { return outcomesOf(machine->resume(value, memory)); };
     return offer;
   }
 
@@ -177,8 +190,9 @@ private:
                                                   machine.effectsOf(*function).acts});
         }
     for (const auto &[function, offer] : operations)
-      offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments) {
-        return outcomesOf(machineAt(store[state], scene).answer(*operation, arguments));
+      offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments,
+                                                                                      const Memory &memory) {
+        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments));
       };
   }
 
@@ -248,7 +262,8 @@ public:
     Prospect prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
     for (const Process::Transition &transition : place.transitions) {
       Offer &offer = prospect.offers.emplace_back();
-      offer.finish = [&transition, notes = scene.notesStatements && transition.range.isValid()](const Datum &) {
+      offer.finish = [&transition, notes = scene.notesStatements && transition.range.isValid()](const Datum &,
+                                                                                                const Memory &) {
         return Outcomes{{{.state = transition.target, .ran = std::vector<SMRange>(notes ? 1 : 0, transition.range)}}};
       };
       if (transition.action == Process::Silent)

@@ -30,8 +30,8 @@ struct Outcome {
   uint32_t state = ErrorState;
   bool hasFailed = false; ///< It is in ERROR without having finished the step.
   bool isDoubtful = false;
-  Datum result = {};                      ///< That of an operation.
-  std::shared_ptr<Variables> shared = {}; ///< They are null unless it has written one.
+  Datum result = {};  ///< That of an operation.
+  Memory shared = {}; ///< It is null unless the leaf has stored a shared variable, and has not failed.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
   bool isUnfair = false, isCrash = false;
@@ -41,7 +41,8 @@ struct Outcomes {
   std::vector<Outcome> all = {};
   std::optional<Cell> missing = {}; ///< As in Ways.
   bool isBlocked = false;
-  bool mayWait = false; ///< An undefined value has decided whether it goes on.
+  bool mayWait = false;    ///< An undefined value has decided whether it goes on.
+  bool usesShared = false; ///< As in Ways.
 };
 
 struct Offer {
@@ -52,8 +53,9 @@ struct Offer {
   const Type *takes = nullptr; ///< The values that a Read can store, or the parameters of an operation.
   const Type *gives = nullptr; ///< The result of an operation, if it has one.
   bool assigns = false;        ///< The operation has an assignment to a variable of its provider.
-  /// It gets the value that is read, the arguments or the result.
-  std::function<Outcomes(const Datum &)> finish = {};
+  /// Runs the rest of the step. It gets the value that is read, the arguments or the result.
+  std::function<Outcomes(const Datum &, const Memory &)> finish = {};
+  Memory shared = {}; ///< As in Outcome, for the part of the step before the communication.
 };
 
 /// A leaf in one state.
@@ -61,6 +63,9 @@ struct Prospect {
   std::vector<Offer> offers = {};
   std::optional<Cell> missing = {};
   bool hasEnded = false, isIdle = false, accepts = true;
+  bool mayShare = false; ///< It is a component of a model with shared variables.
+  /// The prospect after a partner has stored. This is null if shared variables have no say in the offers.
+  std::function<Prospect(const Memory &)> after = {};
 };
 
 /// What a leaf may get to, in any state.

@@ -53,8 +53,10 @@ Ways Machine::step() && {
   return ways;
 }
 
-Ways Machine::resume(Datum value) const {
+Ways Machine::resume(Datum value, const Memory &memory) const {
   Machine rest = *this;
+  if (memory)
+    rest.shared = memory;
   rest.received = std::move(value);
   rest.hasCommunicated = true;
   rest.status = Status::Running;
@@ -81,9 +83,11 @@ Ways Machine::test(const ast::Expr &condition) && {
   return std::move(*this).runAll();
 }
 
-Datum Machine::compute(const ast::Expr &e) const {
+Datum Machine::compute(const ast::Expr &e, const Type *expected) const {
   Machine own = inner();
-  own.push(&e).isAtomic = true;
+  own.hasCommunicated = true;
+  own.evaluate(e, expected);
+  own.thread.frames.back().isAtomic = true;
   while (own.status == Status::Running)
     own.advance();
   return own.result;
@@ -97,7 +101,7 @@ Ways Machine::runAll() && {
   found = &ways;
   others = &pending;
   pending.push_back(std::move(*this));
-  while (!pending.empty() && !ways.missing) {
+  for (size_t count = 0; !pending.empty() && !ways.missing && count < MaxWays; ++count) {
     Machine machine = std::move(pending.back());
     pending.pop_back();
     while (machine.status == Status::Running)
@@ -108,6 +112,7 @@ Ways Machine::runAll() && {
     if (machine.status != Status::Blocked && !machine.isRuledOut)
       (machine.status == Status::Done ? ways.done : ways.waiting).push_back(std::move(machine));
   }
+  file().isPartial |= !pending.empty() && !ways.missing;
   markDoubts(ways);
   return ways;
 }

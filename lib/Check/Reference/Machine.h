@@ -5,8 +5,8 @@
 //
 // One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), `assume`
 // (Assumptions.cpp), the automaton form (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks
-// (Locks.cpp), labels and sets (Labels.cpp), names and types (Names.cpp), `set<T>`, aggregates and `choose` (Sets.cpp),
-// shared channels (Queues.cpp), and what can be told without running (Forms.cpp, UseFinder.h).
+// (Locks.cpp), labels and sets (Labels.cpp), names and types (Names.cpp), `set<T>` (Sets.cpp), quantifiers and `choose`
+// (Binders.cpp), shared channels (Queues.cpp), and what can be told without running (Forms.cpp, UseFinder.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,6 +14,9 @@
 #define TENON_LIB_CHECK_REFERENCE_MACHINE_H
 
 #include "Definitions.h"
+#include "Domain.h"
+
+#include "tenon/Front/Syntax/Walk.h"
 
 namespace tenon::reference {
 
@@ -28,6 +31,9 @@ struct Communication {
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
 
+/// No more ways than these are followed through one step.
+constexpr size_t MaxWays = size_t(1) << 18;
+
 /// All that can come of running a machine.
 struct Ways {
   std::vector<Machine> done;    ///< They have finished the step, or have failed in it.
@@ -37,13 +43,15 @@ struct Ways {
   bool isIdle = false;          ///< The step begins at an idle place.
   bool hasStopped = false;      ///< The thread is at STOP.
   bool accepts = false;         ///< It begins at an `accept`.
+  bool usesShared = false;      ///< On some way, it reads or stores a shared variable.
 };
 
 /// The variables of other components, which properties and conditions look at.
 class Surroundings {
 public:
   virtual ~Surroundings() = default;
-  /// The variable at the top of the component that `key` names, such as `t.0`, and the number of that component.
+  /// The variable at the top of the component that `key` names, such as `t.0`, and the number of that component. An
+  /// empty word in the key stands for any index.
   virtual std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, llvm::StringRef name) const = 0;
 };
 
@@ -57,7 +65,7 @@ public:
   /// Runs the next step of the thread up to its communication, or to its end if it has none.
   Ways step() &&;
   /// Runs the rest of a step after its communication, which has given it this value.
-  Ways resume(Datum value) const;
+  Ways resume(Datum value, const Memory &memory = nullptr) const;
   /// Runs an operation for a caller. Each machine that is done has its result.
   Ways answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
   /// Evaluates a condition in one step. Each machine that is done has its result.
@@ -66,8 +74,8 @@ public:
   /// Finds the alphabet of its instance, which has this extension or null. The file may get an obstacle.
   Uses uses(const ast::LabelSet *extension) &&;
 
-  /// The value of an expression without variables.
-  Datum compute(const ast::Expr &e) const;
+  /// The value of an expression without variables. It can call any function that uses only its own.
+  Datum compute(const ast::Expr &e, const Type *expected = nullptr) const;
   /// The values that an index takes.
   std::vector<Datum> valuesOf(const ast::IndexSpec &index) const;
   /// What a function or an operation does, if it is called within the calls `around`.
@@ -190,7 +198,7 @@ private:
   bool isWithinQuantifier() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
   void list(Frame &frame, const ast::ListExpr &e);
-  void quantifier(Frame &frame, const ast::QuantifierExpr &e);
+  Datum numbered(const Datum &value, llvm::SMLoc place, const Datum &other = {}) const;
   static Datum asLabel(const Datum &value);
   void conversion(Frame &frame, const ast::CallExpr &e);
   void macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e);
@@ -224,9 +232,14 @@ private:
   void setLiteral(Frame &frame, const ast::ListExpr &e);
   void membership(Frame &frame, const ast::BinaryExpr &e);
   const Type &typeGiven(const ast::Expr &initializer, const Type &declared) const;
-  std::vector<Datum> domainOf(const ast::IndexSpec &index) const;
-  void fold(Frame &frame, const ast::QuantifierExpr &e);
+
+  // Binders.cpp
+  bool hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
+  bool hasVariableBounds(const ast::IndexSpec &index) const;
+  Domain domainOf(const ast::IndexSpec &index, llvm::ArrayRef<Datum> operands) const;
+  void quantifier(Frame &frame, const ast::QuantifierExpr &e);
   void choose(Frame &frame, const ast::ChooseStatement &statement);
+  void branchOff(const ast::IndexSpec &index, Datum value, bool isMember);
 
   // Queues.cpp
   const SharedChannel *queueOf(const ast::LabelElement &label) const;
@@ -301,8 +314,8 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              llvm::ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance);
 
-/// The expressions right within one. The bounds of quantifiers are left out, since they are constant.
-llvm::SmallVector<const ast::Expr *, 4> operandsOf(const ast::Expr &e);
+/// The expressions that an index of a quantifier or a `choose` evaluates: its two bounds, its set, or none.
+llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
 /// The label of a call of a function or an operation, and null for anything else.
 const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file);
 /// The statement that corresponds to an action with a label.

@@ -79,8 +79,11 @@ const Variable *Machine::findShared(StringRef name) const {
 /// that value … One with another initializer has the value nearest to zero until that has run."
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
-  std::optional<Datum> value =
-      item.initial ? constant(*item.initial, &typeGiven(*item.initial, declared)) : std::nullopt;
+  std::optional<Datum> value;
+  if (item.initial && instance->component && !instance->component->isAutomaton)
+    value = constant(*item.initial, &typeGiven(*item.initial, declared));
+  else if (item.initial) // No step could run it.
+    value = compute(*item.initial, &typeGiven(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
   return {&item.name,
@@ -147,20 +150,22 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
       key.push_back(steps[i].name.name.str());
     }
   }
-  return variable ? placeOf(variable, Cell::Shared) : Place();
+  return {};
 }
 
 /// "A component goes to ERROR when it indexes outside an array."
 Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
   Place place = rootOf(root, steps, indices);
-  assert(place.variable && "Sema has resolved all names");
+  assert((place.variable || surroundings) && "Sema has resolved all names");
+  if (!place.variable)
+    return place;
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
   for (const ast::PathStep &step : steps) {
     size_t position = llvm::find(place.type->members, step.name.name) - place.type->members.begin();
     if (step.index) {
-      const Datum &index = std::exchange(indices, indices.drop_front()).front();
+      Datum index = numbered(std::exchange(indices, indices.drop_front()).front(), step.range.Start);
       const Integer &number = index.number.numerator;
       bool isInside = number >= 0 && number < static_cast<int64_t>(place.type->size);
       if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number)
@@ -182,7 +187,8 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
 
 /// There is no value if the run needs an initial one that has not been chosen yet.
 std::optional<Datum> Machine::load(const Place &place) {
-  hasReadShared |= place.cell.leaf == Cell::Shared;
+  if (place.cell.leaf == Cell::Shared)
+    hasReadShared = found->usesShared = true;
   if (!place.exists || (isBlind && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
   const Datum *value = &partAt(place.variable->value, place.cell.path);
@@ -208,7 +214,7 @@ void Machine::store(const Place &place, const Datum &value) {
     size_t number = findShared(place.cell.name->name) - shared->data();
     shared = std::make_shared<Variables>(*shared);
     variable = &(*shared)[number];
-    hasWrittenShared = true;
+    hasWrittenShared = found->usesShared = true;
   }
   partAt(variable->value, place.cell.path) = std::move(stored);
 }
@@ -276,6 +282,12 @@ const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
+static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
+  for (const ast::PathStep &step : type ? steps : ArrayRef<ast::PathStep>())
+    type = &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
+  return type;
+}
+
 /// Null for a label or a list, which have no type by themselves.
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
@@ -285,6 +297,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);
+  if (const auto *part = dyn_cast<ast::PartExpr>(&e))
+    return typeAfter(part->steps, typeOf(*part->whole));
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
@@ -295,6 +309,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return both->op == Op::Or || both->op == Op::And || both->op == Op::In ||
                    (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
                ? &boolType()
+           : is_contained({Op::ShiftLeft, Op::ShiftRight, Op::Power}, both->op)
+               ? commonType(&intType(), typeOf(*both->lhs))
                : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
@@ -314,16 +330,14 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
 }
 
 const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {
-  // The indices of components are constant, and those of arrays do not matter here.
+  // The indices of arrays do not matter here. A variable index of a component stands for any.
   std::vector<Datum> values;
   for (const ast::PathStep &step : steps)
     if (step.index)
-      values.push_back(surroundings ? constant(*step.index).value_or(Datum()) : Datum());
+      values.push_back(surroundings ? constant(*step.index).value_or(Datum::ofLabel("")) : Datum());
   ArrayRef<Datum> indices = values;
   const Type *type = rootOf(root, steps, indices).type;
-  for (const ast::PathStep &step : type ? steps : ArrayRef<ast::PathStep>())
-    type = &type->part(step.index ? 0 : llvm::find(type->members, step.name.name) - type->members.begin());
-  return type;
+  return typeAfter(steps, type);
 }
 
 } // namespace tenon::reference

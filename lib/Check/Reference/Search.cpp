@@ -92,7 +92,9 @@ Replay replay(System &system, function_ref<std::optional<SeenStep>()> next, cons
           taken.emplace_back(step, origin);
       }
     if (states.empty()) {
-      result.outcome = hasFailed ? Replay::Outcome::Followed : Replay::Outcome::Refused;
+      result.outcome = hasFailed                                           ? Replay::Outcome::Followed
+                       : any_of(*here, std::mem_fn(&Expansion::isPartial)) ? Replay::Outcome::GivenUp
+                                                                           : Replay::Outcome::Refused;
       return result;
     }
   }

@@ -139,6 +139,8 @@ std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
     return std::nullopt;
   }
   bool outcome = holds(frame.values.front());
+  if (frame.rounds > 0 && frame.values.front().kind == Datum::Kind::Number && !constant(condition))
+    ++frame.testedRounds;
   if (isWithinStep() && mayMeetMark())
     noteBranch(condition, effectsOf(*activation()->as<ast::FunctionStatement>(), callers()));
   frame.values.clear();
@@ -203,12 +205,14 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
 }
 
 /// Whether control passes the head of a loop. "A round [without a step] counts as one silent step, unless it has begun
-/// with a `select`." "Tenon refuses a loop in the [atomic] block unless … 256 rounds are enough."
+/// with a `select`." Within a step, the compiler has made sure that the loop ends. Only undefined values can make it
+/// seem endless, and "variables can decide on at most 256 rounds".
 bool Machine::goesRound(Frame &frame, const ast::LoopStatement &statement) {
-  constexpr uint32_t MaxRounds = 256;
+  constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
   frame.isIdle = frame.hasIdleHead;
   if (isWithinStep()) {
-    if (!isBlind && frame.rounds++ > MaxRounds)
+    if (!isBlind && (hasFailed || hasGuessed) &&
+        (frame.rounds++ > frame.testedRounds + MaxOpenRounds || frame.rounds > MaxRounds))
       status = Status::Blocked;
     return true;
   }

@@ -2,6 +2,10 @@
 
 #include "Steps.h"
 
+#include "CommonStep.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+
 using namespace llvm;
 
 namespace tenon::reference {
@@ -56,24 +60,12 @@ public:
 private:
   using Member = Composition::Member;
   using Kind = Offer::Kind;
-  struct Party {
-    uint32_t leaf;
-    const Offer *offer;
-    const Member *port = nullptr;
-  };
 
-  Outcomes finish(const Party &party, const Datum &value) {
-    Outcomes outcomes = party.offer->finish(value);
-    if (outcomes.missing && !found.missing)
-      found.missing = outcomes.missing;
-    return outcomes;
-  }
-
-  /// Finds the steps that an offer begins. Each step is found once: from its writer, or from its first leaf.
+  /// Finds the steps that an offer begins. Each step is found once.
   void lead(const Party &party) {
     const Offer &offer = *party.offer;
     if (offer.kind == Kind::Alone)
-      return act(party, nullptr, {});
+      return step.complete({}, {party}, {});
     ArrayRef<const Member *> ports = composition.membersOf(party.leaf, offer.label);
     // "If no channel or provider has the index that comes out, the component goes to ERROR."
     if (!offer.label || (offer.kind != Kind::Action && none_of(ports, std::mem_fn(&Port::channel))))
@@ -89,13 +81,15 @@ private:
     }
   }
 
-  /// Within what is composed first, the messages of a channel are actions like any other.
+  /// Within what is composed first, the messages of a channel are actions like any other. The first leaf may be
+  /// ready only after another has stored.
   void synchronize(const Party &party) {
     for (const Message &message : party.port->junction->named) {
       const Composition::Event &event = composition.eventOf(*party.port->junction, message);
       for (const Composition::Way &way : event.ways)
-        if (way.joiners.front()->leaf == party.leaf && is_contained(way.joiners, party.port))
-          act(party, &event, way.joiners);
+        if ((way.joiners.front()->leaf == party.leaf || party.offer->shared) && is_contained(way.joiners, party.port) &&
+            tried.insert(&way).second)
+          step.complete({&event}, {}, way.joiners);
     }
   }
 
@@ -105,17 +99,12 @@ private:
     return offer.kind == Kind::Action ? Port::Role::Joins : Port::Role::Reads;
   }
 
-  void act(const Party &party, const Composition::Event *event, ArrayRef<const Member *> joiners) {
-    for (Outcome &outcome : finish(party, {}).all)
-      join({event, {{party.leaf, party.offer, std::move(outcome)}}}, joiners);
-  }
-
   void failAlone(const Party &party, bool isDoubtful) {
-    Outcomes outcomes = finish(party, {});
+    std::vector<Outcome> outcomes = step.finish(party, nullptr);
     Outcome failed{ErrorState, /*hasFailed=*/true, isDoubtful};
-    if (!outcomes.all.empty())
-      failed.ran = outcomes.all.front().ran;
-    found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.all.empty()});
+    if (!outcomes.empty())
+      failed.ran = outcomes.front().ran;
+    found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.empty()});
   }
 
   /// "`c!e` sends a value to one reader." "The only user of a channel without a buffer has the environment as its
@@ -138,7 +127,7 @@ private:
       if (end->leaf == party.leaf || end->role != Port::Role::Reads || !end->carries(message))
         continue;
       isProvided = true;
-      for (const Offer &other : prospects[end->leaf].offers)
+      for (const Offer &other : step.offersOf(end->leaf, party.offer->shared))
         if (other.label == end->own && roleOf(other) == Port::Role::Reads)
           pass(party, Party{end->leaf, &other, end},
                port.only || end->only ? end->channel->valueOf(end->only.value_or(message)) : value, message);
@@ -178,41 +167,58 @@ private:
         pass(std::nullopt, reader, value, message);
   }
 
-  /// The environment stands in for the one that is missing. A writer that has failed needs a reader that is ready, but
-  /// there is no value for it to be ready for. The reader gets `value`, and the system sees `message`.
-  void pass(std::optional<Party> writer, std::optional<Party> reader, const Datum &value, const Message &message) {
-    bool isUndefined = message.failure == Message::Failure::Undefined;
-    Outcomes read;
-    if (reader)
-      read = finish(*reader, value);
-    else if (writer->offer->gives && !isUndefined)
-      for (Datum &result : sentBy(*writer->offer->gives, *writer->offer->gives))
-        read.all.push_back({.state = 0, .result = std::move(result)});
-    else
-      read.all.push_back({.state = 0});
-    if (isUndefined && read.all.empty() && read.isBlocked)
-      read.all.push_back({.state = 0, .isDoubtful = true});
-    const Party &either = reader ? *reader : *writer;
-    bool givesResult = either.offer->gives != nullptr;
-    for (Outcome &answer : read.all) {
-      Message whole = message;
-      if (!isUndefined && givesResult && answer.hasFailed)
-        whole.failure = Message::Failure::NoResult;
-      else if (!isUndefined && givesResult)
-        append_range(whole.values, answer.result.words());
-      Meeting meeting{
-          &composition.eventOf(*either.port->junction, whole), {}, isUndefined && (read.isBlocked || read.mayWait)};
-      if (reader)
-        meeting.parts.push_back({reader->leaf, reader->offer, answer});
-      for (const Composition::Way &way : meeting.event->ways) {
-        if (!connects(way, either, reader ? writer : std::nullopt))
-          continue;
-        if (writer)
-          reply(*writer, answer.hasFailed ? Datum() : answer.result, answer.hasFailed && givesResult, meeting, way);
-        else
-          join(meeting, way.joiners);
-      }
+  /// The environment stands in for the one that is missing. The reader gets `value`, and the system sees `message`.
+  void pass(const std::optional<Party> &writer, std::optional<Party> reader, const Datum &value,
+            const Message &message) {
+    Memory memory = reader && reader->offer->shared ? reader->offer->shared : writer ? writer->offer->shared : nullptr;
+    if (reader) {
+      reader->given = value;
+      reader->lacksValue = message.failure == Message::Failure::Undefined;
     }
+    if ((reader ? reader : writer)->port->channel->isOperation())
+      call(writer, reader, message, memory);
+    else
+      connect(writer, reader, message, memory);
+  }
+
+  /// "An operation runs whole at the place of its call."
+  void call(std::optional<Party> caller, std::optional<Party> provider, const Message &message, const Memory &memory) {
+    const Type *gives =
+        message.failure == Message::Failure::Undefined ? nullptr : (provider ? provider : caller)->offer->gives;
+    std::vector<Outcome> answers;
+    if (provider)
+      answers = step.finish(*provider, memory);
+    else
+      for (Datum &result : gives ? sentBy(*gives, *gives) : std::vector<Datum>(1))
+        answers.push_back({.state = 0, .result = std::move(result)});
+    for (const Outcome &answer : answers) {
+      Message whole = message;
+      if (gives && answer.hasFailed)
+        whole.failure = Message::Failure::NoResult;
+      else if (gives)
+        append_range(whole.values, answer.result.words());
+      if (provider)
+        provider->outcome = &answer;
+      if (caller) {
+        caller->given = answer.hasFailed ? Datum() : answer.result;
+        caller->lacksValue = gives && answer.hasFailed;
+      }
+      connect(caller, provider, whole, answer.shared ? answer.shared : memory);
+    }
+  }
+
+  /// "The writer comes before the reader."
+  void connect(const std::optional<Party> &writer, const std::optional<Party> &reader, const Message &message,
+               const Memory &memory) {
+    CommonStep::Parties parties;
+    if (writer)
+      parties.push_back(*writer);
+    if (reader)
+      parties.push_back(*reader);
+    const Composition::Event &event = composition.eventOf(*parties.back().port->junction, message);
+    for (const Composition::Way &way : event.ways)
+      if (connects(way, parties.back(), reader ? writer : std::nullopt))
+        step.complete({.event = &event, .shared = memory}, parties, way.joiners);
   }
 
   static bool connects(const Composition::Way &way, const Party &party, const std::optional<Party> &partner) {
@@ -220,45 +226,13 @@ private:
            (partner ? is_contained(way.ends, partner->port) : all_equal(map_range(way.ends, std::mem_fn(&Port::leaf))));
   }
 
-  /// Likewise, an operation that has failed has no result for its caller to wait for.
-  void reply(const Party &writer, const Datum &result, bool lacksResult, Meeting meeting, const Composition::Way &way) {
-    Outcomes written = finish(writer, result);
-    meeting.isDoubtful |= lacksResult && (written.isBlocked || written.mayWait);
-    if (lacksResult && written.all.empty())
-      written.all.push_back({.state = 0});
-    for (Outcome &outcome : written.all) {
-      Meeting whole = meeting;
-      whole.parts.insert(whole.parts.begin(), {writer.leaf, writer.offer, std::move(outcome)});
-      join(std::move(whole), way.joiners);
-    }
-  }
-
-  /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
-  /// of a channel joins every communication on that channel."
-  void join(Meeting meeting, ArrayRef<const Member *> joiners) {
-    while (!joiners.empty()) {
-      uint32_t leaf = joiners.front()->leaf;
-      ArrayRef<const Member *> own = joiners.take_while([&](const Port *port) { return port->leaf == leaf; });
-      joiners = joiners.drop_front(own.size());
-      if (any_of(meeting.parts, [&](const Meeting::Part &part) { return part.leaf == leaf; }))
-        continue;
-      for (const Offer &offer : prospects[leaf].offers)
-        if (offer.kind == Kind::Action && any_of(own, [&](const Port *port) { return port->own == offer.label; }))
-          for (Outcome &outcome : finish({leaf, &offer}, {}).all) {
-            Meeting longer = meeting;
-            longer.parts.push_back({leaf, &offer, std::move(outcome)});
-            join(std::move(longer), joiners);
-          }
-      return;
-    }
-    found.all.push_back(std::move(meeting));
-  }
-
   ArrayRef<Prospect> prospects;
   Composition &composition;
   bool isAlone;
   std::optional<ArrayRef<Rational>> inputs;
   Meetings found;
+  CommonStep step{prospects, found};
+  SmallPtrSet<const Composition::Way *, 8> tried;
 };
 
 } // namespace

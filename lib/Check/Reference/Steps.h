@@ -6,6 +6,8 @@
 #include "Composition.h"
 #include "Leaves.h"
 
+#include <list>
+
 namespace tenon::reference {
 
 /// A step of the leaves, before the watcher has seen it.
@@ -18,12 +20,14 @@ struct Meeting {
   const Composition::Event *event = nullptr; ///< It is null for a step that a leaf takes alone.
   llvm::SmallVector<Part, 2> parts = {};     ///< A writer comes first, then its reader.
   bool isDoubtful = false;
+  Memory shared = {};
 };
 
 struct Meetings {
   std::vector<Meeting> all;
   std::optional<Cell> missing; ///< As in Ways.
-  bool isPartial = false;      ///< The environment has more values than were tried.
+  bool isPartial = false;      ///< The environment has more values, or partners have more orders, than were tried.
+  std::list<Prospect> later;   ///< The offers that were made after a partner had stored.
 };
 
 /// Puts the offers of the leaves together (docs/semantics.md). With `isAlone`, the system is one component,

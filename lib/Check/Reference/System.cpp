@@ -212,9 +212,12 @@ Interpreter::Row Interpreter::rowOf(State state) const {
 }
 
 std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Words &key, StringRef name) const {
-  for (uint32_t leaf : make_second_range(make_range(leavesNamed.equal_range(key))))
+  auto fits = [](const std::string &sought, const std::string &word) { return sought.empty() || sought == word; };
+  auto candidates =
+      is_contained(key, "") ? std::pair(leavesNamed.begin(), leavesNamed.end()) : leavesNamed.equal_range(key);
+  for (const auto &[prefix, leaf] : make_range(candidates))
     for (Variable &variable : store[now[leaf]].variables)
-      if (variable.name->name == name)
+      if (variable.name->name == name && std::ranges::equal(key, prefix, fits))
         return std::pair(&variable, leaf);
   return std::nullopt;
 }
@@ -305,6 +308,8 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.label = *event->label;
   }
   step.isDoubtful = meeting.isDoubtful;
+  bool changesShared = meeting.shared && store.numberOf({.variables = *meeting.shared}) != now[sharedPosition];
+  auto stores = [&](const Outcome &outcome) { return outcome.shared && (!outcome.hasReadShared || changesShared); };
   bool acts = event != nullptr, onlyReads = false;
   for (const auto &[leaf, offer, outcome] : meeting.parts) {
     step.leaves.push_back(leaf);
@@ -313,12 +318,11 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
     if (offer->kind == Offer::Kind::Answer)
-      onlyReads =
-          leaf != meeting.parts.front().leaf && (!offer->assigns || (offer->gives && outcome.state == now[leaf]));
+      onlyReads = leaf != meeting.parts.front().leaf && !stores(meeting.parts.front().outcome) &&
+                  (!offer->assigns || (offer->gives && outcome.state == now[leaf] && !changesShared));
     else if (isThread(leaf))
       step.movers.push_back(leaf);
-    if (outcome.shared)
-      acts |= !outcome.hasReadShared || store.numberOf({.variables = *outcome.shared}) != now[sharedPosition];
+    acts |= stores(outcome);
     append_range(step.ran, outcome.ran);
   }
   // "The environment is fair, too."
@@ -345,7 +349,7 @@ std::vector<uint32_t> Interpreter::watch(const Composition::Event *event, const 
   for (const Offer &offer : watcher.offers) {
     if (offer.kind != Offer::Kind::Action || offer.label != seen)
       continue;
-    Outcomes outcomes = offer.finish({});
+    Outcomes outcomes = offer.finish({}, nullptr);
     missing = missing ? missing : outcomes.missing;
     append_range(states, map_range(outcomes.all, std::mem_fn(&Outcome::state)));
   }
@@ -362,9 +366,9 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   for (const auto &[leaf, offer, outcome] : meeting.parts) {
     next[leaf] = outcome.state;
     hasFailed |= outcome.hasFailed;
-    if (outcome.shared)
-      next[sharedPosition] = store.numberOf({.variables = *outcome.shared});
   }
+  if (meeting.shared)
+    next[sharedPosition] = store.numberOf({.variables = *meeting.shared});
   for (uint32_t state : watch(meeting.event, watcher, missing)) {
     next[watcherPosition] = state;
     step.target = numberOf(next);
@@ -390,6 +394,7 @@ bool Interpreter::isDeadlock(ArrayRef<Prospect> prospects, bool isSure) {
 
 Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inputs) {
   now = rowOf(state);
+  file.isPartial = false;
   scene.shared = std::make_shared<Variables>(store[now[sharedPosition]].variables);
   Expansion expansion;
   std::optional<Cell> missing;
@@ -415,7 +420,8 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
     expansion.resting.push_back(prospect.hasEnded || prospect.isIdle || !isThread(leaf));
   }
   for (const Offer &offer : watcher.offers)
-    for (const Outcome &outcome : offer.kind == Offer::Kind::Alone ? offer.finish({}).all : std::vector<Outcome>()) {
+    for (const Outcome &outcome :
+         offer.kind == Offer::Kind::Alone ? offer.finish({}, nullptr).all : std::vector<Outcome>()) {
       Row next = now;
       next[watcherPosition] = outcome.state;
       expansion.steps.emplace_back().target = numberOf(next);
@@ -432,7 +438,7 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
       add(meeting, watcher, expansion, missing);
   if (missing)
     return choose(*missing);
-  expansion.isPartial = meetings.isPartial;
+  expansion.isPartial = meetings.isPartial || file.isPartial;
   if (!inputs && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
     expansion.mayBeDeadlock = isDeadlock(prospects, /*isSure=*/false);
     expansion.isDeadlock = expansion.mayBeDeadlock && expansion.steps.empty() && !expansion.isPartial &&

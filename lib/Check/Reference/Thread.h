@@ -11,6 +11,7 @@
 #include "tenon/Check/Reference/Datum.h"
 #include "tenon/Front/Syntax/Ast.h"
 
+#include <memory>
 #include <variant>
 
 namespace tenon::reference {
@@ -29,6 +30,8 @@ struct Variable {
   bool isConstant() const { return life == Life::Index || life == Life::Constant; }
 };
 using Variables = std::vector<Variable>;
+/// The shared variables in the middle of a step. It is null as long as nobody has stored one.
+using Memory = std::shared_ptr<Variables>;
 
 /// One single value of a variable, by the positions of the members and elements that lead to it.
 struct Cell {
@@ -57,8 +60,9 @@ struct Frame {
 
   Node node;
   uint32_t phase = 0, count = 0; ///< They say how far it has got. Each construct uses them in its own way.
-  /// The rounds of a loop within one step. They only enforce its limit, and so are no part of a key.
-  uint32_t rounds = 0;
+  /// The rounds of a loop within a step that has failed, and those of them that a test with a value has begun. They
+  /// only enforce its limit, and so are no part of a key.
+  uint32_t rounds = 0, testedRounds = 0;
   std::vector<Datum> values = {}; ///< What its operands have given so far.
   Variables locals = {};
   std::vector<Reading> readings = {}; ///< Of an `assume` that waits for one of them to change.

@@ -18,6 +18,8 @@ public:
   explicit UseFinder(Machine machine) : machine(std::move(machine)), file(this->machine.file()) {}
 
   Uses run(const ast::LabelSet *extension);
+  /// The values that the types allow for the variable of a quantifier or a `choose`. Too many of them are unknown.
+  Domain allowedBy(const ast::IndexSpec &index);
 
 private:
   using Bounds = std::optional<std::pair<Integer, Integer>>;
@@ -32,7 +34,7 @@ private:
   void visit(llvm::ArrayRef<const ast::Action *> actions, const ast::ProcessBody *body);
   void visit(const ast::Statement *statement);
   void visitBlock(llvm::ArrayRef<const ast::Statement *> items);
-  void visit(const ast::LoopStatement &loop);
+  void visitChildren(const ast::Statement &statement);
   void visit(const ast::SynchronizedStatement &locked);
   void visit(const ast::Declaration &declaration);
   void visit(
@@ -51,6 +53,8 @@ private:
   std::vector<Datum> valuesOf(const ast::Expr &index);
   Bounds boundsOf(const ast::Expr &e);
   static Bounds boundsOf(ast::BinaryOperator op, const Bounds &left, const Bounds &right);
+  static Bounds boundsOfPowers(const Bounds &base, const Bounds &exponent);
+  static Bounds boundsOfBits(ast::BinaryOperator op, const Bounds &left, const Bounds &right);
   const Type *typeOf(const ast::Expr &e);
   bool expandsMacro(const ast::CallExpr &call, llvm::function_ref<void(const ast::Expr &)> visit);
   void followAssignment(const ast::SimpleStatement &assignment);
@@ -59,6 +63,7 @@ private:
   static Bounds hull(llvm::ArrayRef<Bounds> all);
   static Variable unknown(const ast::Identifier &name, const Type &type);
   Variable standingFor(const ast::Expr &e, const ast::Identifier &name, const Type &type);
+  bool mayFail(const ast::Expr &e);
   bool isSteady(const ast::Expr &e, const Effects &during);
 
   Machine machine;

@@ -60,14 +60,14 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
   if (indices.empty())
     return within([&] { visit(); });
   const ast::IndexSpec &index = indices.front();
-  this->visit(index.setVariable());
-  const Type *set = index.setVariable() ? machine.typeOf(*index.low) : nullptr;
-  std::vector<Datum> listed = set && set->setOf ? std::vector<Datum>() : machine.valuesOf(index);
+  for (const ast::Expr *operand : operandsOf(index))
+    this->visit(operand);
+  Domain domain = life == Variable::Life::Index ? Domain(machine.valuesOf(index)) : allowedBy(index);
   bool goesOn = true;
-  for (const Datum &value : set && set->setOf ? file.candidatesOf(*set) : ArrayRef(listed)) {
+  for (uint32_t i = 0, size = domain.size(); i < size; ++i) {
     within([&] {
-      if (index.variable)
-        declare({&*index.variable, value, life});
+      if (Datum value = domain[i]; index.variable)
+        declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Life::Scoped : life});
       forEach(indices.drop_front(), life, [&] { return goesOn = visit(); });
     });
     if (!goesOn || !file.goesOn())
@@ -215,15 +215,17 @@ void Machine::UseFinder::visitBlock(ArrayRef<const ast::Statement *> items) {
   });
 }
 
-void Machine::UseFinder::visit(const ast::LoopStatement &loop) {
-  if (loop.declaration)
-    visit(*loop.declaration);
-  if (loop.initial)
-    visit(*loop.initial);
-  visit(loop.condition);
-  visitBlock(loop.body);
-  if (loop.step)
-    visit(*loop.step);
+void Machine::UseFinder::visitChildren(const ast::Statement &statement) {
+  ast::forEachChild(&statement, [&](ast::Node child) {
+    if (const auto *inner = child.as<ast::Statement>())
+      visitBlock(inner);
+    else if (const auto *declaration = child.as<ast::Declaration>())
+      visit(*declaration);
+    else if (const auto *simple = child.as<ast::SimpleStatement>())
+      visit(*simple);
+    else
+      visit(child.as<ast::Expr>());
+  });
 }
 
 void Machine::UseFinder::visit(const ast::SynchronizedStatement &locked) {
@@ -238,44 +240,25 @@ void Machine::UseFinder::visit(const ast::SynchronizedStatement &locked) {
 }
 
 void Machine::UseFinder::visit(const ast::Statement *statement) {
-  if (!statement)
+  if (!statement || isa<ast::FunctionStatement>(statement))
     return;
   SaveAndRestore oneStep(isAtomic, isAtomic || isa<ast::AtomicStatement, ast::WhenStatement>(statement));
   if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
     visitBlock(block->items);
-  } else if (const auto *declared = dyn_cast<ast::DeclareStatement>(statement)) {
-    visit(declared->declaration);
-  } else if (const auto *choice = dyn_cast<ast::IfStatement>(statement)) {
-    for (const ast::IfStatement::Branch &branch : choice->branches) {
-      visit(branch.condition);
-      visitBlock(branch.body);
-    }
-    visitBlock(choice->otherwise);
   } else if (const auto *back = dyn_cast<ast::ReturnStatement>(statement)) {
     visit(back->value);
     if (returned && back->value)
       returned->push_back(boundsOf(*back->value));
-  } else if (const auto *step = dyn_cast<ast::StepStatement>(statement)) {
-    visit(step->step);
-  } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
-    within([&] { visit(*loop); });
+  } else if (isa<ast::LoopStatement>(statement)) {
+    within([&] { visitChildren(*statement); });
   } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
     for (ArrayRef<const ast::Statement *> branch : select->branches)
       visitBlock(branch);
-  } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement)) {
-    visit(claim->condition);
-  } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
-    visit(atomic->body);
-  } else if (const auto *when = dyn_cast<ast::WhenStatement>(statement)) {
-    visit(when->condition);
-    visit(when->step);
   } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
     forEach(chosen->indices, Variable::Life::Constant, [&] {
       visit(chosen->body);
       return true;
     });
-  } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
-    visitBlock(unfair->body);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
     found.hasIdle = true;
     visit(idle->marked);
@@ -283,6 +266,8 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
     visit(*locked);
   } else if (const auto *jump = dyn_cast<ast::JumpStatement>(statement)) {
     found.hasAccept |= jump->word == ast::JumpStatement::Word::Accept && machine.instance->locals.empty();
+  } else {
+    visitChildren(*statement);
   }
 }
 
@@ -302,7 +287,7 @@ void Machine::UseFinder::visit(const ast::Expr *e) {
     noteName(name->name);
   if (const auto *path = dyn_cast<ast::PathExpr>(e))
     noteName(path->root.name);
-  for (const ast::Expr *operand : operandsOf(*e))
+  for (const ast::Expr *operand : subexpressionsOf(*e))
     visit(operand);
   if (const ast::LabelElement *callee = calleeOf(*e, file))
     visitCall(*callee, cast<ast::CallExpr>(e)->arguments);

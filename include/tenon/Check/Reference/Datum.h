@@ -86,7 +86,7 @@ Datum wrap(const Rational &number, const Type &type);
 /// The type in which two operands are combined, either of which may be null. A literal adapts to bits and reals.
 const Type *commonType(const Type *left, const Type *right);
 
-/// These compute an operator. The result is Undefined if an operand is. There is none after a division by zero.
+/// These compute an operator. The result is Undefined if an operand is. There is none if the operator fails.
 Datum apply(ast::UnaryOperator op, const Datum &operand);
 std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right);
 

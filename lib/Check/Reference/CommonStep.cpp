@@ -1,0 +1,109 @@
+//===- CommonStep.cpp - Partners on their way through one step ------------===//
+
+#include "CommonStep.h"
+
+#include <algorithm>
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
+  if (!memory || !prospects[leaf].after)
+    return prospects[leaf].offers;
+  const Prospect &later = found.later.emplace_back(prospects[leaf].after(memory));
+  if (!found.missing)
+    found.missing = later.missing;
+  return later.offers;
+}
+
+/// A party whose partner has failed has to be ready, but there is no value for it to be ready for.
+std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory) {
+  Outcomes outcomes = party.offer->finish(party.given, memory);
+  if (!found.missing)
+    found.missing = outcomes.missing;
+  if (!party.lacksValue)
+    return std::move(outcomes.all);
+  if (outcomes.all.empty())
+    return {{.state = 0, .isDoubtful = true}};
+  for (Outcome &outcome : outcomes.all) {
+    outcome.isDoubtful |= outcomes.isBlocked || outcomes.mayWait;
+    outcome.shared = nullptr;
+  }
+  return std::move(outcomes.all);
+}
+
+/// The ports belong to one leaf.
+SmallVector<const Offer *, 2> CommonStep::actionsAt(Joiners ports, const Memory &memory) {
+  SmallVector<const Offer *, 2> actions;
+  for (const Offer &offer : offersOf(ports.front()->leaf, memory))
+    if (offer.kind == Offer::Kind::Action && any_of(ports, [&](const Port *port) { return port->own == offer.label; }))
+      actions.push_back(&offer);
+  return actions;
+}
+
+/// The positions of the joiners whose order can matter.
+SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Memory &memory) {
+  if (count_if(joiners, [&](Joiners ports) { return prospects[ports.front()->leaf].mayShare; }) < 2)
+    return {};
+  bool someStoresFirst = any_of(joiners, [&](Joiners ports) {
+    return any_of(actionsAt(ports, memory), [](const Offer *offer) { return offer->shared != nullptr; });
+  });
+  auto sharesLater = [&](const Offer *offer) { return offer->finish({}, memory).usesShared; };
+  SmallVector<size_t> rivals;
+  for (auto [position, ports] : enumerate(joiners))
+    if ((someStoresFirst && prospects[ports.front()->leaf].after) || any_of(actionsAt(ports, memory), sharesLater))
+      rivals.push_back(position);
+  return rivals;
+}
+
+/// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
+/// of a channel joins every communication on that channel." These come last, "and each of their orders is a possible
+/// step."
+void CommonStep::complete(const Meeting &meeting, Parties parties, Joiners joiners) {
+  constexpr size_t MaxRivals = 7;
+  SmallVector<Joiners> byLeaf;
+  while (!joiners.empty()) {
+    uint32_t leaf = joiners.front()->leaf;
+    Joiners own = joiners.take_while([&](const Port *port) { return port->leaf == leaf; });
+    joiners = joiners.drop_front(own.size());
+    if (none_of(parties, [&](const Party &party) { return party.leaf == leaf; }))
+      byLeaf.push_back(own);
+  }
+  SmallVector<size_t> rivals = rivalsAmong(byLeaf, meeting.shared), order = rivals;
+  found.isPartial |= rivals.size() > MaxRivals;
+  SmallVector<Joiners> ordered = byLeaf;
+  do {
+    for (auto [position, rival] : zip(rivals, order))
+      ordered[position] = byLeaf[rival];
+    runFirstHalves(meeting, parties, ordered);
+  } while (rivals.size() <= MaxRivals && std::next_permutation(order.begin(), order.end()));
+}
+
+void CommonStep::runFirstHalves(const Meeting &meeting, Parties &parties, ArrayRef<Joiners> joiners) {
+  if (joiners.empty())
+    return runSecondHalves(meeting, parties);
+  for (const Offer *offer : actionsAt(joiners.front(), meeting.shared)) {
+    Meeting next = meeting;
+    if (offer->shared)
+      next.shared = offer->shared;
+    parties.push_back({joiners.front().front()->leaf, offer});
+    runFirstHalves(next, parties, joiners.drop_front());
+    parties.pop_back();
+  }
+}
+
+void CommonStep::runSecondHalves(Meeting meeting, ArrayRef<Party> parties) {
+  if (parties.empty())
+    return found.all.push_back(std::move(meeting));
+  const Party &party = parties.front();
+  for (Outcome &outcome : party.outcome ? std::vector{*party.outcome} : finish(party, meeting.shared)) {
+    Meeting longer = meeting;
+    if (outcome.shared && !party.outcome)
+      longer.shared = outcome.shared;
+    longer.parts.push_back({party.leaf, party.offer, std::move(outcome)});
+    runSecondHalves(std::move(longer), parties.drop_front());
+  }
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,51 @@
+//===- CommonStep.h - Partners on their way through one step --------------===//
+//
+// "First all partners run up to the communication, and then all run to their ends. Each sees the stores of those before
+// it." (docs/semantics.md, Communication)
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_COMMONSTEP_H
+#define TENON_LIB_CHECK_REFERENCE_COMMONSTEP_H
+
+#include "Steps.h"
+
+namespace tenon::reference {
+
+/// A leaf that has run up to the communication.
+struct Party {
+  uint32_t leaf = 0;
+  const Offer *offer = nullptr;
+  const Composition::Member *port = nullptr;
+  Datum given = {};                 ///< The message or the result that it gets.
+  bool lacksValue = false;          ///< The partner that was to give it has failed.
+  const Outcome *outcome = nullptr; ///< An operation has already run to its end.
+};
+
+class CommonStep {
+public:
+  using Joiners = llvm::ArrayRef<const Composition::Member *>;
+  using Parties = llvm::SmallVector<Party, 2>;
+
+  /// The steps are added to `found`.
+  CommonStep(llvm::ArrayRef<Prospect> prospects, Meetings &found) : prospects(prospects), found(found) {}
+
+  llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);
+  /// Runs the second half of a party.
+  std::vector<Outcome> finish(const Party &party, const Memory &memory);
+  /// Finds all steps of these parties with the leaves of `joiners`. The meeting has no parts yet.
+  void complete(const Meeting &meeting, Parties parties, Joiners joiners);
+
+private:
+  llvm::SmallVector<const Offer *, 2> actionsAt(Joiners ports, const Memory &memory);
+  llvm::SmallVector<size_t> rivalsAmong(llvm::ArrayRef<Joiners> joiners, const Memory &memory);
+  void runFirstHalves(const Meeting &meeting, Parties &parties, llvm::ArrayRef<Joiners> joiners);
+  void runSecondHalves(Meeting meeting, llvm::ArrayRef<Party> parties);
+
+  llvm::ArrayRef<Prospect> prospects;
+  Meetings &found;
+};
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_COMMONSTEP_H
