@@ -41,6 +41,10 @@ bool Machine::hasVariableBounds(const ast::IndexSpec &index) const {
 Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) const {
   if (any_of(operands, [](const Datum &operand) { return operand.kind == Datum::Kind::Undefined; }))
     return Domain::unknown();
+  // Nothing stops a blind machine early, so it does not go through a long range.
+  constexpr int64_t MaxBlindValues = 4096;
+  if (isBlind && index.high && operands[1].number.numerator - operands[0].number.numerator > MaxBlindValues)
+    return Domain::unknown();
   if (index.high)
     return Domain(file().rangeType(operands[0].number.numerator, operands[1].number.numerator));
   if (index.setVariable())

@@ -101,7 +101,7 @@ TEST(Meaning, OfVariableDomains) {
   expectValues(
       {{"sum [m:{3} | t - s] (m)", 5}, {"count [p:bool][q:bool] (p || q)", 3}, {"exists [i:0..1 << 40] (i > two)", 1}});
   EXPECT_EQ(valueOf("max [i:0..n] (i)"), "ERROR");
-  EXPECT_EQ(eventsOf("int low() { l; return 0; } int high() { h; return 2; } P = (l -> h -> END)."
+  EXPECT_EQ(eventsOf("int low() { l; return 0; } int high() { h; return 2; } P = (l -> h -> END). "
                      "component A { go[count [i:low()..high()] (true)]; } ||S = (A || P)."),
             "go.3 h l");
 }
@@ -157,7 +157,7 @@ TEST(Meaning, OfFunctionsInConditionsAndConstants) {
       eventsOf(root + "shared 0..root(9) g = root(4); invariant I = root(g) == 2; component S { g++; go[g]; g++; }"),
       "ERROR go.3");
   EXPECT_EQ(eventsOf(root + "invariant I = root(S.x) >= 0; component S { int x = 0; x--; }"), "FALSE");
-  std::string turns = "shared 0..2 turn = 0; component T { set<bool> s = {}; } ||S = (t[0..1]:T || A)."
+  std::string turns = "shared 0..2 turn = 0; component T { set<bool> s = {}; } ||S = (t[0..1]:T || A). "
                       "invariant I = {} == t[turn].s;";
   EXPECT_EQ(eventsOf(turns + "component A { turn = 1; }"), "");
   EXPECT_EQ(eventsOf(turns + "component A { turn = 2; }"), "FALSE");

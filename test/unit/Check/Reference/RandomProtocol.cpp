@@ -8,16 +8,37 @@ namespace {
 
 const TextRules ProtocolRules = {
     // Numbers that mostly fit 0..2, and any numbers.
-    {'v', {"@i", "$k", "@i", "x", "g", "@m.id", "Next($v)", "($n)%3", "($b ? $v : $v)", "clip($n)"}},
+    {'v',
+     {"@i", "$k", "@i", "x", "g", "@m.id", "Next($v)", "($n)%3", "($b ? $v : $v)", "clip($n)", "($b ? last : $m).id"}},
     {'k', {"0", "1", "2"}},
     {'n',
      {"x", "@i", "$v", "#$S", "#($s)", "#net", "count [^i:$d] ($b)", "sum [^i:$d] ($v)", "max [^i:$d] ($v)",
       "min [^i:$d][^i:$d] ($n)", "count [^m:net][^i:$d] ($b)", "$v+1", "q[1].length", "q[x].length"}},
     // Conditions.
     {'b',
-     {"@i != x", "g < 2", "$v == $v", "$n < 2", "$n in $S", "$v in ($s)", "$v in {$v, $k}", "$m in net",
-      "@m.kind == ack", "$S == $l", "$S <= ($s)", "!($b)", "($b && $b)", "($b || $b)", "forall [^i:$d] ($b)",
-      "exists [^m:net] ($b)", "exists [^i:$d][^i:$d] ($b)", "isKnown($v)", "exists [^i:$d] ($w)"}},
+     {"@i != x",
+      "g < 2",
+      "$v == $v",
+      "$n < 2",
+      "$n in $S",
+      "$v in ($s)",
+      "$v in {$v, $k}",
+      "$m in net",
+      "@m.kind == ack",
+      "$S == $l",
+      "$S <= ($s)",
+      "$S < $S",
+      "$l >= $S",
+      "$S > $l",
+      "@m.kind < ack",
+      "!($b)",
+      "($b && $b)",
+      "($b || $b)",
+      "forall [^i:$d] ($b)",
+      "exists [^m:net] ($b)",
+      "exists [^i:$d][^i:$d] ($b)",
+      "isKnown($v)",
+      "exists [^i:$d] ($w)"}},
     // Conditions whose truth depends on the type that `?:` gives to an integer.
     {'w', {"(@i == $k ? 3 : word) + 1 == 0", "(@i == $k ? 1 : 0.5) / 2 > 0", "($b ? word : 2) * 2 == 0"}},
     // Messages, variables that are sets, lists, values that are sets, and what an index ranges over.
@@ -25,14 +46,16 @@ const TextRules ProtocolRules = {
     {'S', {"s", "t", "t", "u[1]", "u[($v)%2]"}},
     {'l', {"{}", "{@i}", "{$v, $v}"}},
     {'s', {"s", "t", "$S | $l", "$S & $S", "$S - $S", "with($S, $v)"}},
-    {'d', {"0..1", "s", "$S", "$S", "Id", "1..2"}},
+    {'d', {"0..1", "s", "$S", "$S", "Id", "1..2", "$s", "0..$v", "$v..$v"}},
     // Simple statements, those within one step, and any statements.
     {'e',
      {"x = @i;", "g = @i;", "x = $v;", "$S += $v;", "$S += $n;", "$S -= $n;", "$S = $s;", "$S = $l;", "$S |= $l;",
       "$S = {0, 1, 2} - $l;", "net += $m;", "net -= $m;", "q[$j]!$v;", "q[$j]!$v;", "q[$j]?x;", "q[1]?g;",
       "q[$j].clear;", "r!$m;", "r?last;"}},
     {'j', {"1", "1", "2", "1+($v)%2", "1", "$v"}},
-    {'a', {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);", "$f"}},
+    {'a',
+     {"$e", "$e", "$e $a", "if ($b) { $a }", "choose [^i:$d] { $a }", "assume($b);", "$f",
+      "synchronized (door) { $a }"}},
     // Loops within one step, whose variables without an initializer start anew in each round.
     {'f',
      {"for (Id round = 0; round < 2; round++) { Id fresh; x = fresh; fresh = $v; }",
@@ -61,11 +84,13 @@ const TextRules ProtocolRules = {
       "tell($v);",
       "select { meet!1; or meet?x; }",
       "while ($b) select { $t\nor unfair break; }",
+      "atomic { $a select { meet!1; or go[x]; or x = swap($s); } $a }",
       "synchronized (door) $t",
       "for (Id n = 0; n < 2; n++) $t",
       "assume($b);",
       "x = swap($s);"}},
     // Components and goals.
+    {'o', {"", "$a"}},
     {'B', {"$t\n$t", "while (true) select { $t\nor $t }", "$e\n$t"}},
     {'D', {"", "durable "}},
     {'R', {"", "", " or restart;"}},
@@ -97,7 +122,7 @@ $B
 }$R
 component B {
 Id x = 0; set<Id> s = {0, 2}; Note last = {2, ack}; bits[2] word = 1;
-operation Id swap(set<Id> given) { choose [k:s] { s = given; return k; } }
+operation Id swap(set<Id> given) { choose [k:s] { s = given; $o return k; } }
 $e
 $e
 }

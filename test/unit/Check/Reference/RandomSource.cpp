@@ -53,6 +53,7 @@ private:
   std::vector<std::string> usedLabels();
   std::string renaming(std::vector<std::string> &labels, bool isWhole);
   std::vector<Variable> fileVariables(bool keepsChannels) const;
+  void addConditionFunctions(Scope &outside);
   void addSystem();
 
   Draft draft;
@@ -327,6 +328,12 @@ std::vector<Variable> SystemWriter::fileVariables(bool keepsChannels) const {
   return variables;
 }
 
+void SystemWriter::addConditionFunctions(Scope &outside) {
+  outside.isForCondition = true;
+  for (int i = 0; i < 2 && choices.uses(Feature::Functions, 20); ++i)
+    text += randomFunction(draft, outside, concat({"h", i}));
+}
+
 void SystemWriter::addSystem() {
   std::vector<std::string> labels = usedLabels(), operands;
   if (!labels.empty() && choices.has(Feature::Processes)) {
@@ -358,6 +365,7 @@ void SystemWriter::addSystem() {
   } else {
     body += renaming(labels, /*isWhole=*/true);
   }
+  addConditionFunctions(outside);
   text += concat({"||S = ", body, ".\n", randomGoals(draft, outside, labels)});
   // The environment stands in for all partners of a component that is checked alone.
   if (parts.size() > 1 && choices.percent(12))

@@ -22,6 +22,12 @@ std::string randomProtocol(uint64_t seed);
 /// The same for `assume` with calls, and for late initializers. Its functions use names that their callers hide.
 std::string randomWaiting(uint64_t seed);
 
+/// The same for partners that use shared variables, mutexes and buffers within their common step.
+std::string randomMeeting(uint64_t seed);
+
+/// The same for choices, sets, arrays and loops that are too large to be written out, and for conditions over them.
+std::string randomWideData(uint64_t seed);
+
 /// The same for compositions. The leaves are tiny, and the names of their actions, channels and prefixes collide.
 std::string randomComposition(uint64_t seed);
 

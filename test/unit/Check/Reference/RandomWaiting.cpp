@@ -11,12 +11,13 @@ const TextRules WaitingRules = {
     // Numbers that every function can compute, and those that only the component can.
     {'u',
      {"g", "get()", "N", "@i", "row[g%2]", "row[g]", "row[get()]", "minus($u)", "next()", "both.a", "($u+$u)%3",
-      "#flags"}},
+      "#flags", "pair().a", "peek()", "bump()"}},
     {'v', {"g", "get()", "$u", "$u", "x", "outer($v)", "inner()", "($b ? $v : $v)", "sum [^i:0..1] ($u)%3"}},
     // Conditions.
     {'b',
      {"$v < $v", "$v == $k", "$v == $v", "$b && $b", "($b || $b)", "!($b)", "forall [^i:0..1] ($b)",
-      "exists [^i:flags] ($b)", "$v in flags", "pair() == both", "outer($k) == $k", "inner() > $k"}},
+      "exists [^i:flags] ($b)", "exists [^i:1..$u] ($b)", "$v in flags", "pair() == both", "outer($k) == $k",
+      "inner() > $k"}},
     // The statements of a function of the file, of one of the component, and of the component itself.
     {'f',
      {";", "n = $u;", "tick[N];", "if ($u == n) return $u;", "synchronized (door) n = $u;", "g = n;", "g *= n;",
@@ -59,6 +60,8 @@ component B {
 operation 0..N get() { return held; }
 operation 0..N minus(0..N n) when (held >= n) { return held-n; }
 operation 0..N next() { held = (held+1)%3; return held; }
+operation 0..N peek() { return g; }
+operation 0..N bump() { g = (g+1)%3; return held; }
 operation Pair pair() { return {held, true}; }
 operation void put(0..N n) { held = n; }
 $w

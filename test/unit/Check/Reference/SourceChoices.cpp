@@ -48,9 +48,15 @@ static int chanceOf(Feature feature) {
 /// The translation treats each of these groups of features together. By chance alone, few models would have all of one.
 static std::vector<std::vector<Feature>> themes() {
   using enum Feature;
-  return {{Shared, Arrays, Atomic, Loops},        {Shared, Functions, Locals, Shadowing},
-          {Shared, Functions, Junctions, Assume}, {Operations, Functions, Junctions, Quantifiers},
-          {Locks, Functions, Loops, Jumps},       {Idle, Select, Functions, Constants}};
+  return {{Shared, Arrays, Atomic, Loops},
+          {Shared, Functions, Locals, Shadowing},
+          {Shared, Functions, Junctions, Assume},
+          {Operations, Functions, Junctions, Quantifiers},
+          {Locks, Functions, Loops, Jumps},
+          {Idle, Select, Functions, Constants},
+          {Shared, Atomic, When, Channels, Synchronization},
+          {Shared, Atomic, Operations, Locks},
+          {Protocols, Quantifiers, Arithmetic, Functions}};
 }
 
 Choices::Choices(uint64_t seed) : state(seed) {

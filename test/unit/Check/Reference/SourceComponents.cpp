@@ -16,12 +16,14 @@ namespace tenon::test::source {
 /// Writes the result, name and parameters, and puts the parameters in scope.
 static std::string headOf(const Callable &callable, Scope &scope, StatementWriter &writer) {
   std::vector<std::string> formals;
+  scope.blockStart = scope.variables.size();
   for (const Type &type : callable.parameters) {
     scope.variables.push_back({writer.localName(), type, Variable::Kind::Local, 2});
     formals.push_back(type.declaring(scope.variables.back().name));
   }
   writer.result = callable.result;
-  return concat({callable.result ? callable.result->name : "void", " ", callable.name, "(", joined(formals), ") "});
+  return concat({callable.result ? callable.result->name + callable.result->sizes() : "void", " ", callable.name, "(",
+                 joined(formals), ") "});
 }
 
 static std::string bodyOf(StatementWriter &writer, int count) {
@@ -34,7 +36,7 @@ static Callable signatureOf(Choices &choices, const std::string &name, llvm::fun
     callable.parameters.push_back(pickType());
   if (choices.percent(80)) {
     Type type = choices.percent(20) ? Type() : pickType();
-    while (type.isArray())
+    while (type.isArray() && choices.percent(60))
       type = Type(type.parts.front());
     callable.result = type;
   }
@@ -49,10 +51,13 @@ std::string randomFunction(Draft &draft, Scope &scope, const std::string &name) 
       {3, [] { return Rights::computing(); }},
       {choices.has(Feature::Shared) ? 6 : 0, [] { return Rights::sharing(); }},
       {1, [] { return Rights::communicating(); }},
+      {1, [] { return Rights::oneStep(); }},
       {scope.locks.empty() ? 3 : 20, [] { return Rights(); }},
   });
+  if (scope.isForCondition)
+    inner.rights = Rights::sharing();
   StatementWriter writer(draft, inner);
-  writer.isPlain = inner.rights.isOneStep && !inner.rights.mayAct && choices.percent(55);
+  writer.isPlain = inner.rights.isOneStep && !inner.rights.mayAct && choices.percent(scope.isForCondition ? 15 : 55);
   Callable function = signatureOf(choices, name, [&] { return writer.localType(); });
   function.needs = inner.rights;
   std::string head = headOf(function, inner, writer);
@@ -79,7 +84,7 @@ std::string randomWrapper(Draft &draft, Scope &scope, size_t operation) {
 
 static std::string randomOperation(Draft &draft, Scope scope, Component &provider) {
   Choices &choices = draft.choices;
-  scope.rights = Rights::computing();
+  scope.rights = Rights::sharing();
   scope.mayFail = choices.has(Feature::Errors);
   std::string name = concat({"op", static_cast<int>(provider.operations.size())});
   // The environment may be the caller, so the types have few values.

@@ -20,7 +20,8 @@ std::vector<const Variable *> ExpressionWriter::candidates(TypeTest test, bool i
   std::set<std::string> seen;
   for (size_t i = scope.variables.size(); i-- > 0;) {
     const Variable &variable = scope.variables[i];
-    bool isFixed = variable.kind == Variable::Kind::Counter || variable.kind == Variable::Kind::Constant;
+    bool isFixed = variable.kind == Variable::Kind::Counter || variable.kind == Variable::Kind::Constant ||
+                   (scope.isForCondition && variable.kind != Variable::Kind::Local);
     bool isBarred = (isWritten && isFixed) || (variable.kind == Variable::Kind::Shared && !scope.rights.mayShare);
     if (seen.insert(variable.name).second && !isBarred && contains(variable.type, test))
       found.insert(found.end(), variable.weight, &variable);
@@ -31,7 +32,7 @@ std::vector<const Variable *> ExpressionWriter::candidates(TypeTest test, bool i
 std::vector<const Callable *> ExpressionWriter::callees(TypeTest test) const {
   std::vector<const Callable *> found;
   for (const Callable &callee : scope.callables)
-    if (scope.rights.allows(callee.needs) && (!test || (callee.result && test(*callee.result))))
+    if (scope.rights.allows(callee.needs) && (!test || (callee.result && contains(*callee.result, test))))
       found.push_back(&callee);
   return found;
 }
@@ -40,6 +41,13 @@ Term ExpressionWriter::place(TypeTest test, bool isWritten, int depth) {
   const Variable *variable = choices.pick(candidates(test, isWritten));
   Term result{variable->name, variable->type, variable->kind == Variable::Kind::Constant};
   variablesRead += result.mayFold ? 0 : 1;
+  if (!isWritten && !isInIndex && depth > 1 && !result.type.parts.empty() && choices.uses(Feature::Conditionals, 15))
+    result.text = concat({"(", operand(comparison(0)), " ? ", result.text, " : ", operand(value(result.type, 0)), ")"});
+  return partOf(result, test, depth);
+}
+
+Term ExpressionWriter::partOf(Term whole, TypeTest test, int depth) {
+  Term result = std::move(whole);
   while (true) {
     std::vector<size_t> ways;
     for (size_t i = 0; i < result.type.parts.size(); ++i)
@@ -60,6 +68,8 @@ std::string ExpressionWriter::index(const Type &array, int depth) {
   };
   if (depth <= 0 || isInIndex || choices.percent(10))
     return concat({choices.between(0, array.high)});
+  if (Type named = draft.palette.enumeration(); named.kind == Kind::Enum && choices.percent(25))
+    return named.members[choices.between(0, std::min(named.high, array.high))];
   isInIndex = true;
   std::string text = canRead(isPosition) && choices.percent(40)
                          ? read(isPosition).text
@@ -83,7 +93,8 @@ std::string ExpressionWriter::callOf(const Callable &callee, int depth) {
 
 Term ExpressionWriter::call(TypeTest test, int depth) {
   Callable callee = *choices.pick(callees(test));
-  return {callOf(callee, depth), callee.result.value_or(Type())};
+  Term whole{callOf(callee, depth), callee.result.value_or(Type())};
+  return test ? partOf(whole, test, depth) : whole;
 }
 
 Term ExpressionWriter::term(TypeTest test, int depth) {
@@ -157,12 +168,12 @@ std::string ExpressionWriter::comparison(int depth) {
   Term left = depth > 0 && canCall(isBool) && choices.percent(30) ? call(isBool, depth) : term(isAnyType, depth);
   Type type = left.type;
   if (type.kind == Kind::Bool && choices.percent(85))
-    return concat({choices.word({"", "", "!"}), left.text});
+    return concat({choices.word({"", "", "", "!", "!", "!!"}), left.text});
   if (type.kind == Kind::Real && choices.percent(50))
     left.text += choices.word({" + 0.5", " * 2", " / 2", " - 1"});
   else if (type.isNumber() && depth > 0 && choices.uses(Feature::Arithmetic, 20))
     left.text += concat({choices.word({" + ", " - "}), operand(number(depth - 1).text)});
-  bool isOrdered = type.isNumber() || type.kind == Kind::Bits || type.kind == Kind::Real;
+  bool isOrdered = type.kind != Kind::Bool && type.parts.empty();
   std::string relation =
       isOrdered && choices.percent(50) ? choices.word({" < ", " <= ", " > ", " >= "}) : choices.word({" == ", " != "});
   std::string right = operand(choices.percent(45) ? draft.palette.literal(type)
@@ -196,11 +207,17 @@ std::string ExpressionWriter::quantifier(int depth) {
     body = concat({read(isMember).text, " != ", name, " || "});
     scope.variables.push_back({name, domain, Variable::Kind::Constant, 4});
     body += operand(condition(depth - 1));
+  } else if (choices.percent(10)) {
+    head = concat({"[", name, ":bool]"});
+    scope.variables.push_back({name, Type(), Variable::Kind::Constant, 4});
+    body = junction(depth - 1);
   } else {
     int high = choices.pick<int>({1, 1, 1, 1, 2, 0, -1});
     Type range = Type::range(0, high);
     if (Type known = draft.palette.small(); known.kind == Kind::Range && choices.percent(30))
       range = known;
+    else if (high > 0)
+      range.name = span(high, depth - 1);
     head = concat({"[", name, ":", range.name, "]"});
     range.high = std::max(range.high, range.low);
     scope.variables.push_back({name, range, Variable::Kind::Constant, 4});
@@ -240,6 +257,11 @@ std::string ExpressionWriter::bits(const Type &type, int depth) {
        }},
       {6 * nested, binary},
       {nested, division},
+      {2 * nested,
+       [&] {
+         return concat({operand(bits(type, depth - 1)), choices.word({" << ", " >> ", " ** "}),
+                        operand(numberIn(0, 3, depth - 1))});
+       }},
       {2 * nested,
        [&] {
          return concat({choices.word({"~", "-"}), operand(bits(type, depth - 1))});

@@ -20,7 +20,7 @@ struct Number {
   std::string text;
   int low = 0, high = 0;
   bool mayFold = true;
-  /// It depends on no `int`, so that it can be a factor or the index of a label.
+  /// It depends on no `int`, so that it can be a bound or the index of a label.
   bool isBounded = true;
 };
 
@@ -45,6 +45,8 @@ public:
   std::string numberIn(int low, int high, int depth);
   /// A number from 0 to 1 for a label, with its brackets.
   std::string labelIndex(int depth);
+  /// The range from 0 to `high`, or now and then a part of it between variable bounds.
+  std::string span(int high, int depth);
 
   bool canRead(TypeTest test) const { return !candidates(test, false).empty(); }
   bool canWrite(TypeTest test) const { return !candidates(test, true).empty(); }
@@ -64,6 +66,7 @@ private:
   /// Without a test, these include the ones that have no result.
   std::vector<const Callable *> callees(TypeTest test) const;
   Term place(TypeTest test, bool isWritten, int depth);
+  Term partOf(Term whole, TypeTest test, int depth);
   std::string index(const Type &array, int depth);
   /// A variable or a call, of which at least one must be possible.
   Term term(TypeTest test, int depth);
@@ -74,6 +77,8 @@ private:
   Number aggregate(int depth);
   Number product(int depth);
   Number quotient(int depth);
+  Number bitwise(int depth);
+  Number scaled(int depth);
   Number otherNumber(int depth);
   Number numberNear(int low, int high, int depth);
 

@@ -57,7 +57,9 @@ std::string ExpressionWriter::numberIn(int low, int high, int depth) {
 }
 
 Number ExpressionWriter::number(int depth) {
-  auto isConvertible = [](const Type &type) { return type.kind == Kind::Bits || type.kind == Kind::Enum; };
+  auto isConvertible = [](const Type &type) {
+    return type.kind == Kind::Bits || type.kind == Kind::Enum || type.kind == Kind::Bool;
+  };
   auto conversion = [&] {
     Number result = numberOf(term(isConvertible, depth));
     result.text = concat({"int(", result.text, ")"});
@@ -79,6 +81,8 @@ Number ExpressionWriter::number(int depth) {
       {8 * nested, [&] { return sum(depth); }},
       {arithmetic, [&] { return product(depth); }},
       {arithmetic * (scope.mayFail ? 2 : 1), [&] { return quotient(depth); }},
+      {arithmetic, [&] { return bitwise(depth); }},
+      {arithmetic, [&] { return scaled(depth); }},
       {arithmetic, [&] { return otherNumber(depth); }},
       {nested * choices.weight(Feature::Conditionals, 3), choice},
       {nested * choices.weight(Feature::Protocols, 4), [&] { return aggregate(depth); }},
@@ -88,7 +92,7 @@ Number ExpressionWriter::number(int depth) {
 Number ExpressionWriter::constant() {
   std::vector<Number> found = {literalOf(choices.between(0, 2))};
   if (Type set = draft.palette.enumeration(); set.kind == Kind::Enum)
-    found.push_back({"#" + set.name, set.high + 1, set.high + 1});
+    found.insert(found.end(), {{"#" + set.name, set.high + 1, set.high + 1}, {"int(" + set.members[1] + ")", 1, 1}});
   for (const Variable &variable : scope.variables)
     if (variable.kind == Variable::Kind::Constant && variable.type.isNumber())
       found.push_back(numberOf({variable.name, variable.type, true}));
@@ -107,25 +111,32 @@ Number ExpressionWriter::sum(int depth) {
   return combined(left, " - ", right, left.low - right.high, left.high - right.low);
 }
 
+std::string ExpressionWriter::span(int high, int depth) {
+  auto bound = [&](int chance, int fixed) {
+    Number value = choices.percent(chance) ? number(depth) : literalOf(fixed);
+    return value.isBounded ? wrapped(value, 0, high) : concat({fixed});
+  };
+  return concat({operand(bound(20, 0)), "..", operand(bound(40, high))});
+}
+
 Number ExpressionWriter::aggregate(int depth) {
   // The copies of the operand would each communicate.
   Rights before = scope.rights;
   scope.rights.spend();
   std::string word = choices.word({"count", "sum", "min", "max"});
   std::string name = concat({"q", static_cast<int>(scope.variables.size())});
+  std::string values = word == "count" || word == "sum" || scope.mayFail ? span(1, depth - 1) : "0..1";
   scope.variables.push_back({name, Type::range(0, 1), Variable::Kind::Constant, 4});
   Number one = word == "count" ? Number{condition(depth - 1), 0, 1} : number(depth - 1);
   scope.variables.pop_back();
   scope.rights = before;
   int times = word == "count" || word == "sum" ? 2 : 1;
-  return {concat({word, " [", name, ":0..1] (", one.text, ")"}), times * one.low, times * one.high, one.mayFold,
-          one.isBounded};
+  return {concat({word, " [", name, ":", values, "] (", one.text, ")"}), times * std::min(one.low, 0),
+          times * std::max(one.high, 0), one.mayFold, one.isBounded};
 }
 
 Number ExpressionWriter::product(int depth) {
   Number left = number(depth - 1), right = number(depth - 1);
-  if (!left.isBounded || !right.isBounded)
-    right = literalOf(choices.between(-1, 2));
   auto [low, high] =
       std::minmax({left.low * right.low, left.low * right.high, left.high * right.low, left.high * right.high});
   return combined(left, " * ", right, low, high);
@@ -134,7 +145,7 @@ Number ExpressionWriter::product(int depth) {
 Number ExpressionWriter::quotient(int depth) {
   Number left = number(depth - 1), right = number(depth - 1);
   bool mayBeZero = right.low <= 0 && right.high >= 0;
-  if (!left.isBounded || !right.isBounded || (mayBeZero && (right.mayFold || !scope.mayFail)))
+  if (mayBeZero && (right.mayFold || !scope.mayFail))
     right = literalOf(choices.pick<int>({2, 2, 3, -2}));
   int most = std::max(std::abs(left.low), std::abs(left.high));
   if (choices.percent(50))
@@ -142,22 +153,37 @@ Number ExpressionWriter::quotient(int depth) {
   return combined(left, " / ", right, left.low >= 0 && right.low >= 0 ? 0 : -most, most);
 }
 
+Number ExpressionWriter::bitwise(int depth) {
+  Number left = number(depth - 1), right = number(depth - 1);
+  int low = std::min(left.low, right.low), limit = 1;
+  while (limit <= std::max({left.high, right.high, -low}))
+    limit *= 2;
+  return combined(left, choices.pick<const char *>({" & ", " | ", " ^ "}), right, low < 0 ? -limit : 0, limit - 1);
+}
+
+/// A shift or a power. It fails if its right operand is negative.
+Number ExpressionWriter::scaled(int depth) {
+  Number left = number(0), right = number(depth - 1);
+  right.text = wrapped(right, !right.mayFold && takesRisk() ? -1 : 0, 2);
+  int most = std::max({std::abs(left.low), std::abs(left.high), 1}), sign = left.low < 0 ? -1 : 0;
+  return choices.pick<Number>({combined(left, " << ", right, 4 * sign * most, 4 * most),
+                               combined(left, " >> ", right, sign * most, most),
+                               combined(left, " ** ", right, sign * most, most * most)});
+}
+
 Number ExpressionWriter::otherNumber(int depth) {
   Number inner = number(depth - 1);
-  int most = std::max(std::abs(inner.low), std::abs(inner.high));
   auto spelled = [&](const std::string &text, int low, int high) {
     return Number{text, low, high, inner.mayFold, inner.isBounded};
   };
-  auto ofConstants = [&] {
-    return Number{concat({choices.between(1, 3), choices.word({" & ", " | ", " ^ ", " >> ", " ** "}), 1}), 0, 3};
-  };
   return choices.oneOf<Number>({
       {3, [&] { return spelled("-" + operand(inner.text), -inner.high, -inner.low); }},
-      {1, [&] { return spelled("+" + operand(inner.text), inner.low, inner.high); }},
-      {2, [&] { return combined(inner, " << ", literalOf(1), 2 * inner.low, 2 * inner.high); }},
-      {inner.isBounded ? 2 : 0, [&] { return combined(inner, " ** ", literalOf(2), 0, most * most); }},
-
-      {1, ofConstants},
+      {2,
+       [&] {
+         return spelled(choices.word({"+", "- -", "~~"}) + operand(inner.text), inner.low, inner.high);
+       }},
+      {1, [&] { return spelled("~" + operand(inner.text), -inner.high - 1, -inner.low - 1); }},
+      {1, [&] { return spelled("-~" + operand(inner.text), inner.low + 1, inner.high + 1); }},
   });
 }
 

@@ -22,7 +22,7 @@ struct Variable {
   int weight = 1;
 };
 
-/// The limits that the language sets within `atomic`, `when` and operations.
+/// What a piece of code may do, within the limits that the language sets for `atomic`, `when` and operations.
 struct Rights {
   /// The code must fit into one step. It then has only bounded loops, no marks, and one action on each path.
   bool isOneStep = false;
@@ -34,6 +34,7 @@ struct Rights {
   static Rights computing() { return {true, false, false, false}; }
   static Rights sharing() { return {true, true, false, false}; }
   static Rights communicating() { return {true, false, true, true}; }
+  static Rights oneStep() { return {true, true, true, true}; }
 
   bool allows(const Rights &needed) const {
     return (needed.isOneStep || !isOneStep) && (mayShare || !needed.mayShare) && (mayAct || !needed.mayAct) &&
@@ -86,6 +87,8 @@ struct Lock {
 struct Scope {
   /// A later variable hides an earlier one of its name.
   std::vector<Variable> variables;
+  /// The variables of the innermost block begin here.
+  size_t blockStart = 0;
   std::vector<Callable> callables;
   std::vector<Channel> channels;
   std::vector<Bracket> brackets;
@@ -95,6 +98,8 @@ struct Scope {
   std::string ownAction;
   /// Code may go to ERROR only if this is set.
   bool mayFail = false;
+  /// A condition is to call the code, so it changes only local variables, and neither waits nor chooses.
+  bool isForCondition = false;
 
   /// Keeps only so many variables. Those that the others have hidden are likely to be used next.
   void leaveBlock(size_t outer) {

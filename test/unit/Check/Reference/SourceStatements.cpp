@@ -4,6 +4,8 @@
 
 #include "SourceText.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -11,7 +13,7 @@ namespace tenon::test::source {
 
 std::string StatementWriter::statement(int depth) {
   int nested = depth > 0 ? 1 : 0, rich = isPlain ? 0 : 1;
-  int between = scope.rights.isOneStep ? 0 : rich;
+  int between = scope.rights.isOneStep ? 0 : rich, waits = scope.isForCondition ? 0 : rich;
   auto idle = [&] {
     // A mark on a statement without steps must not spread to its neighbors.
     if (choices.percent(25))
@@ -26,12 +28,12 @@ std::string StatementWriter::statement(int depth) {
       {nested * choices.weight(Feature::Branches, 6), [&] { return branches(depth); }},
       {nested * choices.weight(Feature::Locals, isPlain ? 6 : 2), [&] { return braced(lines(depth - 1, false)); }},
       {nested * rich * choices.weight(Feature::Loops, scope.rights.isOneStep ? 9 : 4), [&] { return loop(depth); }},
-      {nested * rich * choices.weight(Feature::Select, 6), [&] { return select(depth); }},
-      {nested * rich * choices.weight(Feature::Protocols, 6), [&] { return choose(depth); }},
+      {nested * waits * choices.weight(Feature::Select, 6), [&] { return select(depth); }},
+      {nested * waits * choices.weight(Feature::Protocols, 6), [&] { return choose(depth); }},
       {between * choices.weight(Feature::Protocols, 4), [&] { return "unfair " + statement(depth); }},
       {nested * choices.weight(Feature::Atomic, 6 * between + rich), [&] { return atomic(depth); }},
-      {rich * choices.weight(Feature::When, 4), [&] { return guarded(depth); }},
-      {rich * choices.weight(Feature::Assume, 3),
+      {waits * choices.weight(Feature::When, 4), [&] { return guarded(depth); }},
+      {waits * choices.weight(Feature::Assume, 3),
        [&] {
          return concat({"assume(", expressions.guard(), ");"});
        }},
@@ -46,7 +48,7 @@ std::string StatementWriter::statement(int depth) {
          return concat({"{\n  accept;\n  ", step(), ";\n}"});
        }},
       {scope.brackets.empty() ? 0 : 20 * nested * between, [&] { return bracket(depth); }},
-      {scope.locks.empty() ? 0 : 30 * nested * between, [&] { return locked(depth); }},
+      {usableLocks().empty() ? 0 : nested * (22 * between + 8 * waits), [&] { return locked(depth); }},
   });
 }
 
@@ -71,6 +73,7 @@ std::string StatementWriter::sequence(int count, int depth) {
 
 std::string StatementWriter::lines(int depth, bool mayJump) {
   size_t outer = scope.variables.size();
+  llvm::SaveAndRestore block(scope.blockStart, outer);
   std::string text = sequence(choices.pick<int>({1, 1, 2}), depth);
   if (mayJump && canJump() && choices.uses(Feature::Jumps, 15))
     text += jump() + "\n";
@@ -127,14 +130,24 @@ std::string StatementWriter::select(int depth) {
   return concat({"select {\n", joined(alternatives(choices.pick<int>({2, 2, 2, 3}), branch), "or\n"), "}"});
 }
 
+/// The translation does not write out a choice among many values. Few of them get past the first step here.
 std::string StatementWriter::choose(int depth) {
   size_t outer = scope.variables.size();
-  std::string name = concat({"k", static_cast<int>(outer)});
-  Type range = Type::range(0, choices.pick<int>({0, 1, 1, 1, 2}));
+  std::string name =
+      canHide("v1") && choices.uses(Feature::Shadowing, 15) ? "v1" : concat({"k", static_cast<int>(outer)});
+  Type range = Type::range(0, choices.pick<int>({0, 1, 1, 1, 1, 2, 2, 69}));
+  std::string values = range.name, first;
+  if (range.high > 2)
+    first = concat({choices.word({"assume(", "when ("}), name, " % 68 == 1);\n"});
+  else if (choices.percent(10))
+    values = (range = Type()).name;
+  else
+    values = expressions.span(range.high, 0);
   scope.variables.push_back({name, range, Variable::Kind::Constant, 4});
-  std::string text = choices.percent(50) ? statement(depth - 1) : braced(lines(depth - 1, true));
-  scope.variables.resize(outer);
-  return concat({"choose [", name, ":", range.name, "] ", text});
+  std::string text =
+      first.empty() && choices.percent(50) ? statement(depth - 1) : braced(first + lines(depth - 1, true));
+  scope.leaveBlock(outer);
+  return concat({"choose [", name, ":", values, "] ", text});
 }
 
 std::string StatementWriter::bracket(int depth) {
@@ -151,7 +164,7 @@ std::string StatementWriter::bracket(int depth) {
 /// Most bodies leave their own lock alone, because they would only wait for it.
 std::string StatementWriter::locked(int depth) {
   std::vector<Lock> locks = scope.locks;
-  Lock lock = choices.pick(locks);
+  Lock lock = choices.pick(usableLocks());
   std::string head = lock.name.empty() ? "synchronized " : concat({"synchronized (", nameOf(lock), ") "});
   if (choices.percent(85))
     std::erase_if(scope.locks, [&](const Lock &other) { return other.name == lock.name; });
@@ -177,11 +190,7 @@ std::string StatementWriter::withinStep(llvm::function_ref<std::string()> write)
   if (scope.rights.isOneStep)
     return write();
   Rights before = scope.rights;
-  bool hasPartner = !scope.channels.empty() || !scope.callables.empty();
-  bool shares = before.mayShare && choices.has(Feature::Shared) && choices.percent(hasPartner ? 65 : 90);
-  scope.rights = shares ? Rights::sharing() : Rights::communicating();
-  scope.rights.mayAct = before.mayAct && (!shares || choices.percent(50));
-  scope.rights.mayCommunicate &= before.mayCommunicate;
+  scope.rights.isOneStep = true;
   std::string text = write();
   scope.rights = before;
   return text;
@@ -221,7 +230,7 @@ std::string StatementWriter::loopBody(const std::string &first, int depth) {
   scope.rights = before;
   // Within a step, only a round that leaves the loop can act.
   if (choices.uses(Feature::Jumps, 20))
-    text += concat({"if (", test, ") ", braced(concat({step(), ";\nbreak;\n"})), "\n"});
+    text = concat({braced(text), "\nif (", test, ") ", braced(concat({step(), ";\nbreak;\n"})), "\n"});
   isInLoop = wasInLoop;
   return braced(text);
 }
@@ -229,6 +238,7 @@ std::string StatementWriter::loopBody(const std::string &first, int depth) {
 std::string StatementWriter::endlessLoop(int count, int depth) {
   bool wasInLoop = std::exchange(isInLoop, true);
   size_t outer = scope.variables.size();
+  llvm::SaveAndRestore block(scope.blockStart, outer);
   std::string text = concat({choices.word({"while (true) ", "while (true) ", "for (;;) "}),
                              braced(concat({choices.percent(50) ? step() + ";\n" : "", sequence(count, depth)}))});
   scope.variables.resize(outer);

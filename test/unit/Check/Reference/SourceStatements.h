@@ -27,7 +27,7 @@ public:
   /// An action, communication, call or assignment without its semicolon, as the automaton form has them too.
   std::string step();
   std::string atomic(int depth);
-  /// Runs `write` under the limits of a single step, which either uses shared variables or communicates.
+  /// Runs `write` under the limits of a single step.
   std::string withinStep(llvm::function_ref<std::string()> write);
 
   /// This is the type that `return` needs, if it needs a value.
@@ -64,6 +64,8 @@ private:
 
   bool canJump() const { return isInLoop || mayReturn; }
   std::vector<Channel> usableChannels() const;
+  std::vector<Lock> usableLocks() const;
+  bool canHide(const std::string &name) const;
 
   Draft &draft;
   Choices &choices;

@@ -18,9 +18,18 @@ std::string StatementWriter::step() {
       {canAct ? 5 : 0, [&] { return action(); }},
       {usableChannels().empty() ? 0 : 12 * acts, [&] { return communication(); }},
       {expressions.canCallAny() ? 10 * acts : 0, [&] { return expressions.anyCall(); }},
-      {scope.locks.empty() || scope.rights.isOneStep ? 0 : 2 * acts, [&] { return lockCall(); }},
+      {usableLocks().empty() ? 0 : 2 * acts, [&] { return lockCall(); }},
       {assigns != 0 || canAct ? 0 : 1, [] { return std::string(); }},
   });
+}
+
+/// The lock of a provider takes two calls, which do not fit into one step.
+std::vector<Lock> StatementWriter::usableLocks() const {
+  std::vector<Lock> usable;
+  for (const Lock &lock : scope.locks)
+    if (!scope.rights.isOneStep || (lock.isMutex && scope.rights.mayShare))
+      usable.push_back(lock);
+  return usable;
 }
 
 std::string StatementWriter::nameOf(const Lock &lock) {
@@ -31,13 +40,11 @@ std::string StatementWriter::nameOf(const Lock &lock) {
 }
 
 std::string StatementWriter::lockCall() {
-  std::string name = nameOf(choices.pick(scope.locks));
+  std::string name = nameOf(choices.pick(usableLocks()));
   return concat({name, name.empty() ? "" : ".", expressions.takesRisk() ? "unlock()" : "lock()"});
 }
 
 std::string StatementWriter::action() {
-  // Two components must not both use shared variables in the step of a common action.
-  bool mayMeet = !(scope.rights.isOneStep && scope.rights.mayShare);
   scope.rights.spend();
   auto noted = [&](const std::string &label) { return *draft.labels.insert(label).first; };
   auto isShown = [](const Type &type) {
@@ -50,7 +57,7 @@ std::string StatementWriter::action() {
        [&] {
          return noted(own + choices.word({"", "", "x"}));
        }},
-      {mayMeet ? choices.weight(Feature::Synchronization, 5) : 0,
+      {choices.weight(Feature::Synchronization, 5),
        [&] {
          return noted(choices.word({"a", "a", "b"}));
        }},
@@ -66,7 +73,7 @@ std::string StatementWriter::action() {
        [&] {
          return concat({own, choices.word({".at[0..1]", ".{up, down}", ".{up, down}[1]"})});
        }},
-      {mayMeet && choices.has(Feature::Synchronization) ? indices : 0,
+      {choices.has(Feature::Synchronization) ? indices : 0,
        [&] {
          return concat({"{", noted("a"), ", ", noted("b"), "}"});
        }},
@@ -175,15 +182,24 @@ std::string StatementWriter::claim() {
 // Declarations
 //===----------------------------------------------------------------------===//
 
-/// A name may hide a shared variable, but none of the component's own.
+/// The scope may have an element, such as `v0[i]`, whose array has to stay in sight.
+bool StatementWriter::canHide(const std::string &name) const {
+  for (size_t i = 0; i < scope.variables.size(); ++i) {
+    const Variable &variable = scope.variables[i];
+    if (variable.name.starts_with(name + "[") ||
+        (variable.name == name && (i >= scope.blockStart || variable.kind == Variable::Kind::Constant)))
+      return false;
+  }
+  return true;
+}
+
 std::string StatementWriter::localName() {
   auto isFree = [&](const std::string &name) {
-    return std::none_of(scope.variables.begin(), scope.variables.end(), [&](const Variable &variable) {
-      return variable.name == name && variable.kind != Variable::Kind::Shared;
-    });
+    return std::none_of(scope.variables.begin(), scope.variables.end(),
+                        [&](const Variable &variable) { return variable.name == name; });
   };
   if (choices.uses(Feature::Shadowing, 40))
-    if (std::string name = choices.word({"s0", "s0", "s0", "s1", "v0"}); isFree(name))
+    if (std::string name = choices.word({"s0", "s0", "s1", "v0", "v0", "t0"}); canHide(name))
       return name;
   int number = 0;
   while (!isFree(concat({"t", number})))
@@ -202,7 +218,7 @@ Type StatementWriter::localType() {
 }
 
 std::string StatementWriter::declaration(const std::string &name, const Type &type, Variable::Kind kind) {
-  // The name already hides a shared variable in its own initializer, where it must not be used.
+  // The name already hides others in its own initializer, where it must not be used.
   scope.variables.push_back({name, type, kind, 0});
   std::string initializer;
   if (!draft.leavesUnset(type)) {

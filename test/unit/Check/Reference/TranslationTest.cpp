@@ -66,6 +66,14 @@ TEST(Translation, HasTheRunsOfWaitingThreads) {
   compareRuns(randomWaiting, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfMeetings) {
+  compareRuns(randomMeeting, systemsToTry(200));
+}
+
+TEST(Translation, HasTheRunsOfWideData) {
+  compareRuns(randomWideData, systemsToTry(400) / 8);
+}
+
 TEST(Translation, HasTheRunsOfCompositions) {
   compareRuns(randomComposition, systemsToTry(400), /*maxDeclined=*/systemsToTry(400) / 50);
 }
