@@ -2,6 +2,7 @@
 
 #include "tenon/Support/Numbers.h"
 
+#include "llvm/ADT/bit.h"
 #include "llvm/Support/raw_ostream.h"
 
 #include <limits>
@@ -74,7 +75,17 @@ Integer tenon::moduloPowerOfTwo(const Integer &value, unsigned width) {
   return compacted(result < 0 ? result + modulus : result);
 }
 
+unsigned tenon::digitCountOf(const Integer &value) {
+  llvm::SmallVector<int64_t, 4> limbs = limbsOf(abs(value));
+  return limbs.empty() ? 0 : LimbBits * (limbs.size() - 1) + llvm::bit_width(static_cast<uint64_t>(limbs.back()));
+}
+
 Integer tenon::bitwise(TermOp op, Integer a, Integer b) {
+  if (a < 0 || b < 0) {
+    unsigned width = std::max(digitCountOf(a), digitCountOf(b)) + 1;
+    Integer word = bitwise(op, moduloPowerOfTwo(a, width), moduloPowerOfTwo(b, width));
+    return word < powerOfTwo(width - 1) ? word : word - powerOfTwo(width);
+  }
   llvm::SmallVector<int64_t, 4> left = limbsOf(std::move(a)), right = limbsOf(std::move(b));
   size_t size = std::max(left.size(), right.size());
   left.resize(size);

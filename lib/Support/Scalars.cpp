@@ -5,6 +5,7 @@
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/ErrorHandling.h"
 
 namespace tenon {
 
@@ -56,10 +57,24 @@ Rational quotient(const Sort &sort, const Rational &a, const Rational &b) {
 }
 
 Rational shift(TermOp op, const Sort &sort, const Rational &value, const Rational &amount) {
-  if (amount.numerator >= static_cast<int64_t>(sort.width))
+  if (amount.numerator < 0 || value.numerator == 0 ||
+      (sort.kind == SortKind::Bits && amount.numerator >= static_cast<int64_t>(sort.width)))
     return {};
+  if (op == TermOp::ShiftRight && amount.numerator >= static_cast<int64_t>(digitCountOf(value.numerator)))
+    return Integer(value.numerator < 0 ? -1 : 0);
   Integer factor = powerOfTwo(static_cast<unsigned>(static_cast<int64_t>(amount.numerator)));
-  return op == TermOp::ShiftLeft ? value.numerator * factor : value.numerator / factor;
+  return op == TermOp::ShiftLeft ? value.numerator * factor : floorDiv(value.numerator, factor);
+}
+
+Rational raised(const Sort &sort, Rational base, Integer exponent) {
+  Rational result = Integer(exponent < 0 ? 0 : 1);
+  for (; exponent > 0; exponent /= 2) {
+    if (exponent % 2 != 0)
+      result = inSort(sort, result * base);
+    if (exponent > 1)
+      base = inSort(sort, base * base);
+  }
+  return result;
 }
 
 Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Rational *> operands) {
@@ -84,7 +99,9 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
   case TermOp::BitXor:
     return bitwise(op, a.numerator, operands[1]->numerator);
   case TermOp::BitNot:
-    return powerOfTwo(sort.width) - 1 - a.numerator;
+    return -a.numerator - 1;
+  case TermOp::Power:
+    return raised(sort, a, operands[1]->numerator);
   case TermOp::ShiftLeft:
   case TermOp::ShiftRight:
     return shift(op, sort, a, *operands[1]);
@@ -98,6 +115,14 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
 }
 
 } // namespace
+
+bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {
+  if ((op != TermOp::ShiftLeft && op != TermOp::Power) || result.kind == SortKind::Bits || operands[0]->numerator == 0)
+    return true;
+  const Rational &base = *operands[0];
+  int64_t growth = op == TermOp::ShiftLeft ? 1 : digitCountOf(std::max(abs(base.numerator), base.denominator) - 1);
+  return operands[1]->numerator * growth <= int64_t(MaxComputedDigits);
+}
 
 Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {
   switch (op) {
@@ -114,6 +139,8 @@ Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rationa
   case TermOp::LessEqual:
     return truth(!(*operands[1] < *operands[0]));
   default:
+    if (!isComputable(op, result, operands))
+      llvm::report_bad_alloc_error("no room for the result of a shift or a power");
     return inSort(result, applyArithmetic(op, result, operands));
   }
 }

@@ -21,6 +21,8 @@ struct ProgramOptions {
   bool isOpen = false; ///< The environment calls the operations that nobody else does, as it does for one component.
   /// Receives the error of an invalid `atomic` block, which then has no transitions. Lowering::program() reports it.
   std::optional<Diagnostic> *problem = nullptr;
+  /// The caller knows of ProgramAction::choices. For all others, Lowering writes them out (Program/Expansion.h).
+  bool keepsChoices = false;
 };
 
 /// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the

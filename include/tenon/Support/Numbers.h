@@ -37,9 +37,12 @@ std::string printInteger(const Integer &value);
 /// The quotient towards zero, and what remains; the divisor is not zero.
 Integer truncatingQuotient(const Integer &dividend, const Integer &divisor);
 Integer truncatingRemainder(const Integer &dividend, const Integer &divisor);
+/// How many binary digits a number has, apart from its sign. Zero has none.
+unsigned digitCountOf(const Integer &value);
+
 /// The representative in 0 .. 2^width - 1.
 Integer moduloPowerOfTwo(const Integer &value, unsigned width);
-/// `op` on the binary digits of numbers that are not negative.
+/// `op` on the binary digits of numbers, as two's complement of unlimited width.
 Integer bitwise(TermOp op, Integer a, Integer b);
 
 } // namespace tenon

@@ -70,12 +70,12 @@ enum class TermOp : uint8_t {
   Negate,     ///<
   Divide,     ///< truncating for Int, exact for Real, unsigned for Bits
   Remainder,  ///< sign of the dividend for Int
-  BitAnd,     ///< Bits, as are those below
+  BitAnd,     ///< Bits, or Int as two's complement of unlimited width, as are those below
   BitOr,      ///<
   BitXor,     ///<
   BitNot,     ///<
-  ShiftLeft,  ///< 0 once the shift is >= width
-  ShiftRight, ///< logical
+  ShiftLeft,  ///< by an Int or by Bits; 0 for a negative distance, and for Bits once it is >= width
+  ShiftRight, ///< likewise; it rounds down
   IfThenElse, ///< condition, then, else
   Select,     ///< array, index (Int); outside the array: unspecified, the step must exclude it
   Store,      ///< array, index, value
@@ -83,10 +83,24 @@ enum class TermOp : uint8_t {
   IntToReal,  ///<
   BitsToInt,  ///<
   IntToBits,  ///< modulo 2^width
+  Power,      ///< base (Int, Real or Bits), exponent (Int); 0 for a negative exponent
+  Index,      ///< an Int that a binder or the choice of a step gives its values
+  Exists,     ///< index, low, high, filter, body; it is the first binder (see TermContext::bind())
+  Sum,        ///< likewise
+  Minimum,    ///< likewise; 0 without a value
+  Maximum,    ///< likewise
+  First,      ///< index, low, high, filter, body, otherwise
+  Tabulate,   ///< index, element; it is the last binder
 };
 
-/// The value of an operator on numbers: all of TermOp but Constant, Variable, IfThenElse and those of arrays. Dividing
-/// by zero gives 0, and the dividend as the remainder.
+/// A shift or a power is not computed if it makes a number longer by more than about so many binary digits.
+constexpr unsigned MaxComputedDigits = 4096;
+
+/// Whether the result of an operator keeps to MaxComputedDigits.
+bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
+
+/// The value of an operator on numbers: all of TermOp but leaves, binders, IfThenElse and those of arrays. Dividing by
+/// zero gives 0, and the dividend as the remainder. Unless isComputable(), it ends the run as a lack of memory does.
 Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
 
 } // namespace tenon

@@ -79,7 +79,8 @@ PackedCode::Node PackedCode::compile(Term term) {
   constexpr uint32_t MaxDepth = 500; // The machine recurses.
   constexpr unsigned MaxWidth = 32;  // A shift must fit before it wraps around.
   Sort sort = term->sort().kind == SortKind::Array ? term->sort().elementSort() : term->sort();
-  if (sort.kind == SortKind::Real || (sort.kind == SortKind::Bits && sort.width > MaxWidth))
+  if (term->op() == TermOp::Index || isBinder(term->op()) || sort.kind == SortKind::Real ||
+      (sort.kind == SortKind::Bits && sort.width > MaxWidth))
     return {};
   if (isConstant(term)) {
     const DynamicAPInt &number = term->constant().numerator;
@@ -212,9 +213,11 @@ int64_t PackedMachine::combine(const Node &node, int64_t a, int64_t b) {
   case TermOp::BitNot:
     return ~a;
   case TermOp::ShiftLeft:
-    return b < 0 ? giveUp() : b >= node.width ? 0 : a << b;
+    if (b < 0 || a == 0 || (node.width != 0 && b >= node.width))
+      return 0;
+    return b > 62 || __builtin_mul_overflow(a, int64_t(1) << b, &result) ? giveUp() : result;
   case TermOp::ShiftRight:
-    return b < 0 ? giveUp() : b >= node.width ? 0 : a >> b;
+    return b < 0 ? 0 : a >> std::min<int64_t>(b, 63);
   case TermOp::BitsToInt:
   case TermOp::IntToBits:
     return a;

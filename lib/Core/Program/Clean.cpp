@@ -63,6 +63,40 @@ TermBounds division(TermOp op, const TermBounds &a, const Rational &divisor) {
   return result;
 }
 
+TermBounds hull(const TermBounds &a, const TermBounds &b) {
+  return {least(a.low, b.low), greatest(a.high, b.high)};
+}
+
+TermBounds withZero(const TermBounds &a) {
+  return hull(a, {Rational(), Rational()});
+}
+
+TermBounds withNegatives(const TermBounds &a) {
+  return hull(a, {negated(a.high), negated(a.low)});
+}
+
+/// Of `a & b`, `a | b` or `a ^ b`.
+TermBounds digitwise(TermOp op, const TermBounds &a, const TermBounds &b) {
+  for (const TermBounds *mask : {&b, &a})
+    if (op == TermOp::BitAnd && isNotNegative(mask->low) && mask->high)
+      return {Rational(), mask->high};
+  Bound largest = withNegatives(hull(a, b)).high;
+  if (!largest)
+    return {};
+  Integer limit = powerOfTwo(digitCountOf(largest->numerator));
+  return {Rational(isNotNegative(a.low) && isNotNegative(b.low) ? Integer(0) : -limit), Rational(limit - 1)};
+}
+
+/// Of `a << b` or `a ** b`.
+TermBounds growth(TermOp op, const TermBounds &a, const TermBounds &b) {
+  Rational one = Integer(1);
+  Bound base = greatest(withNegatives(a).high, one);
+  if (!base || !b.high || !isComputable(op, Sort::integer(), {&*base, &*b.high}))
+    return {};
+  TermBounds result{Rational(), applyScalar(op, Sort::integer(), {&*base, &*b.high})};
+  return isNotNegative(a.low) ? result : withNegatives(result);
+}
+
 } // namespace
 
 class tenon::TermIntervals {
@@ -92,6 +126,53 @@ private:
     return id < variables.size() ? TermBounds{variables[id].low, variables[id].high} : TermBounds();
   }
 
+  TermBounds ofSum(const BinderParts &sum) {
+    TermBounds index = of(sum.index);
+    Bound low = index.low ? index.low : of(sum.low).low, high = index.high ? index.high : of(sum.high).high;
+    return product(withZero({Rational(), plus(plus(high, negated(low)), Rational(Integer(1)))}), of(sum.body));
+  }
+
+  /// Of the elements of an array. A chain of stores may be long.
+  TermBounds ofStores(Term array) {
+    TermBounds stored = of(array->operand(2));
+    for (; array->op() == TermOp::Store && !intervals.contains(array); array = array->operand(0))
+      stored = hull(stored, of(array->operand(2)));
+    return hull(stored, of(array));
+  }
+
+  /// Of the operators whose bounds are known only for the sort Int.
+  TermBounds ofInteger(Term term) {
+    auto operand = [&](unsigned position) { return of(term->operand(position)); };
+    switch (term->op()) {
+    case TermOp::Index:
+      return {term->range().least, term->range().most};
+    case TermOp::Sum:
+      return ofSum(BinderParts(term));
+    case TermOp::Minimum:
+    case TermOp::Maximum:
+      return withZero(of(BinderParts(term).body));
+    case TermOp::First:
+      return hull(of(BinderParts(term).body), of(BinderParts(term).otherwise));
+    case TermOp::BitAnd:
+    case TermOp::BitOr:
+    case TermOp::BitXor:
+      return digitwise(term->op(), operand(0), operand(1));
+    case TermOp::BitNot:
+      return {plus(negated(operand(0).high), Rational(Integer(-1))),
+              plus(negated(operand(0).low), Rational(Integer(-1)))};
+    case TermOp::ShiftLeft:
+    case TermOp::Power:
+      return growth(term->op(), operand(0), operand(1));
+    case TermOp::ShiftRight:
+    case TermOp::Remainder:
+      return withZero(operand(0));
+    case TermOp::Divide:
+      return isNotNegative(operand(1).low) ? withZero(operand(0)) : withNegatives(operand(0));
+    default:
+      return {};
+    }
+  }
+
   TermBounds compute(Term term) {
     switch (term->op()) {
     case TermOp::Constant:
@@ -99,7 +180,12 @@ private:
     case TermOp::Variable:
       return ofVariable(term->variable());
     case TermOp::Select:
-      return term->operand(0)->op() == TermOp::Variable ? ofVariable(term->operand(0)->variable()) : TermBounds();
+    case TermOp::Fill:
+      return of(term->operand(0));
+    case TermOp::Store:
+      return ofStores(term);
+    case TermOp::Tabulate:
+      return of(term->operand(1));
     case TermOp::Add: {
       TermBounds sum{Rational(), Rational()};
       for (Term operand : term->operands()) {
@@ -118,18 +204,17 @@ private:
     case TermOp::Remainder: {
       Term divisor = term->operand(1);
       if (divisor->op() != TermOp::Constant || divisor->constant().numerator <= 0)
-        return {};
+        break;
       return division(term->op(), of(term->operand(0)), divisor->constant());
     }
-    case TermOp::IfThenElse: {
-      TermBounds a = of(term->operand(1)), b = of(term->operand(2));
-      return {least(a.low, b.low), greatest(a.high, b.high)};
-    }
+    case TermOp::IfThenElse:
+      return hull(of(term->operand(1)), of(term->operand(2)));
     case TermOp::BitsToInt:
       return of(term->operand(0));
     default:
-      return {};
+      break;
     }
+    return term->sort().kind == SortKind::Int ? ofInteger(term) : TermBounds();
   }
 
   llvm::ArrayRef<ProgramVariable> variables;
@@ -174,6 +259,10 @@ TermBounds tenon::boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables)
 RangeSimplifier::RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms)
     : terms(terms), analysis(std::make_unique<TermIntervals>(variables)) {}
 RangeSimplifier::~RangeSimplifier() = default;
+
+TermBounds RangeSimplifier::bounds(Term term) {
+  return analysis->of(term);
+}
 
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   return RangeSimplifier(variables, terms).simplified(term);

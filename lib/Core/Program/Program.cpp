@@ -130,6 +130,10 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
   llvm::for_each(action.sent, visit);
   for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
     unlessNull(*term);
+  for (auto &choice : action.choices) {
+    visit(choice.low);
+    visit(choice.high);
+  }
 }
 
 llvm::SmallVector<Term, 4> ProgramAction::terms() const {
@@ -145,20 +149,23 @@ std::vector<VariableId> ProgramAction::variablesRead() const {
   return ids;
 }
 
+void ProgramAction::rewrite(llvm::function_ref<Term(Term)> change) {
+  forEachTerm(*this, [&](Term &term) { term = change(term); });
+  for (FailureCauses::Cause &cause : causes.all) {
+    cause.condition = change(cause.condition);
+    if (cause.value)
+      cause.value = change(cause.value);
+  }
+}
+
 void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
-  auto rename = [&](Term &term) {
+  rewrite([&](Term term) {
     llvm::SmallDenseMap<VariableId, Term, 8> renamed;
     for (Term variable : variableTermsOf(term))
       if (variable->variable() < FirstInput)
         renamed[variable->variable()] = context.variable(newId(variable->variable()), variable->sort());
-    term = context.substitute(term, [&](VariableId id) { return renamed.lookup(id); });
-  };
-  forEachTerm(*this, rename);
-  for (FailureCauses::Cause &cause : causes.all) {
-    rename(cause.condition);
-    if (cause.value)
-      rename(cause.value);
-  }
+    return context.substitute(term, [&](VariableId id) { return renamed.lookup(id); });
+  });
   for (Store &store : stores)
     store.variable = newId(store.variable);
 }

@@ -11,6 +11,7 @@
 #include "llvm/Support/Allocator.h"
 
 #include <deque>
+#include <forward_list>
 
 using namespace tenon;
 
@@ -23,10 +24,16 @@ struct Shape {
   llvm::ArrayRef<Term> operands;
   VariableId variable;
   const Rational *constant;
+  const IndexRange *range = nullptr;
 
   static Shape of(Term term) {
     bool isConstant = term->op() == TermOp::Constant;
-    return {term->op(), term->sort(), term->operands(), term->variable(), isConstant ? &term->constant() : nullptr};
+    return {term->op(),
+            term->sort(),
+            term->operands(),
+            term->variable(),
+            isConstant ? &term->constant() : nullptr,
+            term->op() == TermOp::Index ? &term->range() : nullptr};
   }
 };
 
@@ -54,7 +61,8 @@ struct ShapeInfo {
       return false;
     Shape other = Shape::of(term);
     return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
-           shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant);
+           shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
+           (!shape.range || *shape.range == *other.range);
   }
   static bool isEqual(Term a, Term b) { return a == b; }
 };
@@ -65,6 +73,12 @@ using namespace uniquing;
 
 static bool isNumber(Term term, int64_t number) {
   return isConstant(term) && term->constant() == Rational(Integer(number));
+}
+
+static bool isWideArithmetic(Term term) {
+  bool isOnBits = term->op() >= TermOp::BitAnd && term->op() <= TermOp::ShiftRight;
+  return term->op() == TermOp::Power ||
+         (isOnBits && (term->sort().kind == SortKind::Int || term->operands().back()->sort() != term->sort()));
 }
 
 class TermContext::Storage {
@@ -82,6 +96,9 @@ public:
     node->variableId = shape.variable;
     if (shape.constant)
       node->constantValue = &constants.emplace_back(*shape.constant);
+    if (shape.range)
+      node->indexRange = &ranges.emplace_front(*shape.range);
+    summarize(*node);
     node->number = static_cast<uint32_t>(terms.size());
     terms.insert(node);
     return node;
@@ -99,9 +116,31 @@ public:
   Term truths[2] = {}; ///< `false` and `true`, once they have been made.
 
 private:
+  /// Notes in a new node what its subterms have.
+  void summarize(TermNode &node) {
+    node.holdsVariables = node.op() == TermOp::Variable;
+    node.holdsBinders = isBinder(node.op());
+    node.holdsWideArithmetic = isWideArithmetic(&node);
+    llvm::SmallVector<Term, 4> unbound;
+    if (node.op() == TermOp::Index)
+      unbound.push_back(&node);
+    for (auto [position, operand] : llvm::enumerate(node.operands())) {
+      node.holdsVariables |= operand->holdsVariables;
+      node.holdsBinders |= operand->holdsBinders;
+      node.holdsWideArithmetic |= operand->holdsWideArithmetic;
+      for (Term index : operand->freeIndices())
+        if (!(bindsOperand(node.op(), position) && index == node.operand(0)) && !llvm::is_contained(unbound, index))
+          unbound.push_back(index);
+    }
+    node.indexCount = static_cast<uint32_t>(unbound.size());
+    if (!unbound.empty())
+      node.indices = llvm::ArrayRef<Term>(unbound).copy(allocator).data();
+  }
+
   std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
+  std::forward_list<IndexRange> ranges;
   llvm::DenseSet<Term, ShapeInfo> terms;
 };
 
@@ -139,6 +178,15 @@ Term TermContext::integer(int64_t value) {
 
 Term TermContext::variable(VariableId id, const Sort &sort) {
   return storage->unique({TermOp::Variable, sort, {}, id, nullptr});
+}
+
+Term TermContext::index(uint32_t id, std::optional<Integer> least, std::optional<Integer> most) {
+  IndexRange range{std::move(least), std::move(most)};
+  return storage->unique({TermOp::Index, Sort::integer(), {}, id, nullptr, &range});
+}
+
+Term TermContext::unfolded(TermOp op, llvm::ArrayRef<Term> operands, const Sort &result) {
+  return storage->unique({op, result, operands, 0, nullptr});
 }
 
 //===----------------------------------------------------------------------===//
@@ -296,6 +344,8 @@ Term TermContext::simplerArithmetic(TermOp op, llvm::ArrayRef<Term> operands, co
   case TermOp::ShiftLeft:
   case TermOp::ShiftRight:
     return isNumber(b, op == TermOp::Divide ? 1 : 0) ? a : nullptr;
+  case TermOp::Power:
+    return isNumber(b, 1) ? a : isNumber(b, 0) ? number(result, Integer(1)) : nullptr;
   case TermOp::Remainder:
     return isNumber(b, 1) ? number(result, {}) : nullptr;
   case TermOp::BitAnd:
@@ -330,19 +380,25 @@ Term TermContext::make(TermOp op, llvm::ArrayRef<Term> operands, const Sort &res
     return store(operands[0], operands[1], operands[2]);
   case TermOp::Add:
     return sumOf(operands, result);
+  case TermOp::Tabulate:
+    return tabulate(operands[0], result.length, operands[1]);
   default:
     break;
   }
+  if (isBinder(op))
+    return bind(op, operands[0], operands[1], operands[2], operands[3], operands[4],
+                op == TermOp::First ? operands[5] : nullptr);
   assert(op != TermOp::Constant && op != TermOp::Variable && !operands.empty());
   if (op != TermOp::Fill && llvm::all_of(operands, isConstant)) {
     llvm::SmallVector<const Rational *, 2> values;
     for (Term operand : operands)
       values.push_back(&operand->constant());
-    return number(result, applyScalar(op, result, values));
+    if (isComputable(op, result, values))
+      return number(result, applyScalar(op, result, values));
   }
   if (Term simpler = simplerArithmetic(op, operands, result))
     return simpler;
-  return storage->unique({op, result, operands, 0, nullptr});
+  return unfolded(op, operands, result);
 }
 
 //===----------------------------------------------------------------------===//
@@ -353,6 +409,8 @@ Term TermContext::select(Term array, Term index) {
   assert(array->sort().kind == SortKind::Array && index->sort().kind == SortKind::Int);
   if (array->op() == TermOp::Fill && isConstant(index))
     return array->operand(0);
+  if (array->op() == TermOp::Tabulate)
+    return instantiate(array->operand(1), array->operand(0), index);
   if (array->op() == TermOp::Store) {
     if (array->operand(1) == index)
       return array->operand(2);
@@ -381,13 +439,17 @@ Term TermContext::fill(Term element, uint64_t length) {
 Term TermContext::substitute(Term term, llvm::function_ref<Term(VariableId)> replacement) {
   llvm::DenseMap<Term, Term> results;
   llvm::SmallVector<Term, 8> operands;
+  llvm::SmallVector<Term, 2> brought; // These indices are free in the replacements.
   for (Term node : subtermsOf(term)) {
     Term result = node;
     if (node->op() == TermOp::Variable) {
       if (Term replaced = replacement(node->variable())) {
         assert(replaced->sort() == node->sort());
         result = replaced;
+        llvm::append_range(brought, replaced->freeIndices());
       }
+    } else if (isBinder(node->op()) && llvm::is_contained(brought, node->operand(0))) {
+      result = substitute(withIndexOtherThan(node, brought), replacement);
     } else if (!node->operands().empty()) {
       operands.clear();
       for (Term operand : node->operands())

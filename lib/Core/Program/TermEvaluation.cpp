@@ -1,11 +1,13 @@
 //===- TermEvaluation.cpp - Values of terms -------------------------------===//
 
 #include "tenon/Core/Program/Term.h"
+#include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/ErrorHandling.h"
 
 using namespace tenon;
 
@@ -72,6 +74,13 @@ DataValue tenon::evaluate(Term term, llvm::function_ref<DataValue(VariableId)> v
     return {term->sort(), {term->constant()}};
   if (term->op() == TermOp::Variable)
     return valueOf(term->variable());
+  if (needsInterpreter(term)) {
+    TermInterpreter interpreter(valueOf);
+    DataValue value = interpreter.valueOf(term);
+    if (interpreter.hasGivenUp())
+      llvm::report_bad_alloc_error("no room for the result of a shift or a power");
+    return value;
+  }
   std::vector<Term> subterms = subtermsOf(term);
   std::vector<DataValue> values(subterms.size());
   llvm::SmallDenseMap<Term, DataValue *, 16> valueOfTerm;

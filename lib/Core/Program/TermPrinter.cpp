@@ -136,9 +136,11 @@ private:
     case TermOp::IntToReal:
     case TermOp::BitsToInt:
     case TermOp::IntToBits:
+    case TermOp::Index:
+    case TermOp::Power:
       return PrimaryLevel;
     default:
-      return infixOf(term->op()).level;
+      return isBinder(term->op()) ? UnaryLevel : infixOf(term->op()).level;
     }
   }
 
@@ -196,8 +198,30 @@ private:
     out << ')';
   }
 
+  /// `exists [i0:0..n if s[i0]] (i0 > 2)`
+  void printBinder(Term term) {
+    static constexpr const char *Words[] = {"exists", "sum", "min", "max", "first", "array"};
+    out << Words[static_cast<size_t>(term->op()) - static_cast<size_t>(TermOp::Exists)] << " [";
+    printBare(term->operand(0));
+    if (term->op() == TermOp::Tabulate)
+      return printCall(":0.." + std::to_string(term->sort().length - 1) + "] ", term->operand(1));
+    BinderParts parts(term);
+    out << ':';
+    printBinary(parts.low, "..", parts.high, ShiftLevel);
+    if (!isConstant(parts.filter)) {
+      out << " if ";
+      print(parts.filter, ConditionalLevel);
+    }
+    printCall("] ", parts.body);
+    if (parts.otherwise)
+      printCall(" else ", parts.otherwise);
+  }
+
   void printBare(Term term) {
     switch (term->op()) {
+    case TermOp::Index:
+      out << 'i' << term->variable();
+      return;
     case TermOp::Constant:
       out << printNumber(term->sort(), term->constant());
       return;
@@ -222,7 +246,7 @@ private:
     case TermOp::LessEqual:
       return printOrder(term);
     default:
-      return printOther(term);
+      return isBinder(term->op()) ? printBinder(term) : printOther(term);
     }
   }
 
@@ -239,6 +263,13 @@ private:
 
   void printOther(Term term) {
     switch (term->op()) {
+    case TermOp::Power:
+      out << '(';
+      printTyped(term->operand(0), PrimaryLevel);
+      out << "**";
+      print(term->operand(1), PrimaryLevel);
+      out << ')';
+      return;
     case TermOp::ShiftLeft:
     case TermOp::ShiftRight:
       printTyped(term->operand(0), ShiftLevel);

@@ -2,12 +2,20 @@
 
 #include "tenon/Core/Program/TermTransfer.h"
 
+#include "tenon/Support/Numbers.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+static void writeIndex(Term index, raw_ostream &os) {
+  os << index->variable() << ' ';
+  for (const std::optional<DynamicAPInt> &bound : {index->range().least, index->range().most})
+    os << (bound ? printInteger(*bound) : "*") << ' ';
+}
 
 /// A term is written as its new subterms, `n` each, and `t` with its number.
 void TermWriter::write(Term root) {
@@ -32,6 +40,8 @@ void TermWriter::write(Term root) {
       os << term->constant().numerator << ' ' << term->constant().denominator << ' ';
     else if (term->op() == TermOp::Variable)
       os << term->variable() << ' ';
+    else if (term->op() == TermOp::Index)
+      writeIndex(term, os);
     os << term->operands().size() << ' ';
     for (Term operand : term->operands())
       os << numbers[operand] << ' ';
@@ -83,6 +93,12 @@ bool TermReader::node() {
     auto id = static_cast<VariableId>(number());
     number();
     term = terms.variable(id, own);
+  } else if (op == TermOp::Index) {
+    auto id = static_cast<uint32_t>(number());
+    auto boundOf = [](StringRef bound) { return bound == "*" ? std::nullopt : std::optional(integerOf(bound)); };
+    StringRef least = word(), most = word();
+    number();
+    term = terms.index(id, boundOf(least), boundOf(most));
   } else {
     SmallVector<Term, 4> operands;
     for (uint64_t count = number(); good && count > 0; --count) {

@@ -34,6 +34,8 @@ public:
   RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
   ~RangeSimplifier();
   Term simplified(Term term);
+  /// boundsOf(), with the same memory.
+  TermBounds bounds(Term term);
 
 private:
   TermContext &terms;

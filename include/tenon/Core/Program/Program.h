@@ -82,6 +82,19 @@ struct FailureCauses {
   friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
 };
 
+/// An index whose value a step chooses.
+struct StepChoice {
+  Term index = nullptr;
+  Term low = nullptr, high = nullptr; ///< They may mention variables and earlier choices, but no inputs.
+  std::string name = {};              ///< A trace does not show the choice if it is empty.
+  /// The index is the position among the values of this type. If it is null, the index is the number itself.
+  std::shared_ptr<const DataType> type = {};
+
+  friend bool operator==(const StepChoice &a, const StepChoice &b) {
+    return a.index == b.index && a.low == b.low && a.high == b.high;
+  }
+};
+
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
 /// values are substituted into the later parts of the step, so every term is over the variables before the step, and
 /// from the communication on also over the inputs. A condition that is null holds.
@@ -113,6 +126,8 @@ struct ProgramAction {
   FailureCauses causes = {};
   /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
   std::optional<StepInput> storable = {};
+  /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
+  std::vector<StepChoice> choices = {};
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -129,6 +144,8 @@ struct ProgramAction {
   llvm::SmallVector<Term, 4> terms() const;
   /// The variables that these mention, without the inputs.
   std::vector<VariableId> variablesRead() const;
+  /// Replaces each term, also those of the causes and the bounds of the choices.
+  void rewrite(llvm::function_ref<Term(Term)> change);
   /// Makes it speak of other variables of the same sorts.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
 
@@ -155,6 +172,9 @@ struct ProgramTransition {
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
   bool isUnfair = false;       ///< It belongs to an `unfair` statement.
   bool isRestart = false;      ///< It is the step of `or restart`.
+  /// Where choices have been written out (Expansion.h), this is the position that the transition had before.
+  std::optional<uint32_t> origin = {};
+  std::vector<int64_t> chosen = {}; ///< It is the copy for these values of the choices.
 };
 
 struct ProgramLocation {

@@ -57,7 +57,7 @@ using Place = llvm::SmallVector<Location, 4>;
 /// One symbolic step: a guarded assignment of all at once. Its terms are over the variables before it, and the inputs.
 struct SystemStep {
   Term guard = nullptr;
-  std::vector<StepInput> inputs;      ///< What the environment sends.
+  std::vector<StepInput> inputs;      ///< What the environment sends, and then the choices of each mover.
   llvm::SmallVector<Term, 1> message; ///< What is communicated: the value, or the arguments and the result.
   Delivery delivery = Delivery::Whole;
   struct Update {

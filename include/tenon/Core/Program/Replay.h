@@ -28,7 +28,7 @@ struct ConcreteMove {
   /// monitor that falls into ERROR because it does not list a label is no mover; neither is one beside a component
   /// that goes to ERROR because a range is left or the action is undefined.
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
-  std::vector<DataValue> inputs; ///< What the environment sends.
+  std::vector<DataValue> inputs; ///< What the environment sends, and then the choices of each mover.
 
   friend bool operator==(const ConcreteMove &, const ConcreteMove &) = default;
 };

@@ -8,6 +8,9 @@
 // `totalDivision` (0 and the dividend), and it is the step that must exclude it. Bits(N) are unsigned and
 // wrap around.
 //
+// A binder is a loop within a term. Its first operand is its index, which it hides from any binder further out. No
+// function here lets a binder capture an index that was free. Expansion.h writes binders out.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_CORE_PROGRAM_TERM_H
@@ -15,11 +18,13 @@
 
 #include "tenon/Support/Scalars.h"
 
+#include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/ADT/StringRef.h"
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -38,6 +43,12 @@ struct DataValue {
   friend bool operator==(const DataValue &, const DataValue &) = default;
 };
 
+/// What the types guarantee of an index. It takes no values beyond these, whatever its binder says.
+struct IndexRange {
+  std::optional<llvm::DynamicAPInt> least, most;
+  friend bool operator==(const IndexRange &, const IndexRange &) = default;
+};
+
 class TermContext;
 
 /// One term. Only a TermContext makes them; `Term` is the handle that everybody passes around.
@@ -47,18 +58,31 @@ public:
   const Sort &sort() const { return resultSort; }
   llvm::ArrayRef<const TermNode *> operands() const { return {children, childCount}; }
   const TermNode *operand(unsigned i) const { return operands()[i]; }
-  VariableId variable() const { return variableId; }          ///< Variable
+  VariableId variable() const { return variableId; }          ///< Variable; the id of an Index
   const Rational &constant() const { return *constantValue; } ///< Constant
   uint32_t id() const { return number; } ///< Creation order in the context: deterministic, unlike addresses.
+  const IndexRange &range() const { return *indexRange; } ///< Index
+
+  /// The indices that occur in it outside of their binders.
+  llvm::ArrayRef<const TermNode *> freeIndices() const { return {indices, indexCount}; }
+  bool mentionsIndex(const TermNode *index) const { return llvm::is_contained(freeIndices(), index); }
+  bool hasVariables() const { return holdsVariables; }
+  bool hasBinders() const { return holdsBinders; }
+  /// Whether it has a power, an operator on the bits of an Int, or a shift by another sort. Solvers have none of these.
+  bool hasWideArithmetic() const { return holdsWideArithmetic; }
 
 private:
   friend class TermContext;
   TermOp operation = TermOp::Constant;
+  bool holdsVariables = false, holdsBinders = false, holdsWideArithmetic = false;
   Sort resultSort;
   const TermNode *const *children = nullptr;
   uint32_t childCount = 0;
   VariableId variableId = 0;
   const Rational *constantValue = nullptr;
+  const IndexRange *indexRange = nullptr;
+  const TermNode *const *indices = nullptr;
+  uint32_t indexCount = 0;
   uint32_t number = 0;
 };
 using Term = const TermNode *;
@@ -66,6 +90,23 @@ using Term = const TermNode *;
 inline bool isConstant(Term term) {
   return term->op() == TermOp::Constant;
 }
+
+inline bool isBinder(TermOp op) {
+  return op >= TermOp::Exists && op <= TermOp::Tabulate;
+}
+
+/// Whether the index of a binder is bound in the operand at this position.
+inline bool bindsOperand(TermOp op, size_t position) {
+  return isBinder(op) && (op == TermOp::Tabulate || position == 0 || position == 3 || position == 4);
+}
+
+/// The operands of a binder other than Tabulate, by their names.
+struct BinderParts {
+  explicit BinderParts(Term binder)
+      : index(binder->operand(0)), low(binder->operand(1)), high(binder->operand(2)), filter(binder->operand(3)),
+        body(binder->operand(4)), otherwise(binder->op() == TermOp::First ? binder->operand(5) : nullptr) {}
+  Term index, low, high, filter, body, otherwise;
+};
 
 /// Owns terms. Not safe for use by several threads at once.
 class TermContext {
@@ -103,6 +144,16 @@ public:
   Term store(Term array, Term index, Term value);
   Term fill(Term element, uint64_t length);
 
+  /// An Int for a binder or a StepChoice. It is no variable. Two are the same if all three arguments are.
+  Term index(uint32_t id, std::optional<llvm::DynamicAPInt> least, std::optional<llvm::DynamicAPInt> most);
+  /// Exists, Sum, Minimum, Maximum or First of `body`, over the values from `low` up to `high` for which `filter`
+  /// holds. Only First has `otherwise`, which is its value if there are none.
+  Term bind(TermOp op, Term index, Term low, Term high, Term filter, Term body, Term otherwise = nullptr);
+  /// The array that has `element` for each value of the index from 0 to `length` - 1.
+  Term tabulate(Term index, uint64_t length, Term element);
+  /// `term` with `value` wherever the index is free. The time is linear in the subterms that mention the index.
+  Term instantiate(Term term, Term index, Term value);
+
   /// `term` with each variable replaced by what `replacement` says (null: unchanged). Linear in the number of
   /// different subterms.
   Term substitute(Term term, llvm::function_ref<Term(VariableId)> replacement);
@@ -113,10 +164,14 @@ private:
   Term sumOf(llvm::ArrayRef<Term> terms, const Sort &sort);
   Term simplerArithmetic(TermOp op, llvm::ArrayRef<Term> operands, const Sort &result);
 
+  class Instantiation;
+  Term unfolded(TermOp op, llvm::ArrayRef<Term> operands, const Sort &result);
+  Term withIndexOtherThan(Term binder, llvm::ArrayRef<Term> taken);
+
   std::unique_ptr<Storage> storage;
 };
 
-/// The value of a term; all variables must have one. Knows nothing of solvers.
+/// The value of a term; all variables must have one, and no index may be free. Knows nothing of solvers.
 DataValue evaluate(Term term, llvm::function_ref<DataValue(VariableId)> valueOf);
 
 /// The different subterms of a term, operands before what they are operands of.
@@ -128,7 +183,7 @@ std::vector<VariableId> variablesOf(Term term);
 /// The variables themselves, in the order in which they were made.
 std::vector<Term> variableTermsOf(Term term);
 
-/// Prints a term as source with the fewest parentheses. The text reads back as the same term.
+/// Prints a term as source with the fewest parentheses. Without binders, the text reads back as the same term.
 std::string printTerm(Term term, llvm::function_ref<std::string(VariableId)> nameOf);
 
 /// As source: `7`, `-3`, `0.5`, `1.0/3`, `true`, `{1, 2, 3}`.

@@ -1,0 +1,68 @@
+//===- Choices.cpp - Steps that choose values -----------------------------===//
+
+#include "tenon/Core/Program/Choices.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool hasChoices(const Program &program) {
+  return any_of(program.transitions, [](const ProgramTransition &t) { return !t.action.choices.empty(); });
+}
+
+bool hasChoices(const ProgramSystem &system) {
+  return any_of(system.components, [](const Program &program) { return hasChoices(program); });
+}
+
+ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms) {
+  StepChoice choice = std::move(action.choices.front());
+  action.choices.erase(action.choices.begin());
+  action.rewrite([&](Term term) { return terms.instantiate(term, choice.index, value); });
+  const auto &[least, most] = choice.index->range();
+  Term isInside = terms.andOf({terms.lessEqual(choice.low, value), terms.lessEqual(value, choice.high),
+                               terms.lessEqual(least ? terms.number(Sort::integer(), *least) : value, value),
+                               terms.lessEqual(value, most ? terms.number(Sort::integer(), *most) : value)});
+  if (isInside == terms.boolean(true))
+    return action;
+  action.guard = action.guard ? terms.andOf({isInside, action.guard}) : isInside;
+  if (action.defined)
+    action.defined = terms.implies(isInside, action.defined);
+  return action;
+}
+
+Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &terms) {
+  for (const StepChoice &choice : reverse(action.choices))
+    condition = terms.bind(TermOp::Exists, choice.index, choice.low, choice.high, terms.boolean(true), condition);
+  return condition;
+}
+
+std::string chosenText(const StepChoice &choice, int64_t value) {
+  if (!choice.type)
+    return std::to_string(value);
+  NamedType set;
+  set.setOf = *choice.type;
+  std::vector<Rational> scalars = memberAt(set, static_cast<uint32_t>(value));
+  ArrayRef<Rational> rest = scalars;
+  return takeText(*choice.type, rest);
+}
+
+ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> values, ProgramAction action) {
+  ProgramTransition copy = transition;
+  copy.action = std::move(action);
+  copy.chosen = values;
+  std::vector<std::string> shown;
+  for (auto [choice, value] : zip_equal(transition.action.choices, values))
+    if (!choice.name.empty())
+      shown.push_back(choice.name + " = " + chosenText(choice, value));
+  if (shown.empty() || copy.action.communicates() || !copy.action.isCompound || copy.text.empty())
+    return copy;
+  StringRef statement = copy.text;
+  if (!copy.remark.empty()) // The remark stays last.
+    statement.consume_back((" (" + copy.remark + ")").str());
+  copy.text.insert(statement.size(), " (with " + join(shown, ", ") + ")");
+  return copy;
+}
+
+} // namespace tenon

@@ -1,0 +1,166 @@
+//===- Expansion.cpp - Writing binders and choices out --------------------===//
+
+#include "tenon/Core/Program/Expansion.h"
+
+#include "TermExpander.h"
+#include "tenon/Core/Program/Choices.h"
+
+#include "llvm/Support/SourceMgr.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string ExpansionFailure::describe(const SourceMgr *sources, const Budget &budget) const {
+  std::string place;
+  if (unsigned file = sources && range.isValid() ? sources->FindBufferContainingLoc(range.Start) : 0) {
+    place = " at line " + std::to_string(sources->FindLineNumber(range.Start, file));
+    if (file != sources->getMainFileID())
+      place += " of " + sources->getMemoryBuffer(file)->getBufferIdentifier().str();
+  }
+  switch (kind) {
+  case Kind::Unbounded:
+    return "an index" + place + " has to be written out for each value, and its type has no bounds";
+  case Kind::TooMany:
+    return "an index" + place + " has to be written out for each value, and there are too many";
+  case Kind::Arithmetic:
+    return "a power or an operator on bits" + place + " has operands without small bounds";
+  case Kind::OutOfBudget:
+    return "while an index" + place + " was written out for each value, " + budget.describe(limit);
+  }
+  llvm_unreachable("all kinds are listed");
+}
+
+namespace {
+
+class ProgramExpander : public TermExpander {
+public:
+  using TermExpander::TermExpander;
+
+  void expand(Program &program);
+  void expand(MutableArrayRef<ProgramVariable> variables);
+
+private:
+  void expandTerms(ProgramAction &action, bool isCopy);
+  void addCopies(const ProgramTransition &transition, ProgramAction action, std::vector<ProgramTransition> &list);
+  void expandChoices(Program &program);
+  bool isImpossible(const ProgramAction &action) const {
+    return action.guard == terms.boolean(false) && (!action.defined || action.defined == terms.boolean(true));
+  }
+  void blame(SMRange range) {
+    if (failure && !failure->range.isValid())
+      failure->range = range;
+  }
+
+  uint64_t copiesLeft = options.maxCopies;
+  std::vector<int64_t> chosen;
+};
+
+} // namespace
+
+/// The causes of failures are only evaluated, so they keep their binders.
+void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
+  if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
+    return;
+  FailureCauses causes = std::exchange(action.causes, {});
+  action.rewrite([&](Term term) { return ranges.simplified(expanded(term)); });
+  action.causes = std::move(causes);
+  for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
+    if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
+      *condition = nullptr;
+}
+
+/// The action has the values in `chosen` for the first choices of the transition.
+void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramAction action,
+                                std::vector<ProgramTransition> &list) {
+  constexpr Work WorkOfCopy = 4000;
+  if (action.choices.empty()) {
+    expandTerms(action, /*isCopy=*/true);
+    if (!isImpossible(action))
+      list.push_back(copyOf(transition, chosen, std::move(action)));
+    return;
+  }
+  const StepChoice &choice = action.choices.front();
+  SmallDomain values = valuesOf(choice.index, choice.low, choice.high, copiesLeft);
+  for (int64_t value = values.low; value <= values.high && goesOn(WorkOfCopy); ++value) {
+    chosen.push_back(value);
+    if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest))
+      addCopies(transition, std::move(rest), list);
+    chosen.pop_back();
+  }
+}
+
+/// Neighbors with the same choices are the branches of one statement, so those for each value stay together.
+void ProgramExpander::expandChoices(Program &program) {
+  std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
+  ptrdiff_t statement = 0;
+  for (auto [position, transition] : enumerate(written)) {
+    transition.origin = transition.origin.value_or(position);
+    if (transition.action.choices.empty()) {
+      list.push_back(transition);
+      continue;
+    }
+    ptrdiff_t own = std::ssize(list);
+    if (position == 0 || written[position - 1].from != transition.from ||
+        written[position - 1].action.choices != transition.action.choices)
+      statement = own;
+    addCopies(transition, transition.action, list);
+    blame(transition.range);
+    std::inplace_merge(list.begin() + statement, list.begin() + own, list.end(),
+                       [](const ProgramTransition &a, const ProgramTransition &b) { return a.chosen < b.chosen; });
+  }
+}
+
+void ProgramExpander::expand(Program &program) {
+  if (options.choices && hasChoices(program))
+    expandChoices(program);
+  for (ProgramTransition &transition : program.transitions) {
+    expandTerms(transition.action, /*isCopy=*/false);
+    blame(transition.range);
+  }
+  expand(program.variables);
+}
+
+void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
+  for (ProgramVariable &variable : variables) {
+    variable.initial = expanded(variable.initial);
+    blame(variable.range);
+  }
+}
+
+std::optional<ExpansionFailure> expandBinders(Term &term, ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                              const Budget &budget, const ExpansionOptions &options) {
+  TermExpander expander(variables, terms, budget, options);
+  term = expander.expanded(term);
+  return expander.failure;
+}
+
+std::optional<ExpansionFailure> expandBinders(Program &program, ArrayRef<ProgramVariable> variables, TermContext &terms,
+                                              const Budget &budget, const ExpansionOptions &options) {
+  ProgramExpander expander(variables, terms, budget, options);
+  expander.expand(program);
+  return expander.failure;
+}
+
+std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budget &budget,
+                                              const ExpansionOptions &options) {
+  ProgramExpander expander(system.variables, *system.terms, budget, options);
+  for (Program &program : system.components)
+    expander.expand(program);
+  if (system.monitor)
+    expander.expand(system.monitor->program);
+  expander.expand(system.variables);
+  return expander.failure;
+}
+
+bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options) {
+  auto changes = [&](Term term) { return isToBeExpanded(term, options); };
+  auto hasSuchTerms = [&](const Program &program) {
+    return any_of(program.transitions, [&](const ProgramTransition &t) { return any_of(t.action.terms(), changes); });
+  };
+  return (options.choices && hasChoices(system)) || any_of(system.components, hasSuchTerms) ||
+         (system.monitor && hasSuchTerms(system.monitor->program)) ||
+         any_of(system.variables, [&](const ProgramVariable &variable) { return changes(variable.initial); });
+}
+
+} // namespace tenon

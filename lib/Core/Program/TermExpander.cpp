@@ -1,0 +1,156 @@
+//===- TermExpander.cpp - Writing the binders of terms out ----------------===//
+
+#include "TermExpander.h"
+
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/MapVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr Work WorkOfInstance = 1500, WorkOfNewTerm = 300;
+
+void TermExpander::fail(ExpansionFailure::Kind kind) {
+  if (!failure)
+    failure = {kind};
+}
+
+bool TermExpander::goesOn(Work work) {
+  size_t made = terms.size() - termsPaid;
+  termsPaid += made;
+  if (!failure && !meter.spend(work + WorkOfNewTerm * made))
+    failure = {ExpansionFailure::Kind::OutOfBudget, meter.limit()};
+  return !failure;
+}
+
+SmallDomain TermExpander::valuesOf(Term index, Term low, Term high, uint64_t &allowance) {
+  constexpr SmallDomain None{1, 0};
+  constexpr int64_t Far = int64_t(1) << 62;
+  std::optional<Integer> least = index->range().least, most = index->range().most;
+  if (std::optional<Rational> bound = ranges.bounds(low).low; bound && (!least || *least < bound->numerator))
+    least = bound->numerator;
+  if (std::optional<Rational> bound = ranges.bounds(high).high; bound && (!most || bound->numerator < *most))
+    most = bound->numerator;
+  if (!least || !most)
+    fail(ExpansionFailure::Kind::Unbounded);
+  else if (*most < *least)
+    return None;
+  else if (*least < -Far || *most > Far || *most - *least >= static_cast<int64_t>(std::min<uint64_t>(allowance, Far)))
+    fail(ExpansionFailure::Kind::TooMany);
+  if (failure)
+    return None;
+  SmallDomain values{static_cast<int64_t>(*least), static_cast<int64_t>(*most)};
+  allowance -= values.size();
+  return values;
+}
+
+std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
+  BinderParts parts(binder);
+  SmallDomain values = valuesOf(parts.index, parts.low, parts.high, instancesLeft);
+  std::vector<Instance> instances;
+  for (int64_t number = values.low; number <= values.high && goesOn(WorkOfInstance); ++number) {
+    Term value = terms.integer(number);
+    Term isInside =
+        ranges.simplified(terms.andOf({terms.lessEqual(parts.low, value), terms.lessEqual(value, parts.high)}));
+    Term counts = expanded(terms.andOf({isInside, terms.instantiate(parts.filter, parts.index, value)}));
+    if (counts != terms.boolean(false))
+      instances.push_back({counts, expanded(terms.instantiate(parts.body, parts.index, value))});
+  }
+  return instances;
+}
+
+/// The instance that Minimum, Maximum or First picks. Halving keeps the term shallow.
+TermExpander::Instance TermExpander::bestOf(TermOp op, ArrayRef<Instance> instances) {
+  if (instances.size() == 1 || !goesOn(WorkOfNewTerm * instances.size()))
+    return instances.front();
+  size_t half = instances.size() / 2;
+  Instance a = bestOf(op, instances.take_front(half)), b = bestOf(op, instances.drop_front(half));
+  Term wins = op == TermOp::First     ? terms.boolean(true)
+              : op == TermOp::Minimum ? terms.lessEqual(a.value, b.value)
+                                      : terms.lessEqual(b.value, a.value);
+  return {terms.orOf({a.counts, b.counts}),
+          terms.ifThenElse(terms.andOf({a.counts, terms.implies(b.counts, wins)}), a.value, b.value)};
+}
+
+/// A negated Exists becomes a conjunction, because the reductions look at the conjuncts of a guard one by one.
+Term TermExpander::ofBinder(Term binder, bool isNegated) {
+  std::vector<Instance> instances = instancesOf(binder);
+  if (failure)
+    return binder;
+  std::vector<Term> parts;
+  Term zero = terms.integer(0);
+  if (binder->op() == TermOp::Exists) {
+    for (auto [counts, value] : instances)
+      parts.push_back(isNegated ? terms.implies(counts, terms.notOf(value)) : terms.andOf({counts, value}));
+    return isNegated ? terms.andOf(parts) : terms.orOf(parts);
+  }
+  if (binder->op() == TermOp::Sum) {
+    for (auto [counts, value] : instances)
+      parts.push_back(terms.ifThenElse(counts, value, zero));
+    return parts.empty() ? zero : terms.make(TermOp::Add, parts, Sort::integer());
+  }
+  Term otherwise = binder->op() == TermOp::First ? expanded(BinderParts(binder).otherwise) : zero;
+  if (instances.empty())
+    return otherwise;
+  Instance best = bestOf(binder->op(), instances);
+  return terms.ifThenElse(best.counts, best.value, otherwise);
+}
+
+/// The elements are stored into the array that has most of them already, so that a step does not seem to write those.
+Term TermExpander::ofTable(Term table) {
+  uint64_t length = table->sort().length;
+  std::vector<std::pair<Term, Term>> elements; // Each comes with an array that has it in its place.
+  MapVector<Term, size_t> votes;
+  if (length > instancesLeft)
+    fail(ExpansionFailure::Kind::TooMany);
+  for (; elements.size() < length && goesOn(WorkOfInstance); --instancesLeft) {
+    Term position = terms.integer(std::ssize(elements));
+    Term element = expanded(terms.instantiate(table->operand(1), table->operand(0), position));
+    bool stays = element->op() == TermOp::Select && element->operand(1) == position &&
+                 element->operand(0)->sort() == table->sort();
+    Term holder = stays ? element->operand(0) : terms.fill(element, length);
+    elements.emplace_back(element, holder);
+    votes[holder] += stays ? 2 : 1;
+  }
+  if (failure)
+    return table;
+  Term base = llvm::max_element(votes, less_second())->first, array = base;
+  for (auto [position, element] : enumerate(elements))
+    if (element.second != base)
+      array = terms.store(array, terms.integer(static_cast<int64_t>(position)), element.first);
+  return array;
+}
+
+Term TermExpander::rebuilt(Term term) {
+  if (term->op() == TermOp::Tabulate)
+    return ofTable(term);
+  if (isBinder(term->op()))
+    return ofBinder(term, /*isNegated=*/false);
+  if (term->op() == TermOp::Not && term->operand(0)->op() == TermOp::Exists)
+    return ofBinder(term->operand(0), /*isNegated=*/true);
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(expanded(operand));
+  Term result = terms.make(term->op(), operands, term->sort());
+  if (failure || !options.arithmetic || !result->hasWideArithmetic())
+    return result;
+  // The operands as they were written have the narrower bounds.
+  Term plain =
+      withPlainArithmetic(result, ranges.bounds(term->operand(0)), ranges.bounds(term->operands().back()), terms);
+  if (!plain)
+    fail(ExpansionFailure::Kind::Arithmetic);
+  return plain ? plain : result;
+}
+
+Term TermExpander::expanded(Term term) {
+  if (failure || !isToBeExpanded(term, options))
+    return term;
+  if (Term known = results.lookup(term))
+    return known;
+  Term result = rebuilt(term);
+  return results[term] = result;
+}
+
+} // namespace tenon
