@@ -1,199 +1,274 @@
-//===- DataType.cpp - The types of data and messages ----------------------===//
+//===- DataType.cpp - The tree of types -----------------------------------===//
 
 #include "tenon/IR/Types/DataType.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/raw_ostream.h"
+#include "llvm/ADT/StringMap.h"
+
+#include <algorithm>
+#include <mutex>
+
+using namespace llvm;
 
 namespace tenon {
 
-bool operator==(const DataType &a, const DataType &b) {
-  bool areEqualSets = a.named && b.named && a.named->setOf && a.named->setOf == b.named->setOf;
-  return a.kind == b.kind && a.size == b.size && a.innerSizes == b.innerSizes && (a.named == b.named || areEqualSets) &&
-         (a.kind != DataType::Kind::Bits || a.width == b.width) &&
-         (a.kind != DataType::Kind::Range || (a.low == b.low && a.high == b.high));
-}
+struct DataType::Node {
+  Kind kind = Kind::Int;
+  std::string name = "int";
+  unsigned width = 0;
+  DynamicAPInt low = DynamicAPInt(0), high = DynamicAPInt(0);
+  uint32_t size = 0;
+  std::optional<DataType> element = {};
+  QueueTraits traits = {};
+  std::vector<std::string> members = {};
+  std::vector<DataType> fields = {};
 
-Sort sortOf(const DataType &type) {
-  Sort sort;
-  switch (type.kind) {
-  case DataType::Kind::Int:
-  case DataType::Kind::Range:
-  case DataType::Kind::Enum:
-    sort = Sort::integer();
-    break;
-  case DataType::Kind::Record:
-    llvm_unreachable("Sema has taken records apart");
-  case DataType::Kind::Real:
-    sort = Sort::real();
-    break;
-  case DataType::Kind::Bool:
-    sort = Sort::boolean();
-    break;
-  case DataType::Kind::Bits:
-    sort = Sort::bits(type.width);
-    break;
-  }
-  return type.isArray() ? Sort::array(sort, type.size) : sort;
-}
+  // These follow from the others.
+  size_t number = 0;
+  uint64_t scalarCount = 1;
+  std::vector<Column> columns = {};
+};
 
-DataType DataType::element() const {
-  DataType result = *this;
-  result.size = innerSizes.empty() ? 0 : innerSizes.front();
-  if (!innerSizes.empty())
-    result.innerSizes.erase(result.innerSizes.begin());
-  return result;
-}
-
-bool DataType::isSet() const {
-  return kind == Kind::Record && !isArray() && named->setOf;
-}
-
-DataType DataType::arrayOf(uint32_t length) const {
-  DataType result = *this;
-  if (isArray())
-    result.innerSizes.insert(result.innerSizes.begin(), size);
-  result.size = length;
-  return result;
-}
-
-std::vector<DataType> DataType::scalars() const {
-  if (!isArray() && kind != Kind::Record)
-    return {*this};
-  std::vector<DataType> all;
-  for (const DataType &part : isArray() ? std::vector(size, element()) : named->types)
-    llvm::append_range(all, part.scalars());
+static std::vector<Column> layOutType(DataType type) {
+  if (type.isScalar())
+    return {{type, type, {}}};
+  if (type.isSet())
+    return {{DataType::array(DataType::boolean(), type.size()), type, {}}};
+  std::vector<Column> all;
+  for (uint32_t part = 0; part < (type.isArray() ? 1 : type.partCount()); ++part)
+    for (Column column : type.part(part).columns()) {
+      if (type.isArray())
+        column.type = DataType::array(column.type.innermost(), column.length() * type.size());
+      column.steps.insert(column.steps.begin(),
+                          type.isArray() ? PartStep{{}, type.size()} : PartStep{type.members()[part]});
+      all.push_back(std::move(column));
+    }
   return all;
 }
 
-std::optional<uint32_t> NamedType::find(llvm::StringRef member) const {
-  auto found = llvm::find(members, member);
-  return found == members.end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members.begin()));
+DataType::DataType(Node described) {
+  // The table is never destroyed, because other threads may still use types when the process ends.
+  static auto &known = *new StringMap<Node>;
+  static auto &lock = *new std::recursive_mutex;
+  std::string key = described.name + ":" + join(described.members, ",");
+  for (DataType field : described.fields)
+    key += ":" + std::to_string(field.node->number);
+  if (described.element)
+    key += ":" + std::to_string(described.element->node->number);
+
+  std::lock_guard guard(lock);
+  auto [entry, isNew] = known.try_emplace(key, std::move(described));
+  Node &stored = entry->second;
+  node = &stored;
+  if (!isNew)
+    return;
+  stored.number = known.size();
+  stored.scalarCount = isScalar() ? 1 : offsetOf(partCount());
+  stored.columns = layOutType(*this);
 }
 
-MessageType::MessageType(bool isOperation, std::vector<DataType> parameterTypes, std::optional<DataType> resultType)
-    : isOperation(isOperation), parameters(std::move(parameterTypes)), result(std::move(resultType)) {
-  for (const DataType &parameter : parameters)
-    llvm::append_range(scalars, parameter.scalars());
-  argumentScalars = scalars.size();
-  if (result)
-    llvm::append_range(scalars, result->scalars());
+DataType::DataType() {
+  static const DataType Integer{Node()};
+  node = Integer.node;
 }
 
-std::string failureName(const MessageType *message, Delivery delivery) {
-  assert(delivery != Delivery::Whole);
-  std::string name = delivery == Delivery::Undefined ? "undefined" : "failed";
-  size_t place = message && delivery == Delivery::Failed ? message->argumentScalars : 0;
-  const NamedType *members = message && place < message->scalars.size() ? message->scalars[place].named.get() : nullptr;
-  while (members && members->find(name))
-    name.insert(0, "_");
-  return name;
+DataType DataType::real() {
+  return DataType({Kind::Real, "real"});
+}
+
+DataType DataType::boolean() {
+  static const DataType Boolean({.kind = Kind::Bool, .name = "bool", .high = DynamicAPInt(1)});
+  return Boolean;
+}
+
+DataType DataType::bits(unsigned width) {
+  return DataType({Kind::Bits, "bits[" + std::to_string(width) + "]", width, DynamicAPInt(0), powerOfTwo(width) - 1});
+}
+
+DataType DataType::range(const DynamicAPInt &low, const DynamicAPInt &high) {
+  assert(low <= high && "a type has values");
+  return DataType({Kind::Range, printInteger(low) + ".." + printInteger(high), 0, low, high});
+}
+
+DataType DataType::positions(uint64_t count) {
+  return range(DynamicAPInt(0), DynamicAPInt(static_cast<int64_t>(count) - 1));
+}
+
+DataType DataType::enumeration(StringRef name, std::vector<std::string> members) {
+  DynamicAPInt last(std::ssize(members) - 1);
+  return DataType({.kind = Kind::Enum, .name = name.str(), .high = last, .members = std::move(members)});
+}
+
+DataType DataType::record(StringRef name, std::vector<std::string> members, std::vector<DataType> types) {
+  return DataType({.kind = Kind::Record, .name = name.str(), .members = std::move(members), .fields = std::move(types)});
+}
+
+DataType DataType::array(DataType element, uint32_t size) {
+  std::string name = element.name();
+  name.insert(element.innermost().name().size(), "[" + std::to_string(size) + "]");
+  return DataType({.kind = Kind::Array, .name = name, .size = size, .element = element});
+}
+
+DataType DataType::set(DataType member) {
+  auto size = static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
+  return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
+}
+
+DataType DataType::queue(DataType message, uint32_t capacity, QueueTraits traits) {
+  Node queue{.kind = Kind::Queue, .size = capacity, .element = message, .traits = traits};
+  queue.name = "channel<" + message.name() + " buffer " + std::to_string(capacity) + (traits.loses ? " lossy" : "") +
+               (traits.duplicates ? " duplicating" : "") + (traits.reorders ? " reordering" : "") + ">";
+  queue.members = {"length", "item"};
+  queue.fields = {positions(capacity + 1), array(message, capacity)};
+  if (traits.duplicates) {
+    queue.members.emplace_back("twice");
+    queue.fields.push_back(array(boolean(), capacity));
+  }
+  return DataType(std::move(queue));
+}
+
+DataType::Kind DataType::kind() const { return node->kind; }
+
+const std::string &DataType::name() const { return node->name; }
+
+unsigned DataType::width() const { return node->width; }
+
+const DynamicAPInt &DataType::low() const { return node->low; }
+
+const DynamicAPInt &DataType::high() const { return node->high; }
+
+DataType DataType::element() const {
+  assert(node->element && "the type is a container");
+  return node->element.value_or(*this);
+}
+
+uint32_t DataType::size() const { return node->size; }
+
+QueueTraits DataType::traits() const { return node->traits; }
+
+ArrayRef<std::string> DataType::members() const { return node->members; }
+
+std::optional<uint32_t> DataType::find(StringRef member) const {
+  const auto *found = llvm::find(members(), member);
+  return found == members().end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members().begin()));
+}
+
+uint32_t DataType::partCount() const { return hasFields() ? static_cast<uint32_t>(node->fields.size()) : size(); }
+
+DataType DataType::part(uint32_t number) const {
+  return hasFields() ? node->fields[number] : isSet() ? boolean() : element();
+}
+
+std::vector<DataType> DataType::parts() const {
+  return isArray() || isSet() ? std::vector(size(), part(0)) : node->fields;
+}
+
+uint64_t DataType::offsetOf(uint32_t number) const {
+  if (!hasFields())
+    return number * part(0).scalarCount();
+  uint64_t offset = 0;
+  for (DataType field : ArrayRef(node->fields).take_front(number))
+    offset += field.scalarCount();
+  return offset;
+}
+
+uint64_t DataType::scalarCount() const { return node->scalarCount; }
+
+std::vector<DataType> DataType::scalars() const {
+  if (columns().size() == 1)
+    return std::vector(static_cast<size_t>(scalarCount()), columns().front().type.innermost());
+  std::vector<DataType> all;
+  for (DataType inner : parts())
+    append_range(all, inner.scalars());
+  return all;
+}
+
+ArrayRef<Column> DataType::columns() const { return node->columns; }
+
+uint32_t DataType::columnOf(uint32_t field) const {
+  uint32_t column = 0;
+  for (DataType earlier : ArrayRef(node->fields).take_front(field))
+    column += earlier.columns().size();
+  return column;
+}
+
+bool DataType::isFinite() const {
+  return none_of(columns(), [](const Column &column) { return column.item.is(Kind::Int) || column.item.is(Kind::Real); });
+}
+
+DynamicAPInt DataType::valueCount() const {
+  DynamicAPInt count(isFinite() ? 1 : 0);
+  for (const Column &column : columns()) {
+    DynamicAPInt factor = column.type.innermost().high() - column.type.innermost().low() + 1;
+    for (uint32_t exponent = column.length(); exponent != 0; exponent /= 2) {
+      if (exponent % 2 != 0)
+        count *= factor;
+      if (exponent > 1)
+        factor = factor * factor;
+    }
+  }
+  return count;
+}
+
+std::vector<Rational> DataType::valueAt(DynamicAPInt position) const {
+  std::vector<DataType> types = scalars();
+  std::vector<Rational> value(types.size());
+  for (size_t i = types.size(); i-- > 0; position /= types[i].valueCount())
+    value[i] = types[i].low() + position % types[i].valueCount();
+  return value;
+}
+
+std::optional<DynamicAPInt> DataType::positionOf(ArrayRef<Rational> value) const {
+  if (!holds(value))
+    return std::nullopt;
+  DynamicAPInt position(0);
+  for (auto [type, scalar] : zip(scalars(), value))
+    position = position * type.valueCount() + scalar.numerator - type.low();
+  return position;
+}
+
+bool DataType::holds(ArrayRef<Rational> value) const {
+  return equal(scalars(), value, [](DataType type, const Rational &scalar) {
+    return !type.isFinite() || (type.low() <= scalar.numerator && scalar.numerator <= type.high());
+  });
+}
+
+std::vector<Rational> DataType::leastValue() const {
+  std::vector<Rational> value;
+  for (DataType scalar : scalars())
+    value.emplace_back(std::clamp(DynamicAPInt(0), scalar.low(), scalar.high()));
+  return value;
 }
 
 DataType DataType::valueType() const {
-  DataType result = *this;
-  if (kind == Kind::Range) {
-    result.kind = Kind::Int;
-    result.low = result.high = llvm::DynamicAPInt(0);
-  }
-  return result;
+  if (!innermost().is(Kind::Range))
+    return *this;
+  return isArray() ? array(element().valueType(), size()) : DataType();
 }
 
-static std::string toString(const llvm::DynamicAPInt &value) {
-  std::string text;
-  llvm::raw_string_ostream(text) << value;
-  return text;
+static void distributeScalars(DataType type, MutableArrayRef<std::vector<uint32_t>> columns, uint32_t &next) {
+  if (type.isScalar())
+    columns.front().push_back(next++);
+  for (uint32_t part = 0; part < type.partCount(); ++part)
+    distributeScalars(type.part(part), columns.drop_front(type.hasFields() ? type.columnOf(part) : 0), next);
 }
 
-std::string toString(const DataType &type) {
-  std::string text;
-  switch (type.kind) {
-  case DataType::Kind::Int:
-    text = "int";
-    break;
-  case DataType::Kind::Real:
-    text = "real";
-    break;
-  case DataType::Kind::Bool:
-    text = "bool";
-    break;
-  case DataType::Kind::Bits:
-    text = "bits[" + std::to_string(type.width) + "]";
-    break;
-  case DataType::Kind::Range:
-    text = toString(type.low) + ".." + toString(type.high);
-    break;
-  case DataType::Kind::Enum:
-  case DataType::Kind::Record:
-    text = type.named->name;
-    break;
-  }
-  for (DataType rest = type; rest.isArray(); rest = rest.element())
-    text += "[" + std::to_string(rest.size) + "]";
-  return text;
+std::vector<std::vector<uint32_t>> scalarsByColumn(DataType type) {
+  std::vector<std::vector<uint32_t>> columns(type.columns().size());
+  uint32_t next = 0;
+  distributeScalars(type, columns, next);
+  return columns;
 }
 
-/// A fraction as a decimal number, or as a division where it has no end.
-static std::string realToString(const Rational &value) {
-  std::string sign = value.numerator < 0 ? "-" : "";
-  llvm::DynamicAPInt numerator = abs(value.numerator), denominator = value.denominator;
-  std::string whole = toString(numerator / denominator);
-  llvm::DynamicAPInt rest = numerator % denominator;
-  std::string digits;
-  for (int i = 0; i < 40 && rest != 0; ++i) {
-    rest = rest * 10;
-    digits += toString(rest / denominator);
-    rest = rest % denominator;
-  }
-  if (rest != 0)
-    return sign + toString(numerator) + ".0/" + toString(denominator);
-  return sign + whole + "." + (digits.empty() ? "0" : digits);
-}
-
-std::string toString(const Rational &value, const DataType &type) {
-  if (type.kind == DataType::Kind::Enum)
-    return type.named->members[static_cast<size_t>(static_cast<int64_t>(value.numerator))];
-  if (type.kind == DataType::Kind::Bool)
-    return value.numerator != 0 ? "true" : "false";
-  return type.kind == DataType::Kind::Real ? realToString(value) : toString(value.numerator);
-}
-
-std::string takeText(const DataType &type, llvm::ArrayRef<Rational> &scalars) {
-  if (!type.isArray() && !type.isCompound())
-    return toString(std::exchange(scalars, scalars.drop_front()).front(), type);
-  std::vector<std::string> parts;
-  if (size_t size = type.isSet() ? type.named->types.front().size : 0)
-    parts = memberTexts(*type.named, std::exchange(scalars, scalars.drop_front(size)).take_front(size));
-  else
-    for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
-      parts.push_back(takeText(part, scalars));
-  return "{" + llvm::join(parts, ", ") + "}";
-}
-
-llvm::DynamicAPInt valueCountOf(const DataType &scalar) {
-  return scalar.hasBounds() ? scalar.high - scalar.low + 1 : powerOfTwo(std::max(scalar.width, 1U));
-}
-
-std::vector<Rational> memberAt(const NamedType &set, uint32_t flag) {
-  std::vector<DataType> types = set.setOf->scalars();
-  std::vector<Rational> scalars(types.size());
-  llvm::DynamicAPInt rest(flag);
-  for (size_t i = types.size(); i-- > 0; rest /= valueCountOf(types[i]))
-    scalars[i] = types[i].low + rest % valueCountOf(types[i]);
-  return scalars;
-}
-
-std::vector<std::string> memberTexts(const NamedType &set, llvm::ArrayRef<Rational> flags) {
-  std::vector<std::string> texts;
-  for (auto [flag, value] : llvm::enumerate(flags))
-    if (isTrue(value)) {
-      std::vector<Rational> scalars = memberAt(set, flag);
-      llvm::ArrayRef<Rational> rest = scalars;
-      texts.push_back(takeText(*set.setOf, rest));
-    }
-  return texts;
+Sort sortOf(DataType type) {
+  assert(type.isFlat() && "the layout has taken other types apart");
+  return type.isArray()                  ? Sort::array(sortOf(type.element()), type.size())
+         : type.is(DataType::Kind::Real) ? Sort::real()
+         : type.is(DataType::Kind::Bool) ? Sort::boolean()
+         : type.is(DataType::Kind::Bits) ? Sort::bits(type.width())
+                                         : Sort::integer();
 }
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- tenon/IR/Types/DataType.h - The types of data and messages ---------===//
+//===- tenon/IR/Types/DataType.h - The tree of types ----------------------===//
 
 #ifndef TENON_IR_TYPES_DATATYPE_H
 #define TENON_IR_TYPES_DATATYPE_H
@@ -9,116 +9,133 @@
 #include "llvm/ADT/StringRef.h"
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace tenon {
 
-struct NamedType;
+struct Column;
 
-/// The type of a variable, a channel or an expression.
+/// What a buffer may do with its messages.
+struct QueueTraits {
+  bool loses = false, duplicates = false, reorders = false;
+};
+
+/// The type of a variable, a message or an expression. Types are interned for the whole process, so this is one
+/// pointer, comparing takes constant time, and all threads can make and use them.
 ///
-/// `int` is mathematical, `real` too; `bits[N]` is unsigned and wraps around modulo 2^N; a range `lo..hi` holds the
-/// integers from `low` to `high`, and giving it another goes to ERROR. Values of a range are computed with as `int`, so
-/// the type of an expression is never Range.
-struct DataType {
-  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record };
-  Kind kind = Kind::Int;
-  unsigned width = 0;                              ///< Bits: N, at least 1.
-  llvm::DynamicAPInt low = llvm::DynamicAPInt(0);  ///< Range
-  llvm::DynamicAPInt high = llvm::DynamicAPInt(0); ///< Range, not less than `low`.
-  uint32_t size = 0;                               ///< The length of the array, or 0 if the type is not an array.
-  std::vector<uint32_t> innerSizes;                ///< The inner dimensions of an array of arrays, the outermost first.
-  std::shared_ptr<const NamedType> named;          ///< Enum, whose values are the numbers `low` to `high`; Record
+/// A value is a row of *scalars*, in the order in which the source writes them. A set has a bool for each value of its
+/// members' type. A queue has the members `length`, `item` and, if it duplicates, `twice`.
+class DataType {
+public:
+  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record, Array, Set, Queue };
+  struct Node;
 
-  bool isArray() const { return size != 0; }
-  /// Whether it takes more than one plain variable or index to hold it: records, and arrays of arrays.
-  bool isCompound() const { return kind == Kind::Record || !innerSizes.empty(); }
-  bool hasBounds() const { return kind == Kind::Range || kind == Kind::Enum; }
-  /// Whether it is one `set<T>`. That is a record whose only member is an array with a flag for each value of T.
-  bool isSet() const;
-  DataType arrayOf(uint32_t length) const;
-  /// The types of the single values in one of this type, in the order in which they are written.
-  std::vector<DataType> scalars() const;
-  /// A single value of an array.
+  /// The type `int`.
+  DataType();
+  static DataType real();
+  static DataType boolean();
+  static DataType bits(unsigned width);
+  static DataType range(const llvm::DynamicAPInt &low, const llvm::DynamicAPInt &high);
+  /// The range `0..count-1`.
+  static DataType positions(uint64_t count);
+  static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
+  static DataType record(llvm::StringRef name, std::vector<std::string> members, std::vector<DataType> types);
+  static DataType array(DataType element, uint32_t size);
+  /// The type of the members must have fewer than 2^32 values.
+  static DataType set(DataType member);
+  static DataType queue(DataType message, uint32_t capacity, QueueTraits traits);
+
+  Kind kind() const;
+  bool is(Kind wanted) const { return kind() == wanted; }
+  bool isScalar() const { return kind() < Kind::Record; }
+  bool isArray() const { return is(Kind::Array); }
+  bool isSet() const { return is(Kind::Set); }
+  bool isEnum() const { return is(Kind::Enum); }
+  bool hasFields() const { return is(Kind::Record) || is(Kind::Queue); }
+  /// Whether a term can have it: a scalar, or an array of scalars.
+  bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
+  /// Whether it is flat, and its values have no names.
+  bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
+  /// Whether it is a scalar that has fewer values than its sort.
+  bool hasBounds() const { return is(Kind::Range) || isEnum(); }
+
+  /// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.
+  const std::string &name() const;
+  unsigned width() const;
+  /// The least and the greatest number of a finite scalar. Both are 0 for other types.
+  const llvm::DynamicAPInt &low() const;
+  const llvm::DynamicAPInt &high() const;
+  /// What an array, a set or a queue holds, and how many of these it can hold. The size of other types is 0.
   DataType element() const;
-  /// The type that values of this type are computed with: `int` for a range.
-  DataType valueType() const;
-  /// Whether there are finitely many values: bool, bits, ranges, and arrays of these.
-  bool isFinite() const { return kind == Kind::Bool || kind == Kind::Bits || hasBounds(); }
-  friend bool operator==(const DataType &, const DataType &);
-};
-
-/// A set that is used as an enumeration, a `struct`, a `set<T>`, or the queue of a shared channel.
-struct NamedType {
-  std::string name;
-  std::vector<std::string> members;
-  std::vector<DataType> types;        ///< Of the members of a record.
-  std::optional<DataType> setOf = {}; ///< The T of `set<T>`.
-  bool isQueue = false;               ///< Its members are `length`, `item` and perhaps `twice`.
-
+  uint32_t size() const;
+  /// The type without the arrays around it.
+  DataType innermost() const { return isArray() ? element().innermost() : *this; }
+  QueueTraits traits() const;
+  /// The names of the values of an enumeration, or of the fields.
+  llvm::ArrayRef<std::string> members() const;
   std::optional<uint32_t> find(llvm::StringRef member) const;
+
+  /// The parts are the fields, the elements of an array, or the flags of a set.
+  uint32_t partCount() const;
+  DataType part(uint32_t number) const;
+  std::vector<DataType> parts() const;
+  /// The position of the first scalar of a part.
+  uint64_t offsetOf(uint32_t part) const;
+  uint64_t scalarCount() const;
+  std::vector<DataType> scalars() const;
+  /// How a value is laid out in a state.
+  llvm::ArrayRef<Column> columns() const;
+  /// The position of the first column of a field.
+  uint32_t columnOf(uint32_t field) const;
+
+  bool isFinite() const;
+  /// How many values it has, or 0 if they are infinitely many.
+  llvm::DynamicAPInt valueCount() const;
+  /// The value with this position among all, of which the last scalar varies fastest.
+  std::vector<Rational> valueAt(llvm::DynamicAPInt position) const;
+  /// The reverse of valueAt(). There is no position if the value does not fit.
+  std::optional<llvm::DynamicAPInt> positionOf(llvm::ArrayRef<Rational> value) const;
+  bool holds(llvm::ArrayRef<Rational> value) const;
+  /// The value whose scalars are nearest to zero.
+  std::vector<Rational> leastValue() const;
+  /// The type that its values are computed with, which is `int` for a range, also in an array.
+  DataType valueType() const;
+
+  friend bool operator==(DataType, DataType) = default;
+
+private:
+  explicit DataType(Node described);
+
+  const Node *node;
 };
 
-/// What the source calls the elements of a plain variable, which may be one member of an array of records.
-struct WrittenVariable {
-  /// A member, or else an index into an array of this size.
-  struct Step {
-    std::string member;
-    uint32_t size = 0;
-  };
-  std::string root;
-  std::vector<Step> steps = {}; ///< They lead to one value, or to one set.
-  bool isMutex = false;
+/// A field, or else an index into an array of this size.
+struct PartStep {
+  std::string member;
+  uint32_t size = 0;
 };
 
-/// The parameters and result of an operation, or the type of a channel that carries more than numbers. Such a message
-/// passes as a row of single values: those of the parameters, then those of the result.
-struct MessageType {
-  bool isOperation = false;
-  bool isAccess = false; ///< The operation stands for a step that uses shared variables. Nobody has written it.
-  std::vector<DataType> parameters; ///< A channel has one.
-  std::optional<DataType> result;
-  std::vector<DataType> scalars;
-  size_t argumentScalars = 0; ///< How many of them belong to the parameters.
+/// A scalar or a row of scalars in a state. A record has the columns of all its fields. An array has those of its
+/// element, each so many times as long.
+struct Column {
+  DataType type;               ///< It is flat.
+  DataType item;               ///< The scalar or the set that the steps lead to.
+  std::vector<PartStep> steps;
 
-  MessageType(bool isOperation, std::vector<DataType> parameters, std::optional<DataType> result);
-  friend bool operator==(const MessageType &, const MessageType &) = default;
+  uint32_t length() const { return type.isArray() ? type.size() : 1; }
 };
 
-/// Tells whether a message was computed in full, or where that failed.
-enum class Delivery : uint8_t {
-  Whole,
-  Undefined, ///< The writer or caller fails before it has its values.
-  Failed,    ///< The operation fails before it has its result.
-};
+/// For each column of a type, the positions of its elements among the scalars of a value.
+std::vector<std::vector<uint32_t>> scalarsByColumn(DataType type);
 
-/// What a label has in place of the values that were not computed: `undefined` or `failed`. If an enumeration has such
-/// a member at that place of the message, the name gets underscores in front. `message` is null for numbers.
-std::string failureName(const MessageType *message, Delivery delivery);
+inline std::string toString(DataType type) {
+  return type.name();
+}
 
-/// As the source writes it: `int`, `bits[8]`, `0..3`, `int[4]`.
-std::string toString(const DataType &type);
-
-/// The sort of the values of a type that is no record.
-Sort sortOf(const DataType &type);
-
-/// As the source writes a value of the type: `3`, `true`, `1.25`; `1.0/3` where there is no finite decimal.
-std::string toString(const Rational &value, const DataType &type);
-
-/// As the source writes the value that has these single values, which are taken off the front: `{3, {ack, nack}}`.
-std::string takeText(const DataType &type, llvm::ArrayRef<Rational> &scalars);
-
-/// How many values a type of single values has, if it is finite.
-llvm::DynamicAPInt valueCountOf(const DataType &scalar);
-
-/// The single values of the member that a flag of a set stands for. The last of them varies fastest.
-std::vector<Rational> memberAt(const NamedType &set, uint32_t flag);
-
-/// The members of a set with these flags, as the source writes them.
-std::vector<std::string> memberTexts(const NamedType &set, llvm::ArrayRef<Rational> flags);
+/// The sort of a flat type.
+Sort sortOf(DataType type);
 
 } // namespace tenon
 

@@ -1,0 +1,43 @@
+//===- tenon/IR/Passes/QueueCode.h - The statements of a bounded queue ----===//
+
+#ifndef TENON_IR_PASSES_QUEUECODE_H
+#define TENON_IR_PASSES_QUEUECODE_H
+
+#include "tenon/IR/Code/Stmt.h"
+
+namespace tenon::ir {
+
+/// Makes the statements of one buffer, shared or not. They run within one step. Free places hold the least value, so
+/// that equal contents are one state. A copy is a mark on the original, so that the smallest buffer can duplicate, too.
+class QueueCode {
+public:
+  enum class Fate { Kept, Duplicated, Lost };
+
+  /// `fields` are the places of the fields of the type `queue`. A sorted queue keeps its messages in ascending order.
+  QueueCode(DataType queue, std::vector<ExprRef> fields, bool isSorted) : queue(queue), fields(std::move(fields)), isSorted(isSorted) {}
+
+  /// What may become of a message.
+  std::vector<Fate> fates() const;
+  /// How many places at the front can be read next.
+  uint32_t readablePlaces() const { return queue.traits().reorders ? queue.size() : 1; }
+  ExprRef isFilled(uint32_t place) const;
+  ExprRef hasRoom() const;
+  ExprRef messageAt(uint32_t place) const;
+  /// There must be room, and the message must fit.
+  StmtRef insert(const ExprRef &message, Fate fate) const;
+  /// The place must be filled.
+  StmtRef remove(uint32_t place) const;
+  StmtRef clear() const;
+
+private:
+  StmtRef grow(int64_t by) const;
+  ExprRef staysInFront(uint32_t place, const ExprRef &message) const;
+
+  DataType queue;
+  std::vector<ExprRef> fields;
+  bool isSorted;
+};
+
+} // namespace tenon::ir
+
+#endif // TENON_IR_PASSES_QUEUECODE_H

@@ -1,0 +1,230 @@
+//===- Bounds.cpp - What types say about values ---------------------------===//
+//
+// The bounds of an index decide which actions a component has, so making them narrower changes what models mean.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Attributes.h"
+
+#include "tenon/IR/Code/Interpreter.h"
+
+#include <algorithm>
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+using Bounds = std::optional<Interval>;
+
+const Variable *rootOf(const Expr &e) {
+  return e.op == Op::Element || e.op == Op::Member ? rootOf(e.operand(0)) : e.op == Op::Variable ? e.variable.get() : nullptr;
+}
+
+/// The type that the value has been checked against, if it comes from a variable or a call.
+static std::optional<DataType> checkedType(const Expr &e) {
+  if (e.op != Op::Element && e.op != Op::Member)
+    return e.op == Op::Variable ? e.variable->type : e.function ? e.function->result : e.name ? e.name->signature->result : std::nullopt;
+  std::optional<DataType> whole = checkedType(e.operand(0));
+  return whole ? std::optional(whole->part(e.field)) : std::nullopt;
+}
+
+DataType storedType(const Expr &e) {
+  if (std::optional<DataType> type = checkedType(e))
+    return *type;
+  return e.type == DataType() && e.bounds ? DataType::range(e.bounds->low, e.bounds->high) : e.type;
+}
+
+bool staysWithin(const Expr &e, DataType type) {
+  if (type.isScalar())
+    return !type.is(DataType::Kind::Range) || (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
+  if (e.constant)
+    return type.holds(*e.constant);
+  if (e.op == Op::Aggregate)
+    return equal(make_pointee_range(e.operands), type.parts(), staysWithin);
+  return type.isSet() || checkedType(e) == type;
+}
+
+DataType memberType(const Expr &domain) {
+  return domain.op == Op::Span ? storedType(domain) : domain.op == Op::Every ? domain.type : domain.type.element();
+}
+
+std::optional<DynamicAPInt> capacityOf(const Expr &domain) {
+  if (domain.op == Op::Span)
+    if (const Bounds &low = domain.operand(0).bounds, &high = domain.operand(1).bounds; low && high && high->high < low->low)
+      return DynamicAPInt(0);
+  DataType type = memberType(domain);
+  return type.isFinite() ? std::optional(type.valueCount()) : std::nullopt;
+}
+
+static DynamicAPInt magnitudeOf(const Interval &a) { return std::max(abs(a.low), abs(a.high)); }
+
+static Interval productOf(const Interval &a, const Interval &b) {
+  auto [least, most] = std::minmax({a.low * b.low, a.low * b.high, a.high * b.low, a.high * b.high});
+  return {least, most};
+}
+
+static Bounds hullOf(const Bounds &a, const Bounds &b) {
+  return a && b ? Bounds({std::min(a->low, b->low), std::max(a->high, b->high)}) : std::nullopt;
+}
+
+/// An arm that fails or has no value adds nothing.
+static Bounds boundsOfEither(const Expr &a, const Expr &b) {
+  auto isVoid = [](const Expr &e) { return e.op == Op::Fail || (e.constant && e.constant->empty()); };
+  return isVoid(a) ? b.bounds : isVoid(b) ? a.bounds : hullOf(a.bounds, b.bounds);
+}
+
+static Bounds boundsOfPowers(const Interval &base, const Interval &exponent) {
+  constexpr int64_t MaxExponent = 256;
+  if (exponent.high > MaxExponent)
+    return std::nullopt;
+  Interval power{DynamicAPInt(1), DynamicAPInt(1)};
+  Bounds all = power;
+  for (int64_t i = 1; exponent.high >= i; ++i) {
+    power = productOf(power, base);
+    all = exponent.low >= i ? power : hullOf(all, power);
+  }
+  return all;
+}
+
+static Bounds boundsOfBits(Op op, const Bounds &a, const Bounds &b) {
+  bool isMask = a && a->low >= 0, isOtherMask = b && b->low >= 0;
+  if (op == Op::BitAnd && (isMask || isOtherMask))
+    return Interval{DynamicAPInt(0), std::min((isMask ? a : b)->high, (isOtherMask ? b : a)->high)};
+  if (!a || !b)
+    return std::nullopt;
+  DynamicAPInt limit(1);
+  while (limit <= std::max(magnitudeOf(*a), magnitudeOf(*b)))
+    limit *= 2;
+  return Interval{isMask && isOtherMask ? DynamicAPInt(0) : -limit, limit - 1};
+}
+
+static Bounds boundsOfRemainder(const Bounds &a, const Bounds &b) {
+  if (!a && !b)
+    return std::nullopt;
+  DynamicAPInt most = std::max(b ? magnitudeOf(*b) - 1 : magnitudeOf(*a), DynamicAPInt(0));
+  return Interval{a && a->low >= 0 ? DynamicAPInt(0) : -most, a ? std::min(most, magnitudeOf(*a)) : most};
+}
+
+static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds &b) {
+  const DynamicAPInt zero(0), two(2);
+  switch (e.op) {
+  case Op::ToInt: case Op::Present:
+    return a;
+  case Op::Negate:
+    return Interval{-a.high, -a.low};
+  case Op::Complement:
+    return Interval{-a.high - 1, -a.low - 1};
+  case Op::Divide:
+    if (e.operand(1).constant && e.operand(1).number() > 0)
+      return Interval{a.low / e.operand(1).number(), a.high / e.operand(1).number()};
+    return Interval{-magnitudeOf(a), magnitudeOf(a)};
+  case Op::ShiftRight:
+    return hullOf(a, Interval{zero, zero});
+  case Op::Add:
+    return b ? Bounds({a.low + b->low, a.high + b->high}) : std::nullopt;
+  case Op::Subtract:
+    return b ? Bounds({a.low - b->high, a.high - b->low}) : std::nullopt;
+  case Op::Multiply:
+    return b ? Bounds(productOf(a, *b)) : std::nullopt;
+  case Op::Span:
+    return b ? Bounds({a.low, std::max(a.low, b->high)}) : std::nullopt;
+  case Op::Power:
+    return b ? boundsOfPowers(a, *b) : std::nullopt;
+  case Op::ShiftLeft: {
+    Bounds factor = b ? boundsOfPowers({two, two}, *b) : std::nullopt;
+    return factor ? Bounds(productOf(a, *factor)) : std::nullopt;
+  }
+  default:
+    return std::nullopt;
+  }
+}
+
+/// The bounds of all scalars in a value that is no place.
+static Bounds boundsOfScalars(const Expr &e) {
+  if (e.constant) {
+    auto [least, most] = std::minmax_element(e.constant->begin(), e.constant->end());
+    return Interval{least->numerator, most->numerator};
+  }
+  return e.op == Op::Element || e.op == Op::Member ? boundsOfScalars(e.operand(0)) : std::nullopt;
+}
+
+Bounds boundsOf(const Expr &e) {
+  if (!e.type.isScalar() || e.type.is(DataType::Kind::Real) || e.op == Op::Tuple)
+    return std::nullopt;
+  if (e.constant)
+    return e.constant->empty() ? std::nullopt : Bounds({e.number(), e.number()});
+  if (DataType type = checkedType(e).value_or(e.type); type.isFinite())
+    return Interval{type.low(), type.high()};
+  if (e.operands.empty())
+    return std::nullopt;
+  const Bounds &a = e.operand(0).bounds, &b = e.operands[e.operands.size() > 1]->bounds;
+  switch (e.op) {
+  case Op::Element: case Op::Member:
+    return boundsOfScalars(e);
+  case Op::Conditional:
+    if (e.operand(0).constant)
+      return e.operand(e.operand(0).isSurely(true) ? 1 : 2).bounds;
+    return boundsOfEither(e.operand(1), e.operand(2));
+  case Op::Lesser: case Op::Larger:
+    return boundsOfEither(e.operand(0), e.operand(1));
+  case Op::Min: case Op::Max: case Op::Let: case Op::Then: case Op::Do:
+    return b;
+  case Op::Size:
+    return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
+  case Op::Sum: {
+    std::optional<DynamicAPInt> count = capacityOf(e.operand(0));
+    return count && b ? Bounds(productOf({isFixed(e.operand(0)) ? *count : DynamicAPInt(0), *count}, *b)) : std::nullopt;
+  }
+  case Op::BitAnd: case Op::BitOr: case Op::BitXor:
+    return boundsOfBits(e.op, a, b);
+  case Op::Remainder:
+    return boundsOfRemainder(a, b);
+  default:
+    return a ? boundsOfArithmetic(e, *a, b) : std::nullopt;
+  }
+}
+
+bool isFixed(const Expr &domain) {
+  return domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant &&
+                                    (domain.operands.size() == 2 || domain.operand(2).isSurely(true)));
+}
+
+bool mayLackValue(const Expr &e) {
+  if (e.constant)
+    return e.constant->empty();
+  switch (e.op) {
+  case Op::Min: case Op::Max:
+    return !isFixed(e.operand(0)) || mayLackValue(e.operand(1));
+  case Op::Lesser: case Op::Larger:
+    return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
+  case Op::Conditional: // Only the test whether a domain has a value makes such an arm.
+    return e.operand(2).constant && e.operand(2).constant->empty();
+  case Op::Let: case Op::Then:
+    return mayLackValue(e.operand(1));
+  default:
+    return false;
+  }
+}
+
+bool failsByItself(const Expr &e) {
+  switch (e.op) {
+  case Op::Element: {
+    const Bounds &index = e.operand(1).bounds;
+    return !index || index->low < 0 || index->high >= int64_t(e.operand(0).type.size());
+  }
+  case Op::SetOf:
+    return !all_of(e.operands, [&](const ExprRef &member) { return staysWithin(*member, e.type.element()); });
+  case Op::Divide: case Op::Remainder:
+    return !e.operand(1).constant || e.operand(1).number() == 0;
+  case Op::ShiftLeft: case Op::ShiftRight: case Op::Power: {
+    const Bounds &count = e.operand(1).bounds;
+    return !count || count->low < 0;
+  }
+  case Op::Present:
+    return mayLackValue(e.operand(0));
+  default:
+    return e.op == Op::Fail || e.function || e.body || e.name;
+  }
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,225 @@
+//===- Build.cpp - Making nodes -------------------------------------------===//
+
+#include "Attributes.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+ExprRef make(Expr e) {
+  e.type = e.type.valueType();
+  if (e.op != Op::Constant)
+    e.constant = constantOf(e);
+  e.bounds = boundsOf(e);
+  e.effects = effectsOf(e);
+  e.mayFail = !e.constant && (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
+  return std::make_shared<const Expr>(std::move(e));
+}
+
+StmtRef make(Stmt s) {
+  llvm::erase(s.children, nullptr);
+  s.effects = effectsOf(s);
+  return std::make_shared<const Stmt>(std::move(s));
+}
+
+FunctionRef make(Function function) {
+  function.effects.add(effectsOf(function));
+  return std::make_shared<const Function>(std::move(function));
+}
+
+std::shared_ptr<Variable> newVariable(StringRef name, DataType type, Storage storage, SMRange range) {
+  return std::make_shared<Variable>(
+      Variable{name.str(), type, storage, range, storage == Storage::Scratch ? leastOf(type)->constant : nullptr});
+}
+
+ExprRef literal(DataType type, std::vector<Rational> value, SMRange range) {
+  return make(Expr{.type = type, .range = range, .constant = std::make_shared<const std::vector<Rational>>(std::move(value))});
+}
+
+ExprRef number(const DynamicAPInt &value, SMRange range) { return literal({}, {Rational(value)}, range); }
+
+ExprRef number(int64_t value) { return number(DynamicAPInt(value)); }
+
+ExprRef truth(bool value, SMRange range) { return literal(DataType::boolean(), {Rational(DynamicAPInt(value))}, range); }
+
+ExprRef leastOf(DataType type) { return literal(type, type.leastValue()); }
+
+ExprRef use(const VariableRef &variable, SMRange range) { return make({Op::Variable, variable->type, {}, range, variable}); }
+
+ExprRef temporary(StringRef name, DataType type, SMRange range) {
+  return use(newVariable(name, type, Storage::Temporary, range), range);
+}
+
+ExprRef scratch(DataType type, SMRange range) { return use(newVariable("_value", type, Storage::Scratch, range), range); }
+
+ExprRef elementOf(const ExprRef &array, const ExprRef &index) {
+  return make({Op::Element, array->type.element(), {array, index}, array->range});
+}
+
+ExprRef memberOf(const ExprRef &record, uint32_t field) {
+  return make({Op::Member, record->type.part(field), {record}, record->range, nullptr, field});
+}
+
+ExprRef partOf(const ExprRef &whole, uint32_t part) {
+  if (whole->type.hasFields())
+    return memberOf(whole, part);
+  return make({Op::Element, whole->type.part(part), {whole, number(part)}, whole->range});
+}
+
+ExprRef binary(Op op, const ExprRef &a, const ExprRef &b, SMRange range) {
+  return make({op, isComparison(op) || op == Op::In ? DataType::boolean() : a->type, {a, b}, range});
+}
+
+ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &body) {
+  return make({Op::Let, body->type, {value, body}, body->range, variable});
+}
+
+ExprRef failure(DataType type, StringRef why) { return make(Expr{.op = Op::Fail, .type = type, .text = why}); }
+
+ExprRef placed(const ExprRef &e, SMRange range) {
+  if (e->range.Start == range.Start && e->range.End == range.End)
+    return e;
+  auto copy = std::make_shared<Expr>(*e);
+  copy->range = range;
+  return copy;
+}
+
+ExprRef withOperands(const ExprRef &e, std::vector<ExprRef> operands) {
+  if (operands == e->operands)
+    return e;
+  Expr copy = *e;
+  copy.operands = std::move(operands);
+  return make(std::move(copy));
+}
+
+ExprRef ordinalOf(const ExprRef &scalar) {
+  return scalar->type == DataType() ? scalar : make({Op::ToInt, {}, {scalar}, scalar->range});
+}
+
+/// A number takes the type that it is used with, also where a condition chooses it, or it is shifted or complemented.
+static ExprRef numberAsBits(const ExprRef &e, DataType type) {
+  if (e->constant && type.holds(*e->constant))
+    return make({Op::ToBits, type, {e}, e->range});
+  // An index is a constant for each of its values, and a guard may rule out those that do not fit.
+  if (!e->constant && e->effects.accesses == 0 && !e->effects.has(Effects::ReadsOwn) && e->op != Op::Complement &&
+      !mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
+    return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}), failure(type));
+  if (e->op != Op::Conditional && e->op != Op::Complement && (e->op != Op::ShiftLeft || e->constant))
+    return nullptr;
+  Expr copy = *e;
+  copy.type = type;
+  MutableArrayRef<ExprRef> operands = copy.operands;
+  for (ExprRef &operand : e->op == Op::Conditional ? operands.drop_front() : operands.take_front())
+    operand = numberAsBits(operand, type);
+  return is_contained(operands, nullptr) ? nullptr : make(std::move(copy));
+}
+
+ExprRef converted(const ExprRef &e, DataType type) {
+  if (e->type == type.valueType())
+    return e;
+  if (e->type != DataType())
+    return nullptr;
+  if (type.is(DataType::Kind::Real))
+    return make({Op::ToReal, type, {e}, e->range});
+  return type.is(DataType::Kind::Bits) ? numberAsBits(e, type) : nullptr;
+}
+
+ExprRef negation(const ExprRef &condition) {
+  static constexpr std::pair<Op, Op> Opposites[] = {
+      {Op::Equal, Op::NotEqual}, {Op::Less, Op::GreaterEqual}, {Op::Greater, Op::LessEqual}};
+  if (condition->op == Op::Not)
+    return condition->operands.front();
+  for (auto [one, other] : Opposites)
+    if ((condition->op == one || condition->op == other) && !condition->operand(0).type.isSet())
+      return make({condition->op == one ? other : one, condition->type, condition->operands, condition->range});
+  return make({Op::Not, condition->type, {condition}, condition->range});
+}
+
+ExprRef folded(const ExprRef &e) {
+  return e->constant && e->op != Op::Constant ? make(Expr{.type = e->type, .range = e->range, .constant = e->constant}) : e;
+}
+
+ExprRef bothOf(const ExprRef &a, const ExprRef &b) {
+  return a->isSurely(false) || b->isSurely(true) ? a : a->isSurely(true) ? b : binary(Op::And, a, b);
+}
+
+ExprRef eitherOf(const ExprRef &a, const ExprRef &b) {
+  return a->isSurely(true) || b->isSurely(false) ? a : a->isSurely(false) ? b : binary(Op::Or, a, b);
+}
+
+ExprRef choiceOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b) {
+  if (condition->constant)
+    return condition->isSurely(true) ? a : b;
+  return make({Op::Conditional, a->type, {condition, a, b}, a->range});
+}
+
+ExprRef after(const ExprRef &earlier, const ExprRef &value) {
+  return earlier->constant ? value : make({Op::Then, value->type, {earlier, value}, value->range});
+}
+
+ExprRef isWithin(const ExprRef &value, DataType range) {
+  if (staysWithin(*value, range))
+    return truth(true);
+  return bothOf(binary(Op::LessEqual, number(range.low()), value), binary(Op::LessEqual, value, number(range.high())));
+}
+
+ExprRef joinAll(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, const ExprRef &)> join) {
+  size_t half = parts.size() / 2;
+  return half == 0 ? parts.front() : join(joinAll(parts.take_front(half), join), joinAll(parts.drop_front(half), join));
+}
+
+ExprRef neutralOf(Op binder) {
+  return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : truth(binder == Op::Forall);
+}
+
+bool decides(Op binder, const Expr &instance) { return binder < Op::Sum && instance.isSurely(binder == Op::Exists); }
+
+ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range) {
+  ExprRef neutral = neutralOf(binder);
+  std::vector<ExprRef> parts;
+  copy_if(instances, std::back_inserter(parts),
+          [&](const ExprRef &part) { return !part->constant || *part->constant != *neutral->constant; });
+  // The whole has a node of its own, so that a single instance keeps its place in the source.
+  parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
+  return placed(joinAll(parts,
+                        [&](const ExprRef &a, const ExprRef &b) {
+                          return make(Expr{.op = joinOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
+                        }),
+                range);
+}
+
+StmtRef compound(Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
+  return make({kind, range, std::move(children)});
+}
+
+StmtRef block(SMRange range, std::vector<StmtRef> children) { return compound(Stmt::Kind::Block, range, std::move(children)); }
+
+StmtRef atomic(SMRange range, std::vector<StmtRef> children, StringRef remark) {
+  return make(Stmt{.kind = Stmt::Kind::Atomic, .range = range, .children = std::move(children), .remark = remark});
+}
+
+StmtRef simple(Stmt::Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
+  return make({kind, range, {}, std::vector(value ? 1 : 0, value), target});
+}
+
+StmtRef assign(const ExprRef &target, const ExprRef &value, SMRange range) {
+  return simple(Stmt::Kind::Assign, range, target, value);
+}
+
+StmtRef assume(const ExprRef &condition) { return simple(Stmt::Kind::Assume, condition->range, nullptr, condition); }
+
+StmtRef ifElse(SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse) {
+  return compound(Stmt::Kind::If, range, {simple(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});
+}
+
+StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children) {
+  Stmt copy = *s;
+  copy.children = std::move(children);
+  return make(std::move(copy));
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,1 @@
+tenon_add_library(Code OPTIMIZE 1 DEPENDS Support Types)

@@ -1,0 +1,91 @@
+//===- Effects.cpp - What code may do -------------------------------------===//
+
+#include "Attributes.h"
+
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+Effects effectsOf(const Expr &e) {
+  Effects all;
+  for (const ExprRef &part : expressionsOf(e))
+    all.add(part->effects);
+  if (e.op == Op::Variable && e.variable->storage == Storage::Shared)
+    all.add({Effects::ReadsShared, 1});
+  if (e.op == Op::Variable && e.variable->storage == Storage::Own)
+    all.add({Effects::ReadsOwn});
+  if (isBinder(e.op)) // Its body runs several times.
+    all.add({Effects::Binds, e.operand(1).effects.accesses});
+  if (e.op == Op::Invoke)
+    all.add({Effects::Acts | Effects::Calls, 1});
+  if (e.op == Op::Do)
+    all.kinds |= Effects::Calls | e.body->effects.kinds;
+  if (e.function) {
+    all.kinds |= Effects::Calls | e.function->effects.kinds;
+    if (e.function->form() >= Function::Form::Reads)
+      all.accesses = 2;
+  }
+  return all;
+}
+
+static unsigned effectsOfDeclaring(DataType type) {
+  return type.isScalar() && !type.is(DataType::Kind::Range) ? 0 : Effects::ChecksRanges;
+}
+
+static unsigned effectsOfChanging(const Stmt &s) {
+  const Variable *changed = rootOf(*s.target);
+  if (changed && changed->storage == Storage::Own)
+    return Effects::Acts | Effects::WritesOwn | (s.kind == Stmt::Kind::Assign ? 0 : Effects::ReadsOwn);
+  return changed && changed->storage == Storage::Shared ? Effects::Acts : 0;
+}
+
+static unsigned ownEffectsOf(const Stmt &s) {
+  using Kind = Stmt::Kind;
+  constexpr unsigned Varies = Effects::HasSteps | Effects::MayVary;
+  switch (s.kind) {
+  case Kind::Declare:
+    return effectsOfDeclaring(s.target->variable->type) | (s.operands.empty() ? Varies : 0);
+  case Kind::Assign: case Kind::Store: case Kind::Update: case Kind::Reset: case Kind::Insert: case Kind::Remove:
+    return effectsOfChanging(s);
+  case Kind::Receive: case Kind::Dequeue:
+    return Effects::Acts | Effects::MayVary;
+  case Kind::Action: case Kind::Send: case Kind::Invoke: case Kind::Reply: case Kind::Enqueue: case Kind::Clear:
+  case Kind::Lock: case Kind::Unlock: case Kind::Idle: case Kind::Unfair: case Kind::Accept: case Kind::Synchronized:
+    return Effects::Acts;
+  case Kind::Assume: case Kind::Await: case Kind::Rounds: case Kind::Select: case Kind::Choose: case Kind::Pick:
+    return Varies | Effects::Waits;
+  case Kind::While: case Kind::DoWhile:
+    return Varies | Effects::Loops;
+  case Kind::Atomic: case Kind::Retest:
+    return Varies;
+  case Kind::Evaluate: case Kind::Assert: case Kind::Fail: case Kind::Break: case Kind::Continue:
+    return Effects::HasSteps;
+  case Kind::Block: case Kind::Branch: case Kind::If: case Kind::Return: case Kind::Test: case Kind::All: case Kind::Any:
+  case Kind::Not: case Kind::Note: case Kind::Confined: case Kind::Instance: case Kind::Prelude: case Kind::Access:
+  case Kind::Unreached: case Kind::Call: case Kind::Arguments: case Kind::Body: case Kind::Locked:
+    return 0;
+  }
+  llvm_unreachable("all kinds of statement are covered");
+}
+
+Effects effectsOf(const Stmt &s) {
+  Effects all{static_cast<uint16_t>(ownEffectsOf(s))};
+  for (const ExprRef &value : valuesOf(s))
+    all.add(value->effects);
+  for (const StmtRef &child : s.children)
+    all.kinds |= child->effects.kinds;
+  return all;
+}
+
+Effects effectsOf(const Function &function) {
+  Effects all{function.body->effects.kinds};
+  all.kinds |= function.result ? effectsOfDeclaring(*function.result) : unsigned(Effects::HasSteps);
+  for (const VariableRef &parameter : function.parameters)
+    if (parameter->storage != Storage::Prefix)
+      all.kinds |= effectsOfDeclaring(parameter->type);
+  return all;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,198 @@
+//===- Interpreter.cpp - The values of constants --------------------------===//
+
+#include "Attributes.h"
+#include "Operators.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/DenseMap.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+/// A null value, and the exit Fail, mean that the code fails or needs something unknown.
+class Interpreter {
+public:
+  explicit Interpreter(bool runsAll) : runsAll(runsAll) {}
+
+  ConstantRef compute(const Expr &e) {
+    if (e.op == Op::Variable)
+      return values.lookup(e.variable.get());
+    if (isBinder(e.op))
+      return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
+    if (e.name || e.body || is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple}, e.op))
+      return nullptr;
+    SmallVector<ConstantRef, 3> operands;
+    for (const ExprRef &operand : e.operands) {
+      ConstantRef value = operands.emplace_back(valueOf(*operand));
+      if (!value)
+        return nullptr;
+      if (e.op == Op::Conditional)
+        return valueOf(e.operand(isTrue(value->front()) ? 1 : 2));
+      if (e.op == Op::Let)
+        return with(e.variable, value, e.operand(1));
+      if ((e.op == Op::And || e.op == Op::Or) && (e.isLazy || runsAll) && isTrue(value->front()) == (e.op == Op::Or))
+        return value;
+    }
+    return e.function ? call(*e.function, operands) : applyOperator(e, operands);
+  }
+
+  ConstantRef valueOf(const Expr &e) {
+    constexpr size_t MaxNodes = 1 << 23; // The parts of a formula are shared, so it can have very many paths.
+    if (e.constant || (values.empty() && !runsAll))
+      return e.constant;
+    return ++nodes > MaxNodes ? nullptr : compute(e);
+  }
+
+private:
+  using Kind = Stmt::Kind;
+
+  bool isTired() {
+    constexpr size_t MaxRounds = 1 << 18;
+    return ++rounds > MaxRounds;
+  }
+
+  ConstantRef with(const VariableRef &variable, const ConstantRef &value, const Expr &e) {
+    ConstantRef outer = std::exchange(values[variable.get()], value), result = valueOf(e);
+    values[variable.get()] = outer;
+    return result;
+  }
+
+  /// The domain as a constant one.
+  ExprRef domainOf(const ExprRef &domain) {
+    auto known = [&](const ExprRef &e) {
+      ConstantRef value = valueOf(*e);
+      return value ? literal(e->type, *value) : nullptr;
+    };
+    if (domain->op != Op::Span)
+      return domain->op == Op::Every ? domain : known(domain);
+    ExprRef low = known(domain->operands[0]), high = known(domain->operands[1]);
+    return low && high ? binary(Op::Span, low, high) : nullptr;
+  }
+
+  ConstantRef runBinder(const Expr &e) {
+    ExprRef domain = domainOf(e.operands.front());
+    if (!domain)
+      return nullptr;
+    ExprRef neutral = neutralOf(e.op);
+    Expr join{joinOf(e.op), e.type, {neutral, neutral}};
+    ConstantRef whole = neutral->constant;
+    forEachCandidate(*domain, [&](const ExprRef &value) {
+      ConstantRef part = isTired() ? nullptr : with(e.variable, value->constant, e.operand(1));
+      whole = part ? applyOperator(join, {whole, part}) : nullptr;
+      return whole && (e.op >= Op::Sum || *whole == *neutral->constant);
+    });
+    return whole;
+  }
+
+  ConstantRef call(const Function &function, ArrayRef<ConstantRef> arguments) {
+    if (runsAll ? !function.effects.isPure() : function.form() != Function::Form::Formula)
+      return nullptr;
+    for (auto [parameter, argument] : zip(function.parameters, arguments))
+      if (!store(*use(parameter), argument))
+        return nullptr;
+    Kind exit = run(*function.body);
+    if (!function.result)
+      return exit == Kind::Fail ? nullptr : number(0)->constant;
+    return exit == Kind::Return && function.result->holds(*returned) ? returned : nullptr;
+  }
+
+  bool store(const Expr &place, const ConstantRef &value) {
+    if (!value || !storedType(place).holds(*value))
+      return false;
+    if (place.op == Op::Variable) {
+      values[place.variable.get()] = value;
+      return true;
+    }
+    if (!valueOf(place))
+      return false;
+    uint32_t part = place.op == Op::Member ? place.field : int64_t(valueOf(place.operand(1))->front().numerator);
+    std::vector<Rational> whole = *valueOf(place.operand(0));
+    llvm::copy(*value, whole.begin() + place.operand(0).type.offsetOf(part));
+    return store(place.operand(0), literal(place.operand(0).type, std::move(whole))->constant);
+  }
+
+  /// The value that a statement gives to its target.
+  ConstantRef assigned(const Stmt &s) {
+    if (s.operands.empty())
+      return leastOf(storedType(*s.target))->constant;
+    if (s.kind != Kind::Insert && s.kind != Kind::Remove)
+      return valueOf(*(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value()));
+    ExprRef changed = binary(s.kind == Kind::Insert ? Op::Union : Op::Difference, s.target,
+                             make({Op::SetOf, s.target->type, s.operands}));
+    return valueOf(*(s.kind == Kind::Insert ? changed : choiceOf(binary(Op::In, s.value(), s.target), changed, s.target)));
+  }
+
+  Kind runLoop(const Stmt &loop) {
+    for (bool tests = loop.kind == Kind::While;; tests = true) {
+      ConstantRef goesOn = valueOf(*(tests ? loop.child(0).value() : truth(true)));
+      if (!goesOn || !isTrue(goesOn->front()))
+        return goesOn ? Kind::Block : Kind::Fail;
+      Kind exit = run(loop.child(1));
+      if (exit == Kind::Block || exit == Kind::Continue)
+        exit = run(loop.child(2));
+      if (exit != Kind::Block)
+        return exit == Kind::Break ? Kind::Block : exit;
+    }
+  }
+
+  /// Returns the jump by which the statement is left, or Block if it gets to its end.
+  Kind run(const Stmt &s) {
+    switch (isTired() ? Kind::Fail : s.kind) {
+    case Kind::Block: case Kind::Atomic:
+      for (const StmtRef &child : s.children)
+        if (Kind exit = run(*child); exit != Kind::Block)
+          return exit;
+      return Kind::Block;
+    case Kind::Declare: case Kind::Assign: case Kind::Update: case Kind::Insert: case Kind::Remove:
+      return store(*s.target, assigned(s)) ? Kind::Block : Kind::Fail;
+    case Kind::Evaluate: case Kind::Assert: {
+      ConstantRef value = valueOf(*s.value());
+      return value && (s.kind == Kind::Evaluate || isTrue(value->front())) ? Kind::Block : Kind::Fail;
+    }
+    case Kind::If: {
+      ConstantRef outcome = valueOf(*s.child(0).value());
+      return outcome ? run(s.child(isTrue(outcome->front()) ? 1 : 2)) : Kind::Fail;
+    }
+    case Kind::While: case Kind::DoWhile:
+      return runLoop(s);
+    case Kind::Return:
+      returned = s.operands.empty() ? nullptr : valueOf(*s.value());
+      return returned || s.operands.empty() ? Kind::Return : Kind::Fail;
+    default:
+      return s.kind == Kind::Break || s.kind == Kind::Continue ? s.kind : Kind::Fail;
+    }
+  }
+
+  bool runsAll;
+  DenseMap<const Variable *, ConstantRef> values;
+  ConstantRef returned;
+  size_t rounds = 0, nodes = 0;
+};
+
+} // namespace
+
+ConstantRef constantOf(const Expr &e) { return Interpreter(/*runsAll=*/false).compute(e); }
+
+ConstantRef computeConstant(const Expr &e) { return Interpreter(/*runsAll=*/true).valueOf(e); }
+
+void forEachCandidate(const Expr &domain, function_ref<bool(const ExprRef &)> visit) {
+  DataType type = memberType(domain);
+  for (DynamicAPInt position(0), count = capacityOf(domain).value_or(position); position < count; ++position)
+    if (!domain.constant || isTrue((*domain.constant)[static_cast<int64_t>(position)]))
+      if (!visit(literal(type, type.valueAt(position))))
+        return;
+}
+
+ExprRef isInDomain(const ExprRef &value, const ExprRef &domain) {
+  if (domain->op != Op::Span)
+    return domain->op == Op::Every ? truth(true) : binary(Op::In, value, domain);
+  return binary(Op::BitAnd, binary(Op::LessEqual, domain->operands[0], value), binary(Op::LessEqual, value, domain->operands[1]));
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,102 @@
+//===- Operators.cpp - Operators on constants -----------------------------===//
+
+#include "Operators.h"
+
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/Support/Numbers.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+std::optional<TermOp> termOpOf(Op op) {
+  static constexpr std::pair<Op, TermOp> Same[] = {
+      {Op::ToReal, TermOp::IntToReal}, {Op::ToBits, TermOp::IntToBits}, {Op::Negate, TermOp::Negate}, {Op::Not, TermOp::Not},
+      {Op::Complement, TermOp::BitNot}, {Op::Or, TermOp::Or}, {Op::And, TermOp::And}, {Op::BitOr, TermOp::BitOr},
+      {Op::BitXor, TermOp::BitXor}, {Op::BitAnd, TermOp::BitAnd}, {Op::Equal, TermOp::Equal}, {Op::Less, TermOp::Less},
+      {Op::LessEqual, TermOp::LessEqual}, {Op::ShiftLeft, TermOp::ShiftLeft}, {Op::ShiftRight, TermOp::ShiftRight},
+      {Op::Add, TermOp::Add}, {Op::Multiply, TermOp::Multiply}, {Op::Divide, TermOp::Divide},
+      {Op::Remainder, TermOp::Remainder}, {Op::Power, TermOp::Power}};
+  const auto *found = find_if(Same, [&](const auto &pair) { return pair.first == op; });
+  return found == std::end(Same) ? std::nullopt : std::optional(found->second);
+}
+
+static ConstantRef constantFrom(ArrayRef<Rational> scalars) { return std::make_shared<const std::vector<Rational>>(scalars.vec()); }
+
+static ConstantRef countConstant(int64_t value) { return constantFrom(Rational(DynamicAPInt(value))); }
+
+/// A set is at most another if each of its flags is, so one rule orders both sets and scalars.
+static bool compareConstants(Op op, ArrayRef<Rational> a, ArrayRef<Rational> b) {
+  if (op == Op::Equal || op == Op::NotEqual)
+    return (a == b) == (op == Op::Equal);
+  if (op == Op::Greater || op == Op::GreaterEqual)
+    std::swap(a, b);
+  return equal(a, b, [](const Rational &x, const Rational &y) { return !(y < x); }) &&
+         (op == Op::LessEqual || op == Op::GreaterEqual || a != b);
+}
+
+static ConstantRef applyToNumbers(const Expr &e, const Rational &a, Rational b) {
+  bool counts = e.op == Op::ShiftLeft || e.op == Op::ShiftRight || e.op == Op::Power;
+  if (counts ? b.numerator < 0 : (e.op == Op::Divide || e.op == Op::Remainder) && b.numerator == 0)
+    return nullptr;
+  if (counts && b.numerator > MaxConstantExponent) {
+    bool staysSmall = e.op == Op::Power ? abs(a.numerator) <= 1 && a.denominator == 1 : e.type.is(DataType::Kind::Bits);
+    if (!staysSmall)
+      return nullptr;
+    b = b.numerator % 2 + (MaxConstantExponent - 2);
+  }
+  if (e.op == Op::Subtract)
+    b = -b;
+  return constantFrom(applyScalar(termOpOf(e.op).value_or(TermOp::Add), sortOf(e.type), {&a, &b}));
+}
+
+static ConstantRef buildConstant(const Expr &e, ArrayRef<ConstantRef> operands) {
+  std::vector<Rational> scalars(e.op == Op::SetOf ? e.type.size() : 0);
+  for (uint32_t copy = 0; copy < (e.op == Op::Fill ? e.type.size() : 1); ++copy)
+    for (const ConstantRef &operand : operands)
+      if (e.op != Op::SetOf)
+        append_range(scalars, *operand);
+      else if (std::optional<DynamicAPInt> position = e.type.element().positionOf(*operand))
+        scalars[static_cast<int64_t>(*position)] = DynamicAPInt(1);
+      else
+        return nullptr;
+  return constantFrom(scalars);
+}
+
+ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
+  if (e.op == Op::Aggregate || e.op == Op::Fill || e.op == Op::SetOf)
+    return buildConstant(e, operands);
+  ArrayRef<Rational> a = *operands.front(), b = *operands.back();
+  if (isComparison(e.op))
+    return countConstant(compareConstants(e.op, a, b));
+  switch (e.op) {
+  case Op::Element:
+    if (b.front().numerator < 0 || b.front().numerator >= int64_t(e.operand(0).type.size()))
+      return nullptr;
+    return constantFrom(a.slice(e.operand(0).type.offsetOf(int64_t(b.front().numerator)), e.type.scalarCount()));
+  case Op::Member:
+    return constantFrom(a.slice(e.operand(0).type.offsetOf(e.field), e.type.scalarCount()));
+  case Op::ToInt: case Op::ToEnum: case Op::Then:
+    return operands.back();
+  case Op::Present:
+    return a.empty() ? nullptr : operands.front();
+  case Op::Lesser: case Op::Larger:
+    return b.empty() || (!a.empty() && (a.front() < b.front()) == (e.op == Op::Lesser)) ? operands.front() : operands.back();
+  case Op::In: {
+    std::optional<DynamicAPInt> position = e.operand(1).type.element().positionOf(a);
+    return countConstant(position && isTrue(b[static_cast<int64_t>(*position)]));
+  }
+  case Op::Size:
+    return countConstant(count_if(a, isTrue));
+  case Op::Union: case Op::Intersection: case Op::Difference: {
+    std::vector<Rational> flags;
+    for (auto [x, y] : zip(a, b))
+      flags.emplace_back(DynamicAPInt(e.op == Op::Union ? isTrue(x) || isTrue(y) : isTrue(x) && isTrue(y) == (e.op == Op::Intersection)));
+    return constantFrom(flags);
+  }
+  default:
+    return applyToNumbers(e, a.front(), b.front());
+  }
+}
+
+} // namespace tenon::ir

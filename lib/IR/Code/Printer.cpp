@@ -1,0 +1,242 @@
+//===- Printer.cpp - The IR as text ---------------------------------------===//
+
+#include "Nodes.h"
+
+#include "tenon/IR/Code/Printer.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+class UnitPrinter {
+public:
+  explicit UnitPrinter(const PrintNames &given) : given(given) {}
+
+  std::string run(const Unit &unit) {
+    std::string code = unit.condition ? line(text(*unit.condition)) : unit.body ? lines(*unit.body) : "";
+    for (auto [number, state] : enumerate(unit.states))
+      code += lines(state, number);
+    for (const StmtRef &operation : unit.operations)
+      code += line("operation " + braces(operation->children));
+    if (unit.restart)
+      code += line("restart " + braces(unit.restart->children));
+    for (size_t next = 0; next < functions.size();) {
+      const Function &function = *functions[next++];
+      std::string head = "function " + nameOf(&function, function.name) + "(" + parametersOf(function, {}) + ")";
+      code += line(head + (function.result ? ": " + function.result->name() : "") + " " + braces(function.body));
+    }
+    std::string all = (unit.condition ? "condition " : "component ") + unit.name + " {\n";
+    for (const Variable *variable : variables)
+      all += declarationOf(*variable);
+    return all + code + "}\n";
+  }
+
+private:
+  using Kind = Stmt::Kind;
+
+  std::string nameOf(const void *thing, StringRef own) {
+    auto [entry, isNew] = names.try_emplace(thing, own.str());
+    if (isNew && ++uses[own] > 1)
+      entry->second += "'" + std::to_string(uses[own]);
+    return entry->second;
+  }
+
+  std::string text(const Variable &variable) {
+    if (variable.storage != Storage::Bound)
+      variables.insert(&variable);
+    return nameOf(&variable, variable.name);
+  }
+
+  std::string declarationOf(const Variable &variable) {
+    static constexpr const char *Words[] = {"own", "shared", "local", "scratch", "temporary", "bound", "prefix", "observed"};
+    bool showsValue = variable.initial && variable.storage != Storage::Scratch;
+    return line(std::string(variable.isDurable ? "durable" : Words[static_cast<int>(variable.storage)]) + " " + nameOf(&variable, {}) + ": " +
+                variable.type.name() + (showsValue ? " = " + text(variable.type, *variable.initial) : ""));
+  }
+
+  static std::string text(DataType type, ArrayRef<Rational> value) {
+    if (type.isArray() && type.isFlat() && all_equal(value))
+      return "fill(" + textOf(type.element(), value) + ")";
+    return value.empty() ? "none" : textOf(type, value);
+  }
+
+  std::string text(ArrayRef<LabelId> labels) const {
+    std::vector<std::string> all;
+    for (LabelId label : labels)
+      all.push_back(given.labels ? sourceName(given.labels->path(label)) : std::to_string(label));
+    return all.size() == 1 ? all.front() : "{" + join(all, ", ") + "}";
+  }
+
+  std::string text(const Name &name) {
+    std::string all;
+    for (const Name::Part &part : name.parts)
+      all += part.index ? "[" + text(*part.index) + "]" : (all.empty() ? "" : ".") + text(part.labels);
+    return all;
+  }
+
+  std::string list(ArrayRef<ExprRef> values) {
+    std::vector<std::string> all;
+    for (const ExprRef &value : values)
+      all.push_back(text(*value));
+    return join(all, ", ");
+  }
+
+  std::string parametersOf(const Function &function, ArrayRef<ExprRef> arguments) {
+    std::vector<std::string> all;
+    for (auto [i, parameter] : enumerate(function.parameters)) {
+      all.push_back(text(*parameter));
+      all.back() += arguments.empty() ? "" : " = " + text(*arguments[i]);
+    }
+    return join(all, ", ");
+  }
+
+  static bool isInfix(const Expr &e) { return e.op >= Op::Or && e.op <= Op::In; }
+
+  std::string text(const Expr &e) {
+    std::string word = shapeOf(e.op).word.str(), variable = e.variable ? text(*e.variable) : "";
+    if (e.function || e.name)
+      return textOfCall(e);
+    std::vector<std::string> plain, tight;
+    for (const ExprRef &operand : e.operands) {
+      plain.push_back(text(*operand));
+      tight.push_back(isInfix(*operand) ? "(" + plain.back() + ")" : plain.back());
+    }
+    if (isInfix(e))
+      return tight[0] + " " + word + " " + tight[1] + (e.op == Op::Conditional ? " : " + tight[2] : "");
+    if (isBinder(e.op) || e.op == Op::Let)
+      return word + " [" + variable + ": " + plain[0] + "] (" + plain[1] + ")";
+    switch (e.op) {
+    case Op::Constant:
+      return text(e.type, *e.constant);
+    case Op::Variable:
+      return variable;
+    case Op::Element:
+      return tight[0] + "[" + plain[1] + "]";
+    case Op::Member:
+      return tight[0] + "." + e.operand(0).type.members()[e.field];
+    case Op::Aggregate: case Op::SetOf:
+      return "{" + join(plain, ", ") + "}";
+    case Op::Negate: case Op::Not: case Op::Complement:
+      return word + tight[0];
+    case Op::Span:
+      return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isSurely(true) ? " if " + plain[2] : "");
+    case Op::Every:
+      return e.type.name();
+    case Op::Do:
+      return "do " + braces(e.body) + " (" + plain[0] + ")";
+    default:
+      return (e.op == Op::ToBits || e.op == Op::ToEnum ? e.type.name() : word) + "(" + join(plain, ", ") + ")";
+    }
+  }
+
+  std::string textOfCall(const Expr &e) {
+    if (e.body) {
+      std::string head = "inlined " + e.function->name.str() + "(" + parametersOf(*e.function, e.operands) + ") ";
+      return head + braces(e.body);
+    }
+    if (e.function)
+      functions.insert(e.function.get());
+    std::string callee = e.name ? "invoke " + text(*e.name) : nameOf(e.function.get(), e.function->name);
+    return callee + "(" + list(e.operands) + ")";
+  }
+
+  std::string line(const std::string &content) const { return std::string(2 * depth, ' ') + content + "\n"; }
+
+  std::string braces(ArrayRef<StmtRef> statements) {
+    std::string inner;
+    for (const StmtRef &s : statements) {
+      SaveAndRestore deeper(depth, depth + 1);
+      inner += lines(*s);
+    }
+    return inner.empty() ? "{}" : "{\n" + inner + std::string(2 * depth, ' ') + "}";
+  }
+
+  /// All of a statement but its children.
+  std::string headOf(const Stmt &s) {
+    std::string head = shapeOf(s.kind).word.str();
+    auto add = [&](const std::string &more) { head += more.empty() ? "" : " " + more; };
+    if (s.name || s.meetsPartner())
+      add(s.name ? text(*s.name) : s.kind == Kind::Action ? text(s.labels) : given.channel ? given.channel(s.channel) : std::to_string(s.channel));
+    add(s.target ? text(*s.target) : s.kind == Kind::Instance ? s.text : "");
+    if (s.target && (!s.operands.empty() || s.function))
+      add(s.kind == Kind::Update ? shapeOf(s.op).word.str() + "=" : s.kind <= Kind::Store || s.function ? "=" : "<-");
+    if (s.function)
+      add(s.function->name.str() + (s.kind == Kind::Call ? "(" + parametersOf(*s.function, s.operands) + ")" : ""));
+    else
+      add(list(s.operands));
+    add(s.remark.empty() ? "" : "\"" + s.remark.str() + "\"");
+    return s.kind == Kind::Assign || s.kind == Kind::Update ? StringRef(head).split(' ').second.str() : head;
+  }
+
+  /// The words between the children of a statement whose children do not simply follow each other.
+  static std::vector<std::string> jointsOf(const Stmt &s) {
+    switch (s.kind) {
+    case Kind::If:
+      return {"then", "else"};
+    case Kind::While: case Kind::DoWhile:
+      return {"repeat", "next"};
+    case Kind::Await:
+      return {"or"};
+    case Kind::Rounds:
+      return {"first", "pause"};
+    case Kind::Synchronized:
+      return {"return"};
+    case Kind::Locked:
+      return {"release", "return"};
+    default:
+      return std::vector<std::string>(s.kind == Kind::Select || s.kind == Kind::Confined ? s.children.size() : 0, "or");
+    }
+  }
+
+  std::string lines(const Stmt &s) {
+    std::string all;
+    if (s.kind == Kind::Block) {
+      for (const StmtRef &child : s.children)
+        all += lines(*child);
+      return all;
+    }
+    all = headOf(s);
+    std::vector<std::string> joints = jointsOf(s);
+    if (s.kind == Kind::Declare && s.operands.empty() && s.target->variable->storage == Storage::Own)
+      return "";
+    if (joints.empty())
+      return line(s.children.empty() ? all : all + (s.kind == Kind::Test ? " after " : " ") + braces(s.children));
+    const Stmt &first = s.child(0);
+    all += " " + (first.kind == Kind::Test && first.children.empty() ? text(*first.value()) : braces(s.children.front()));
+    for (auto [joint, child] : zip(joints, drop_begin(s.children)))
+      if (std::string part = braces(child); part != "{}" || joint == "or")
+        all.append(" ").append(joint).append(" ").append(part);
+    return line(all);
+  }
+
+  std::string lines(const State &state, size_t number) {
+    std::string all = line("state " + std::to_string(number) + (state.name.empty() ? "" : " " + state.name) +
+                           (state.isIdle ? " idle" : "") + (state.accepting ? "" : " reject"));
+    SaveAndRestore deeper(depth, depth + 1);
+    for (const State::Transition &step : state.transitions)
+      all += line("to " + (step.target == ErrorTarget ? "ERROR" : std::to_string(step.target)) + " " + braces(step.action));
+    return all;
+  }
+
+  const PrintNames &given;
+  SetVector<const Variable *> variables;
+  SetVector<const Function *> functions;
+  DenseMap<const void *, std::string> names;
+  StringMap<unsigned> uses;
+  size_t depth = 1;
+};
+
+} // namespace
+
+std::string print(const Unit &unit, const PrintNames &names) { return UnitPrinter(names).run(unit); }
+
+} // namespace tenon::ir

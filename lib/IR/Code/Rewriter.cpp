@@ -1,0 +1,144 @@
+//===- Rewriter.cpp - Making new code from old ----------------------------===//
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Unit.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+ExprRef mapIndices(const ExprRef &place, function_ref<ExprRef(const ExprRef &, DataType)> map) {
+  if (place->op != Op::Element && place->op != Op::Member)
+    return place;
+  std::vector<ExprRef> operands{mapIndices(place->operands.front(), map)};
+  if (place->op == Op::Element)
+    operands.push_back(map(place->operands.back(), operands.front()->type));
+  return withOperands(place, std::move(operands));
+}
+
+NameRef mapIndices(const NameRef &name, ExprMapper map) {
+  if (!name || none_of(name->parts, [](const Name::Part &part) { return part.index != nullptr; }))
+    return name;
+  auto copy = std::make_shared<Name>(*name);
+  for (Name::Part &part : copy->parts)
+    if (part.index)
+      part.index = map(part.index);
+  return copy;
+}
+
+NameRef Rewriter::name(const NameRef &written) {
+  return mapIndices(written, [&](const ExprRef &index) { return expression(index); });
+}
+
+ExprRef Rewriter::rewriteParts(const ExprRef &e) {
+  Expr copy = *e;
+  copy.name = name(e->name);
+  for (ExprRef &operand : copy.operands)
+    operand = expression(operand);
+  if (e->body) {
+    SaveAndRestore within(isWithinStep, isWithinStep || e->op == Op::Do || e->function->form() == Function::Form::Computes);
+    copy.body = statement(e->body);
+  }
+  return copy.name == e->name && copy.operands == e->operands && copy.body == e->body ? e : make(std::move(copy));
+}
+
+StmtRef Rewriter::rewriteParts(const StmtRef &s) {
+  Stmt copy = *s;
+  copy.name = name(s->name);
+  if (s->target)
+    copy.target = expression(s->target);
+  // The domain of a `choose` is a part of its first step.
+  SaveAndRestore within(isWithinStep, isWithinStep || s->kind == Stmt::Kind::Choose);
+  for (ExprRef &operand : copy.operands)
+    operand = expression(operand);
+  isWithinStep = within.get() || s->isAtomic();
+  for (StmtRef &child : copy.children)
+    child = statement(child);
+  bool isSame = copy.name == s->name && copy.target == s->target && copy.operands == s->operands && copy.children == s->children;
+  return isSame ? s : make(std::move(copy));
+}
+
+void Rewriter::run(Unit &unit) {
+  auto replace = [&](StmtRef &s) { s = s ? statement(s) : nullptr; };
+  replace(unit.body);
+  for (State &state : unit.states)
+    for (State::Transition &transition : state.transitions)
+      replace(transition.action);
+  for_each(unit.operations, replace);
+  replace(unit.restart);
+  SaveAndRestore within(isWithinStep, true);
+  if (unit.condition)
+    unit.condition = expression(unit.condition);
+}
+
+bool isConstantArgument(const Variable &parameter, const Expr &argument) {
+  return argument.constant && !parameter.isAssigned && parameter.type.isScalar() && parameter.type.holds(*argument.constant);
+}
+
+namespace {
+
+class Substitution final : public Rewriter {
+public:
+  explicit Substitution(const Bindings &values) : values(values) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    if (e->op == Op::Variable) {
+      ExprRef value = values.lookup(e->variable.get());
+      return !value ? e : e->range.isValid() ? placed(value, e->range) : value;
+    }
+    if (e->op == Op::Constant)
+      return e;
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second;
+    ExprRef result = replaced(e);
+    done[e.get()] = result;
+    return result;
+  }
+
+private:
+  ExprRef replaced(const ExprRef &e) {
+    if (ExprRef first = e->isLazy ? expression(e->operands.front()) : nullptr; first && first->constant) {
+      if (e->op == Op::Conditional)
+        return expression(e->operands[first->isSurely(true) ? 1 : 2]);
+      if (first->isSurely(e->op == Op::Or))
+        return placed(folded(first), e->range);
+    }
+    // A formula can stand within its own argument, and then binds its variables again.
+    if (e->variable && values.contains(e->variable.get())) {
+      Bindings others = values;
+      others.erase(e->variable.get());
+      return withOperands(e, {expression(e->operands[0]), substitute(e->operands[1], others)});
+    }
+    ExprRef result = rewriteParts(e);
+    if (e->op != Op::Inlined)
+      return result;
+    Bindings constants;
+    for (auto [parameter, old, argument] : zip(e->function->parameters, e->operands, result->operands))
+      if (!old->constant && isConstantArgument(*parameter, *argument))
+        constants[parameter.get()] = folded(argument);
+    Expr call = *result;
+    call.body = substitute(call.body, constants);
+    return make(std::move(call));
+  }
+
+  const Bindings &values;
+  DenseMap<const Expr *, ExprRef> done;
+};
+
+} // namespace
+
+ExprRef substitute(const ExprRef &e, const Bindings &values) { return values.empty() ? e : Substitution(values).expression(e); }
+
+StmtRef substitute(const StmtRef &s, const Bindings &values) { return values.empty() ? s : Substitution(values).statement(s); }
+
+void substitute(Unit &unit, const Bindings &values) {
+  if (values.empty())
+    return;
+  Unit old = unit; // The substitution knows nodes by their addresses, so they have to outlive it.
+  Substitution(values).run(unit);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,43 @@
+//===- Unit.cpp - What the passes work on ---------------------------------===//
+
+#include "tenon/IR/Code/Unit.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name) {
+  std::vector<VariableModel> all;
+  for (const Column &column : variable.type.columns()) {
+    VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.item, variable.range});
+    for (const PartStep &step : column.steps)
+      model.name += step.member.empty() ? "" : "." + step.member;
+    model.isScratch = variable.storage == Storage::Scratch;
+    model.isLocal = model.isScratch || variable.storage == Storage::Local;
+    model.written = {model.isScratch ? name : variable.name, column.steps, variable.isMutex};
+  }
+  all.front().declared = variable.type;
+  if (variable.initial)
+    for (auto [model, positions] : zip(all, scalarsByColumn(variable.type))) {
+      std::vector<Rational> &initial = model.initial.emplace();
+      for (uint32_t position : positions)
+        initial.push_back((*variable.initial)[position]);
+    }
+  return all;
+}
+
+std::vector<VariableRef> stateVariablesOf(const Unit &unit) {
+  std::vector<VariableRef> all;
+  DenseSet<const Variable *> seen;
+  walk(unit, {.expression = [&](const Expr &e) {
+         if (e.op == Op::Variable && is_contained({Storage::Own, Storage::Local, Storage::Scratch}, e.variable->storage) &&
+             seen.insert(e.variable.get()).second)
+           all.push_back(e.variable);
+       }});
+  return all;
+}
+
+} // namespace tenon::ir

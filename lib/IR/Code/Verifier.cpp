@@ -1,0 +1,155 @@
+//===- Verifier.cpp - The invariants of the IR ----------------------------===//
+
+#include "Nodes.h"
+
+#include "tenon/IR/Code/Printer.h"
+#include "tenon/IR/Code/Verifier.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+#include "llvm/Support/raw_ostream.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static bool hasFittingTypes(const Expr &e) {
+  auto areOwn = [&](ArrayRef<ExprRef> operands) { return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; }); };
+  auto areOf = [&](const auto &types) {
+    return equal(e.operands, types, [](const ExprRef &operand, DataType type) { return operand->type == type.valueType(); });
+  };
+  if (isComparison(e.op))
+    return e.type == DataType::boolean() && e.operand(0).type == e.operand(1).type;
+  switch (e.op) {
+  case Op::Constant:
+    return e.constant && (e.constant->empty() || e.constant->size() == e.type.scalarCount());
+  case Op::Variable:
+    return e.variable && e.variable->type.valueType() == e.type;
+  case Op::Element: case Op::Member:
+    return e.field < e.operand(0).type.partCount() && e.operand(0).type.part(e.field).valueType() == e.type &&
+           (e.op == Op::Member || e.operand(1).type == DataType());
+  case Op::Aggregate:
+    return areOf(e.type.parts());
+  case Op::Fill: case Op::SetOf:
+    return areOf(std::vector(e.operands.size(), e.type.element()));
+  case Op::In:
+    return e.operand(1).type.isSet() && e.operand(1).type.element().valueType() == e.operand(0).type;
+  case Op::Call: case Op::Inlined:
+    return areOf(map_range(e.function->parameters, [](const VariableRef &parameter) { return parameter->type; }));
+  case Op::Conditional:
+    return e.operand(0).type == DataType::boolean() && areOwn(ArrayRef(e.operands).drop_front());
+  case Op::ShiftLeft: case Op::ShiftRight: case Op::Power: case Op::Span:
+    return areOwn(e.operands.front());
+  case Op::Forall: case Op::Exists: case Op::Sum: case Op::Min: case Op::Max: case Op::Let: case Op::Then:
+    return areOwn(e.operands.back());
+  case Op::ToReal: case Op::ToBits: case Op::ToEnum:
+    return e.operand(0).type == DataType();
+  case Op::ToInt: case Op::Size: case Op::Tabulate: case Op::Invoke: case Op::Tuple:
+    return true;
+  default:
+    return areOwn(e.operands);
+  }
+}
+
+namespace {
+
+class UnitVerifier {
+public:
+  struct Context {
+    bool isInLoop = false, isWithinStep = false;
+  };
+
+  explicit UnitVerifier(Stage stage) : stage(stage) {}
+
+  void check(const Expr &e, Context context) {
+    NodeShape shape = shapeOf(e.op);
+    if (!seen.insert(&e).second || !checkShape(shape, e.operands.size(), 0))
+      return;
+    require(hasFittingTypes(e), shape, "has operands of the wrong types");
+    require(stage < Stage::Layout || e.type.isFlat(), shape, "has a type that is not flat");
+    for (const ExprRef &part : expressionsOf(e))
+      check(*part, context);
+    if (e.body)
+      check(*e.body, {.isWithinStep = context.isWithinStep || e.op == Op::Do});
+    else if (e.function && seen.insert(e.function.get()).second)
+      check(*e.function->body, {.isWithinStep = context.isWithinStep});
+  }
+
+  void check(const Stmt &s, Context context) {
+    NodeShape shape = shapeOf(s.kind);
+    if (!checkShape(shape, s.operands.size(), s.children.size()))
+      return;
+    checkParts(s, shape);
+    checkPlace(s, shape, context);
+    for (const ExprRef &part : expressionsOf(s))
+      check(*part, context);
+    context.isInLoop = s.isLoop() || (context.isInLoop && !s.function);
+    context.isWithinStep |= s.isAtomic();
+    for (const StmtRef &child : s.children)
+      check(*child, context);
+  }
+
+  std::string fault;
+
+private:
+  using Kind = Stmt::Kind;
+
+  bool require(bool holds, const NodeShape &shape, StringRef otherwise) {
+    if (!holds && fault.empty())
+      fault = ("`" + shape.word + "` " + otherwise).str();
+    return holds;
+  }
+
+  bool checkShape(const NodeShape &shape, size_t operands, size_t children) {
+    auto fits = [](int wanted, size_t count) { return wanted == NodeShape::Any || size_t(wanted) == count; };
+    return require(shape.first <= stage && stage <= shape.last, shape, "does not belong to this stage") &&
+           require(fits(shape.operands, operands) && fits(shape.children, children), shape, "has the wrong number of parts");
+  }
+
+  void checkParts(const Stmt &s, const NodeShape &shape) {
+    bool changes = s.kind >= Kind::Declare && s.kind <= Kind::Remove;
+    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !changes, shape, "has no place as its target"))
+      return;
+    if (changes && s.kind <= Kind::Store && !s.operands.empty())
+      require(s.target->type == s.value()->type, shape, "has a value of the wrong type");
+    if (is_contained({Kind::Test, Kind::Assume, Kind::Branch, Kind::Assert}, s.kind))
+      require(s.value()->type == DataType::boolean(), shape, "has no condition");
+    if (s.isLoop() || is_contained({Kind::If, Kind::Await, Kind::Rounds}, s.kind))
+      require(s.child(0).kind >= Kind::Test && s.child(0).kind <= Kind::Not, shape, "does not begin with a test");
+    require(!s.name || stage < Stage::Labels, shape, "still has a name");
+    require(s.kind != Kind::Return || s.operands.empty() || stage < Stage::Calls, shape, "still has a value");
+  }
+
+  void checkPlace(const Stmt &s, const NodeShape &shape, Context context) {
+    require(context.isInLoop || (s.kind != Kind::Break && s.kind != Kind::Continue), shape, "stands in no loop");
+    if (context.isWithinStep)
+      require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All, Kind::Any, Kind::Prelude}, s.kind),
+              shape, "stands within one step");
+    else if (stage >= Stage::Order && shape.last > Stage::Labels && s.kind != Kind::Test)
+      require(none_of(expressionsOf(s), [](const ExprRef &e) { return e->effects.has(Effects::ReadsShared); }), shape,
+              "names a shared variable outside of an atomic step");
+  }
+
+  Stage stage;
+  SmallPtrSet<const void *, 32> seen;
+};
+
+} // namespace
+
+std::string findFault(const Unit &unit) {
+  UnitVerifier verifier(unit.stage);
+  for (const StmtRef &s : statementsOf(unit))
+    verifier.check(*s, {});
+  if (unit.condition)
+    verifier.check(*unit.condition, {.isWithinStep = true});
+  return verifier.fault;
+}
+
+bool isValid(const Unit &unit) {
+  std::string fault = findFault(unit);
+  if (!fault.empty())
+    errs() << print(unit) << "The IR is broken: " << fault << ".\n";
+  return fault.empty();
+}
+
+} // namespace tenon::ir

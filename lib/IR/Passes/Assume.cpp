@@ -1,0 +1,108 @@
+//===- Assume.cpp - How an `assume` with several accesses waits -----------===//
+//
+// A value that an earlier step has read must not keep an `assume` waiting (docs/semantics.md, assume). But one that
+// cannot pass must come to rest, or it would hide a deadlock. A condition that only reads becomes an Await, which can
+// also test it as a whole. One whose later steps need old values becomes Rounds, and starts over.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+class AssumeLowering final : public Rewriter {
+public:
+  AssumeLowering(const Unit &unit, const PassContext &context) : context(context), isProvider(!unit.operations.empty()) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    if (isWithinStep || !e->effects.has(Effects::Waits))
+      return e;
+    Expr copy = *rewriteParts(e);
+    if (e->function)
+      copy.function = lowered(e->function);
+    return make(std::move(copy));
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (isWithinStep || !s->effects.has(Effects::Waits))
+      return s;
+    if (s->kind != Kind::Assume || s->value()->effects.accesses <= 1)
+      return rewriteParts(s);
+    const ExprRef &condition = s->value();
+    StmtRef test = simple(Kind::Test, s->range, nullptr, expression(condition));
+    bool acts = condition->effects.has(Effects::Acts);
+    if (acts && needsOldValues(*condition))
+      return rounds(*s, test);
+    bool retests = !acts && condition->effects.has(Effects::ReadsShared);
+    return compound(Kind::Await, s->range, {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
+  }
+
+private:
+  FunctionRef lowered(const FunctionRef &function) {
+    if (auto known = functions.find(function.get()); known != functions.end())
+      return known->second.second;
+    Function copy = *function;
+    copy.body = statement(copy.body);
+    return (functions[function.get()] = {function, make(std::move(copy))}).second;
+  }
+
+  /// Whether the step that finds a condition false can owe that to what an earlier step has read.
+  static bool needsOldValues(const Expr &condition) {
+    if (condition.op == Op::And)
+      return any_of(make_pointee_range(condition.operands), needsOldValues);
+    bool isInBinder = false;
+    walk(condition, {.expression = [&](const Expr &e) { isInBinder |= isBinder(e.op) && e.effects.accesses != 0; }});
+    return isInBinder || condition.effects.accesses > 1;
+  }
+
+  bool isRepeatable(const Expr &condition) const {
+    Effects effects = condition.effects;
+    bool varies = effects.has(Effects::MayVary) || (effects.has(Effects::ReadsOwn) && (isProvider || effects.has(Effects::WritesOwn)));
+    DenseSet<const Expr *> dropped;
+    auto noteDropped = [&](const Stmt &s) {
+      if (s.kind == Kind::Evaluate)
+        dropped.insert(s.value().get());
+    };
+    auto noteCall = [&](const Expr &e) {
+      if (e.op == Op::Invoke && !dropped.contains(&e))
+        varies |= context.ports->changesState(context.labels->path(e.name->parts.back().labels.front()).back().text());
+    };
+    walk(condition, {noteDropped, noteCall, /*entersCalls=*/true});
+    return !varies;
+  }
+
+  StmtRef rounds(const Stmt &s, const StmtRef &test) {
+    Stmt result{Kind::Rounds, s.range, {test, compound(Kind::Prelude, s.range), block(s.range)}};
+    result.notesReads = isRepeatable(*s.value());
+    if (!result.notesReads)
+      context.diagnostics
+          .remark(Warning::StuckThread, s.range,
+                  "if this `assume` finds its condition false after its first step, it repeats its calls at once, so "
+                  "its waiting is no deadlock")
+          .note("`check stuckfree` finds a thread that spins for ever; to call only once, keep the result in a variable");
+    return make(std::move(result));
+  }
+
+  const PassContext &context;
+  bool isProvider;
+  DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions; ///< Before and after.
+};
+
+} // namespace
+
+bool lowerAssumptions(Unit &unit, const PassContext &context) {
+  AssumeLowering(unit, context).run(unit);
+  return true;
+}
+
+} // namespace tenon::ir

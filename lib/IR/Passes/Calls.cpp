@@ -1,0 +1,175 @@
+//===- Calls.cpp - Arguments and results ----------------------------------===//
+//
+// An argument stands for its parameter if it cannot fail and neither of them changes during the call. Any other is
+// assigned as a part of the function's first step. A `return` becomes an assignment and a jump.
+//
+// An `int` in the state would make finite data infinite. So a variable that a pass has made for one gets the range of
+// what is stored in it, which is known once the arguments are in their places.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// The least range that has the ints which the statement returns, if there is one. Otherwise it is `declared`.
+static DataType returnedType(const Stmt &body, DataType declared) {
+  std::optional<Interval> all;
+  bool isUnbounded = declared != DataType() || contains(body, [&](const Stmt &s) {
+    if (s.kind != Kind::Return || s.operands.empty())
+      return false;
+    const std::optional<Interval> &own = s.value()->bounds;
+    all = all && own ? Interval{std::min(all->low, own->low), std::max(all->high, own->high)} : own;
+    return !own;
+  });
+  return isUnbounded ? declared : all ? DataType::range(all->low, all->high) : DataType::positions(1);
+}
+
+namespace {
+
+/// Lowers the returns of one call. Those of the calls within it have no values any more.
+class ReturnLowering final : public Rewriter {
+public:
+  ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), type(type) { isWithinStep = isOneStep; }
+
+  ExprRef expression(const ExprRef &e) override { return e; }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (returnsValue(*s))
+      return give(s->value(), s->range);
+    if (s->kind == Kind::Body)
+      return s;
+    if (s->kind != Kind::Synchronized || isUnderLock || isWithinStep || !contains(*s, returnsValue))
+      return rewriteParts(s);
+    // The value waits in a variable until the outermost lock is released.
+    ExprRef kept = scratch(returnedType(*s, type), call.function->range);
+    StmtRef handOver = atomic(s->range, {give(kept, s->range)}, "returns the value");
+    SaveAndRestore result(call.target, kept);
+    SaveAndRestore under(isUnderLock, true);
+    return withChildren(s, {statement(s->children.front()), handOver});
+  }
+
+private:
+  static bool returnsValue(const Stmt &s) { return s.kind == Kind::Return && !s.operands.empty(); }
+
+  StmtRef give(const ExprRef &value, SMRange range) const {
+    // The value has to fit the type of the result, whatever takes it afterwards.
+    bool fits = call.target && (storedType(*call.target) == type || staysWithin(*value, type));
+    return compound(isWithinStep || (fits && !call.isInExpression && !isUnderLock) ? Kind::Block : Kind::Atomic, range,
+                    {fits ? nullptr : assign(temporary(call.function->name, type, range), value, range),
+                     call.target ? assign(call.target, value, range) : nullptr, compound(Kind::Return, range)});
+  }
+
+  Stmt call;
+  DataType type;
+  bool isUnderLock = false;
+};
+
+class CallLowering final : public Rewriter {
+public:
+  explicit CallLowering(const Unit &unit) : isProvider(!unit.operations.empty()) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    if (!e->effects.has(Effects::Calls))
+      return substitute(e, values);
+    if (e->op != Op::Do)
+      return rewriteParts(e);
+    SaveAndRestore within(isWithinStep, true);
+    Expr copy = *e;
+    copy.body = statement(e->body);
+    copy.operands = {expression(e->operands.front())};
+    return make(std::move(copy));
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (s->kind == Kind::Call)
+      return lower(*s);
+    if (s->kind == Kind::Test) { // Its children come first.
+      StmtRef before = s->children.empty() ? nullptr : statement(s->children.front());
+      return withChildren(rewriteParts(withChildren(s, {})), {before});
+    }
+    bool defines = s->kind == Kind::Pick || (s->kind == Kind::Assign && rootOf(*s->target)->storage == Storage::Scratch);
+    if (ExprRef value = defines ? expression(s->value()) : nullptr; value && value->type == DataType())
+      narrow(s->target, storedType(*value));
+    return rewriteParts(s);
+  }
+
+  Bindings values; ///< What stands for the parameters at work, and for the variables that have been narrowed.
+
+private:
+  void narrow(const ExprRef &place, DataType type) {
+    const Variable &old = *place->variable;
+    if (old.type == DataType() && type != DataType())
+      values[&old] = use(newVariable(old.name, type, old.storage, old.range));
+  }
+
+  bool mayStandFor(const Variable &parameter, const Expr &argument, const Stmt &body) const {
+    if (parameter.storage == Storage::Prefix)
+      return true;
+    if (!parameter.type.isScalar() || parameter.isAssigned || argument.mayFail || !staysWithin(argument, parameter.type))
+      return false;
+    return argument.constant || !mentions(argument, [&](const Variable &variable) {
+      // Between steps, a temporary ends and an operation may come. Within one, a partner may store in shared variables.
+      if (!isWithinStep && (variable.storage == Storage::Temporary || (isProvider && variable.storage == Storage::Own)))
+        return true;
+      return contains(body, [&](const Stmt &s) {
+        return (s.target && rootOf(*s.target) == &variable) || (variable.storage == Storage::Shared && (s.meetsPartner() || s.usesQueue()));
+      });
+    });
+  }
+
+  StmtRef lower(Stmt call) {
+    const Function &function = *call.function;
+    for (ExprRef &argument : call.operands)
+      argument = expression(argument);
+    std::vector<StmtRef> stores;
+    for (auto [parameter, argument] : zip(function.parameters, call.operands))
+      if (!mayStandFor(*parameter, *argument, call.child(0))) {
+        stores.push_back(assign(use(parameter, parameter->range), argument, argument->range));
+      } else {
+        values[parameter.get()] = argument;
+        if (argument->mayFail)
+          stores.push_back(simple(Kind::Evaluate, argument->range, nullptr, argument));
+      }
+    StmtRef body = statement(call.children.front());
+    for (const VariableRef &parameter : function.parameters)
+      values.erase(parameter.get());
+    if (function.result) {
+      if (call.isInExpression)
+        narrow(call.target, returnedType(*body, *function.result));
+      call.target = call.target ? expression(call.target) : nullptr;
+      body = ReturnLowering(call, *function.result, isWithinStep).statement(body);
+    }
+    bool areConstant = stores.empty() && all_of(call.operands, [](const ExprRef &value) { return value->constant != nullptr; });
+    StmtRef passing = stores.empty() ? nullptr : compound(isWithinStep ? Kind::Block : Kind::Prelude, call.range, stores);
+    body = make(Stmt{.kind = Kind::Body, .range = function.range, .children = {body}, .function = call.function,
+                     .onlyComputes = call.onlyComputes, .takesIdle = call.takesIdle});
+    return areConstant ? body : compound(Kind::Arguments, call.range, {passing, body});
+  }
+
+  bool isProvider;
+};
+
+} // namespace
+
+bool passArguments(Unit &unit, const PassContext &) {
+  if (!hasStatement(unit, Kind::Call))
+    return true;
+  Unit old = unit; // The lowering knows variables by their addresses, so they have to outlive it.
+  CallLowering lowering(old);
+  lowering.run(unit);
+  // The branch that resets a variable can stand before the one that has narrowed it.
+  substitute(unit, lowering.values);
+  return true;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,126 @@
+//===- Labels.cpp - What names stand for ----------------------------------===//
+//
+// A name with data in it becomes one step with a branch for each value. A branch whose channel is not declared fails.
+// Code that never runs has added to the alphabet then, and is dropped.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Types/ValueText.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest) {
+  std::vector<LabelCase> cases;
+  for (const Name::Part &part : name.parts) {
+    std::vector<LabelCase> ends;
+    if (!part.index) {
+      ends.push_back({part.labels, nullptr});
+    } else if (const std::optional<Interval> &all = part.index->bounds;
+               all && (all->high - all->low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases) {
+      for (DynamicAPInt value = all->low; value <= all->high; ++value)
+        ends.push_back({{labels.intern(textOf(part.index->type, Rational(value)))},
+                        binary(Op::Equal, part.index, literal(part.index->type, {Rational(value)}))});
+    } else {
+      if (widest)
+        *widest = part.index;
+      return {};
+    }
+    for (const LabelCase &start : std::exchange(cases, cases.empty() ? ends : std::vector<LabelCase>()))
+      for (const LabelCase &end : ends) {
+        cases.push_back({{}, !start.condition ? end.condition : end.condition ? bothOf(start.condition, end.condition) : start.condition});
+        for (LabelId first : start.labels)
+          for (LabelId second : end.labels)
+            cases.back().labels.push_back(labels.extended(first, labels.path(second)));
+      }
+  }
+  return cases;
+}
+
+namespace {
+
+class LabelResolver final : public Rewriter {
+public:
+  explicit LabelResolver(const PassContext &context) : context(context) {}
+
+  StmtRef statement(const StmtRef &s) override {
+    StmtRef result = rewriteParts(s);
+    return s->kind == Kind::Unreached ? block({}) : s->name ? resolve(*result) : result;
+  }
+
+  bool hasFailed = false;
+
+private:
+  StmtRef resolve(const Stmt &s) {
+    ExprRef widest;
+    std::vector<StmtRef> branches;
+    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest)) {
+      StmtRef own = s.kind == Kind::Action ? action(s, one.labels) : s.kind == Kind::Invoke ? call(s, one.labels) : communication(s, one.labels.front());
+      if (!one.condition)
+        return own;
+      branches.push_back(block(s.range, {simple(Kind::Branch, {}, nullptr, one.condition), own}));
+    }
+    if (widest)
+      context.diagnostics
+          .error(widest->range, "this index has too many values: a name can stand for " + Twine(MaxLabelCases) + " alternatives")
+          .note("give its variables a range, such as `0..3`; that of a counter includes the value that ends its loop");
+    hasFailed |= widest != nullptr;
+    return atomic(s.range, {compound(Kind::Select, s.range, std::move(branches))});
+  }
+
+  static StmtRef onChannel(Stmt s, uint32_t channel) {
+    s.name = nullptr;
+    s.channel = channel;
+    return make(std::move(s));
+  }
+
+  StmtRef action(const Stmt &s, ArrayRef<LabelId> labels) {
+    hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->action(label, *s.name); });
+    return make(Stmt{.kind = Kind::Action, .range = s.range, .labels = labels});
+  }
+
+  StmtRef call(const Stmt &s, ArrayRef<LabelId> labels) {
+    std::vector<StmtRef> alternatives;
+    for (LabelId label : labels) {
+      std::optional<uint32_t> channel = context.ports->operation(label, *s.name);
+      hasFailed |= !channel;
+      Stmt own = s;
+      own.signature = s.name->signature;
+      alternatives.push_back(onChannel(std::move(own), channel.value_or(0)));
+    }
+    return atomic(s.range, {alternatives.size() == 1 ? alternatives.front() : compound(Kind::Select, s.range, alternatives)});
+  }
+
+  StmtRef communication(Stmt s, LabelId label) {
+    std::optional<Ports::Channel> channel = context.ports->channel(label, s);
+    if (!channel)
+      return atomic(s.range, {compound(Kind::Fail, s.range)});
+    // The channels of one name can have different types, and Sema has checked the statement against one of them.
+    const ExprRef &own = s.target ? s.target : s.value();
+    ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
+    if (!passed)
+      context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(label)) + "' carries values of type " +
+                                                channel->type.name() + ", and this is of type " + own->type.name());
+    else if (!s.target)
+      s.operands = {passed};
+    hasFailed |= !passed;
+    return onChannel(std::move(s), channel->number);
+  }
+
+  const PassContext &context;
+};
+
+} // namespace
+
+bool resolveLabels(Unit &unit, const PassContext &context) {
+  LabelResolver resolver(context);
+  resolver.run(unit);
+  return !resolver.hasFailed;
+}
+
+} // namespace tenon::ir

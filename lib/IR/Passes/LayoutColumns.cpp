@@ -1,0 +1,55 @@
+//===- LayoutColumns.cpp - The columns of variables -----------------------===//
+
+#include "Layout.h"
+
+#include "tenon/IR/Code/Build.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+ColumnTable::ColumnTable(Unit &unit) : columns(unit.columns) {
+  std::vector<VariableRef> state = stateVariablesOf(unit);
+  for (const VariableRef &variable : state)
+    if (variable->storage == Storage::Own) // Goals use these names.
+      names[variable->name] = 1;
+  for (const VariableRef &variable : concat<VariableRef>(state, unit.shared))
+    of(variable);
+}
+
+std::string ColumnTable::freshName(const Variable &variable) {
+  std::string base = (variable.function.empty() ? "" : variable.function.str() + "_") + variable.name, name = base;
+  while (!names.try_emplace(name, 1).second)
+    name = base + "_" + std::to_string(++names[base]);
+  return name;
+}
+
+ArrayRef<VariableRef> ColumnTable::of(const VariableRef &variable) {
+  auto &[whole, parts] = known[variable.get()];
+  if (whole)
+    return parts;
+  whole = variable;
+  Storage storage = variable->storage;
+  if (storage == Storage::Bound)
+    return parts = {variable};
+  bool isLocal = storage == Storage::Local || storage == Storage::Scratch;
+  std::vector<VariableModel> own = columnsOf(*variable, isLocal ? freshName(*variable) : variable->name);
+  uint32_t next = variable->number;
+  if (storage != Storage::Observed) {
+    auto [list, first] = storage == Storage::Shared      ? std::pair(&columns.shared, FirstShared)
+                         : storage == Storage::Temporary ? std::pair(&columns.temporaries, FirstTemporary)
+                                                         : std::pair(&columns.own, uint32_t(0));
+    next = first + static_cast<uint32_t>(list->size());
+    append_range(*list, own);
+  }
+  for (const VariableModel &column : own) {
+    std::shared_ptr<Variable> part = newVariable(column.name, column.type, storage, column.range);
+    part->initial = column.initial ? literal(column.type, *column.initial)->constant : nullptr;
+    part->number = next++;
+    part->leaf = variable->leaf;
+    parts.push_back(std::move(part));
+  }
+  return parts;
+}
+
+} // namespace tenon::ir

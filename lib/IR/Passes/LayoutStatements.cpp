@@ -1,0 +1,138 @@
+//===- LayoutStatements.cpp - Statements over columns ---------------------===//
+
+#include "Layout.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static ExprRef tupleOf(std::vector<ExprRef> parts, SMRange range) { return make({Op::Tuple, {}, std::move(parts), range}); }
+
+/// A column in which the `length` elements of one place have new values.
+static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRef &index, uint32_t length, ExprMapper valueAt) {
+  ExprRef first = folded(binary(Op::Multiply, number(length), index));
+  return layout.overPositions(Op::Tabulate, whole->type.size(), [&](const ExprRef &at) {
+    ExprRef isInside = bothOf(binary(Op::LessEqual, first, at), binary(Op::Less, at, binary(Op::Add, first, number(length))));
+    return choiceOf(isInside, valueAt(binary(Op::Remainder, at, number(length))), elementOf(whole, at));
+  });
+}
+
+/// All parts are stored at once.
+static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
+  if (target->type.isScalar())
+    return simple(kind, range, layout.scalar(target), layout.scalar(value));
+  ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
+  std::vector<ExprRef> places, values;
+  for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
+    uint32_t length = target->type.columns()[column].length();
+    auto valueAt = [&](const ExprRef &at) { return layout.elementAt(value, column, at); };
+    if (place.index && length <= ValueLayout::ShortColumn) {
+      for (uint32_t i = 0; i < length; ++i) {
+        places.push_back(layout.elementAt(target, column, number(i)));
+        values.push_back(valueAt(number(i)));
+      }
+      continue;
+    }
+    ExprRef whole = places.emplace_back(use(place.columns[column], target->range));
+    ExprRef fresh = place.index ? withSlice(layout, whole, place.index, length, valueAt) : layout.columnOf(value, column);
+    values.push_back(kind == Kind::Assign ? layout.checked(target, fresh) : fresh);
+  }
+  values.front() = layout.checked(value, values.front());
+  if (target->type.isFlat() && !place.index)
+    return simple(kind, range, places.front(), placed(values.front(), value->range));
+  return simple(kind, range, tupleOf(std::move(places), target->range), tupleOf(std::move(values), value->range));
+}
+
+static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
+  DataType type = s.target->type.element();
+  auto [fits, position] = layout.positionOf(s.value(), type);
+  bool adds = s.kind == Kind::Insert;
+  // An addition has failed by now unless the value fits. To fall back on the first flag would hide symmetries.
+  ExprRef flag = layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
+  if (!adds)
+    return assign(flag, layout.checked(s.value(), bothOf(negation(fits), flag)), s.range);
+  bool isSafe = fits->isSurely(true) && !s.value()->mayFail;
+  return block(s.range, {isSafe ? nullptr : layout.statement(assign(temporary("member", type, s.value()->range), s.value(), s.range)),
+                         assign(flag, truth(true), s.range)});
+}
+
+static StmtRef layOutPick(ValueLayout &layout, const Stmt &s) {
+  ValueLayout::Domain domain = layout.domainOf(s.value(), "at", Storage::Temporary);
+  Stmt pick = s;
+  pick.target = domain.index;
+  pick.operands = {domain.span};
+  pick.type = s.value()->op == Op::Span ? DataType() : memberType(*s.value());
+  return block(s.range, {make(std::move(pick)), layOutStore(layout, Kind::Store, s.range, s.target, domain.value)});
+}
+
+/// The scalars of several values or places in one row.
+static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, bool areValues) {
+  std::vector<ExprRef> row;
+  for (const ExprRef &part : parts) {
+    std::vector<ExprRef> own = part->type.isScalar() ? std::vector{layout.scalar(part)} : layout.scalarsOf(part);
+    if (areValues && !part->type.isScalar())
+      own.front() = layout.checked(part, own.front());
+    append_range(row, own);
+  }
+  return tupleOf(std::move(row), parts.empty() ? SMRange() : SMRange(parts.front()->range.Start, parts.back()->range.End));
+}
+
+static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {
+  if (value->type.isScalar())
+    return layout.scalar(value);
+  return value->type.isFlat() ? placed(layout.checked(value, layout.columnOf(value, 0)), value->range) : rowOf(layout, value, /*areValues=*/true);
+}
+
+static ExprRef layOutReceiver(ValueLayout &layout, const ExprRef &target) {
+  if (target->op == Op::Tuple)
+    return placed(rowOf(layout, target->operands, /*areValues=*/false), target->range);
+  bool isWhole = target->type.isScalar() || (target->type.isFlat() && indicesOf(*target).empty());
+  return isWhole ? layout.columnOf(target, 0) : rowOf(layout, target, /*areValues=*/false);
+}
+
+StmtRef ValueLayout::statement(const StmtRef &s) {
+  switch (s->kind) {
+  case Kind::Declare:
+    return block({});
+  case Kind::Assign: case Kind::Store:
+    return layOutStore(*this, s->kind, s->range, s->target, s->value());
+  case Kind::Reset:
+    return layOutStore(*this, Kind::Store, s->range, s->target, leastOf(storedType(*s->target)));
+  case Kind::Insert: case Kind::Remove:
+    return layOutMemberChange(*this, *s);
+  case Kind::Evaluate:
+    return simple(s->kind, s->range, nullptr, checked(s->value(), truth(true)));
+  case Kind::Pick:
+    return layOutPick(*this, *s);
+  default:
+    break;
+  }
+  Stmt copy = *s;
+  for (StmtRef &child : copy.children)
+    child = statement(child);
+  if (s->target)
+    copy.target = layOutReceiver(*this, s->target);
+  if (s->kind == Kind::Invoke)
+    copy.operands = {rowOf(*this, s->operands, /*areValues=*/true)};
+  else if (!s->operands.empty())
+    copy.operands = {layOutMessage(*this, s->value())};
+  if (s->kind == Kind::Block)
+    erase_if(copy.children, [](const StmtRef &child) { return child->kind == Kind::Block && child->children.empty(); });
+  return make(std::move(copy));
+}
+
+bool layOut(Unit &unit, const PassContext &) {
+  struct UnitLayout final : Rewriter {
+    explicit UnitLayout(Unit &unit) : layout(unit) {}
+    ExprRef expression(const ExprRef &condition) override { return layout.scalar(condition); }
+    StmtRef statement(const StmtRef &s) override { return layout.statement(s); }
+    ValueLayout layout;
+  };
+  UnitLayout(unit).run(unit);
+  return true;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,352 @@
+//===- LayoutValues.cpp - Expressions over columns ------------------------===//
+
+#include "Layout.h"
+
+#include "tenon/IR/Code/Build.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// `length * row + offset`
+static ExprRef flatPosition(const DynamicAPInt &length, const ExprRef &row, const ExprRef &offset) {
+  ExprRef start = length == 1 ? row : folded(binary(Op::Multiply, number(length), row));
+  return start->isSurely(false) ? offset : offset->isSurely(false) ? start : folded(binary(Op::Add, start, offset));
+}
+
+/// `position / stride % count`, for a position that is not negative.
+static ExprRef digitOf(const ExprRef &position, const DynamicAPInt &stride, const DynamicAPInt &count) {
+  if (count == 1)
+    return number(0);
+  ExprRef rest = stride == 1 ? position : binary(Op::Divide, position, number(stride));
+  return folded(rest->bounds && rest->bounds->high < count ? rest : binary(Op::Remainder, rest, number(count)));
+}
+
+/// The value of a finite type whose position among them is a digit of `position`. It moves `stride` past that digit.
+static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride) {
+  if (!type.isScalar()) {
+    std::vector<ExprRef> parts(type.partCount());
+    for (uint32_t part = type.partCount(); part-- > 0;)
+      parts[part] = decoded(type.part(part), position, stride);
+    return make({Op::Aggregate, type, std::move(parts)});
+  }
+  ExprRef digit = digitOf(position, std::exchange(stride, stride * type.valueCount()), type.valueCount());
+  if (type.is(DataType::Kind::Range))
+    return flatPosition(DynamicAPInt(1), number(type.low()), digit);
+  return type == DataType::boolean() ? binary(Op::Equal, digit, number(1)) : make({type.isEnum() ? Op::ToEnum : Op::ToBits, type, {digit}});
+}
+
+/// The alternative with this index among those from `first` on. An index outside gives any of them.
+static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, function_ref<ExprRef(uint32_t)> at) {
+  if (count == 1)
+    return at(first);
+  ExprRef isLow = binary(Op::Less, index, number(first + count / 2));
+  ExprRef low = isLow->isSurely(false) ? nullptr : pickAmong(index, first, count / 2, at);
+  ExprRef high = isLow->isSurely(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
+  return low && high && low->constant && high->constant && *low->constant == *high->constant ? low : choiceOf(isLow, low, high);
+}
+
+static ExprRef providedThat(const ExprRef &condition, const ExprRef &value, StringRef why = {}) {
+  return after(choiceOf(condition, truth(true), failure(DataType::boolean(), why)), value);
+}
+
+ExprRef ValueLayout::newIndex(StringRef name, DataType type, Storage storage) {
+  std::shared_ptr<Variable> index = newVariable(name, type, storage);
+  index->number = indices++;
+  return use(index);
+}
+
+//===----------------------------------------------------------------------===//
+// Values with parts
+//===----------------------------------------------------------------------===//
+
+std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
+  if (e->op == Op::Variable)
+    return Place{table.of(e->variable), nullptr};
+  std::optional<Place> place = rootOf(*e) ? placeOf(e->operands.front()) : std::nullopt;
+  if (!place)
+    return std::nullopt;
+  DataType whole = e->operand(0).type;
+  if (e->op == Op::Member)
+    return Place{place->columns.drop_front(whole.columnOf(e->field)), place->index};
+  ExprRef index = scalar(e->operands.back());
+  // An index outside of its own row must not reach another one, so it becomes one outside of all.
+  if (place->index)
+    index = choiceOf(isWithin(index, DataType::positions(whole.size())), flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
+  return Place{place->columns, index};
+}
+
+ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &position) {
+  const Column &shape = e.type.columns()[column];
+  std::vector<uint32_t> offsets = e.type.columns().size() == 1 ? std::vector<uint32_t>() : scalarsByColumn(e.type)[column];
+  auto at = [&](uint32_t i) { return literal(shape.type.innermost(), {(*e.constant)[offsets.empty() ? i : offsets[i]]}, e.range); };
+  if (position->constant)
+    return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
+  if (!e.type.isSet())
+    return pickAmong(position, 0, all_equal(*e.constant) ? 1 : shape.length(), at);
+  std::vector<ExprRef> members{truth(false)};
+  for (auto [i, flag] : enumerate(*e.constant))
+    if (flag.numerator != 0)
+      members.push_back(binary(Op::Equal, position, number(int64_t(i))));
+  return joinAll(members, eitherOf);
+}
+
+ExprRef ValueLayout::aggregateAt(const Expr &e, uint32_t column, const ExprRef &position) {
+  if (e.type.hasFields()) {
+    uint32_t field = 0;
+    for (; column >= e.type.part(field).columns().size(); ++field)
+      column -= e.type.part(field).columns().size();
+    return elementAt(e.operands[field], column, position);
+  }
+  DynamicAPInt length(e.type.part(0).columns()[column].length());
+  ExprRef inner = digitOf(position, DynamicAPInt(1), length);
+  return pickAmong(digitOf(position, length, DynamicAPInt(e.type.size())), 0, e.operands.size(),
+                   [&](uint32_t part) { return elementAt(e.operands[part], column, inner); });
+}
+
+ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
+  std::vector<ExprRef> flags;
+  for (const ExprRef &operand : set.operands)
+    flags.push_back(set.op == Op::SetOf ? folded(binary(Op::Equal, position, positionOf(operand, set.type.element()).second))
+                                        : elementAt(operand, 0, position));
+  if (set.op == Op::SetOf || set.op == Op::Union)
+    return joinAll(flags, eitherOf);
+  return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
+}
+
+ExprRef ValueLayout::within(const Expr &computation, const ExprRef &value) {
+  StmtRef body = bodies.lookup(computation.body.get()).second;
+  if (!body) {
+    body = statement(computation.body);
+    bodies[computation.body.get()] = {computation.body, body};
+  }
+  return make(Expr{.op = Op::Do, .type = value->type, .operands = {value}, .range = computation.range, .body = body});
+}
+
+ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef &position) {
+  DynamicAPInt length(e->type.columns()[column].length());
+  if (e->constant)
+    return constantAt(*e, column, position);
+  if (std::optional<Place> place = placeOf(e)) {
+    ExprRef whole = use(place->columns[column], e->range);
+    return whole->type.isArray() ? elementOf(whole, place->index ? flatPosition(length, place->index, position) : position) : whole;
+  }
+  if (e->op == Op::Member)
+    return elementAt(e->operands[0], e->operand(0).type.columnOf(e->field) + column, position);
+  if (e->op == Op::Element)
+    return elementAt(e->operands[0], column, flatPosition(length, scalar(e->operands[1]), position));
+  if (e->type.isScalar())
+    return scalar(e);
+  switch (e->op) {
+  case Op::Aggregate: case Op::Fill:
+    return aggregateAt(*e, column, position);
+  case Op::Conditional:
+    return choiceOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position), elementAt(e->operands[2], column, position));
+  case Op::Then:
+    return elementAt(e->operands[1], column, position);
+  case Op::Do:
+    return within(*e, elementAt(e->operands[0], column, position));
+  case Op::Fail:
+    return leastOf(e->type.columns()[column].type.innermost());
+  default:
+    return flagAt(*e, position);
+  }
+}
+
+ExprRef ValueLayout::columnOf(const ExprRef &e, uint32_t column) {
+  DataType type = e->type.columns()[column].type;
+  if (!type.isArray())
+    return elementAt(e, column, number(0));
+  if (std::optional<Place> place = placeOf(e); place && !place->index)
+    return use(place->columns[column], e->range);
+  if (e->constant) {
+    std::vector<Rational> elements;
+    std::vector<uint32_t> offsets = scalarsByColumn(e->type)[column];
+    elements.reserve(offsets.size());
+    for (uint32_t offset : offsets)
+      elements.push_back((*e->constant)[offset]);
+    return literal(type, std::move(elements), e->range);
+  }
+  if (e->op == Op::Conditional)
+    return placed(choiceOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)), e->range);
+  if (e->op == Op::Fill && type.size() == e->type.size())
+    return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
+  if (type.size() > ShortColumn)
+    return overPositions(Op::Tabulate, type.size(), [&](const ExprRef &at) { return elementAt(e, column, at); });
+  std::vector<ExprRef> elements;
+  for (uint32_t i = 0; i < type.size(); ++i)
+    elements.push_back(elementAt(e, column, number(i)));
+  return make({Op::Aggregate, type, std::move(elements), e->range});
+}
+
+std::vector<ExprRef> ValueLayout::scalarsOf(const ExprRef &e) {
+  std::vector<ExprRef> all(e->type.scalarCount());
+  for (auto [column, offsets] : enumerate(scalarsByColumn(e->type)))
+    for (auto [position, offset] : enumerate(offsets))
+      all[offset] = elementAt(e, column, number(int64_t(position)));
+  return all;
+}
+
+ExprRef ValueLayout::checked(const ExprRef &e, const ExprRef &value) {
+  if (!e->mayFail)
+    return value;
+  bool isPart = e->op == Op::Element || e->op == Op::Member;
+  if (rootOf(*e) || e->op == Op::Do || (e->type.isScalar() && !isPart && e->op != Op::Span))
+    return after(elementAt(e, 0, number(0)), value);
+  if (e->op == Op::Conditional)
+    return after(choiceOf(scalar(e->operands[0]), checked(e->operands[1], truth(true)), checked(e->operands[2], truth(true))), value);
+  std::vector<ExprRef> checks{e->op == Op::Fail ? failure(DataType::boolean(), e->text) : truth(true)};
+  for (const ExprRef &operand : e->operands) {
+    ExprRef fits = e->op == Op::SetOf ? positionOf(operand, e->type.element()).first : truth(true);
+    checks.push_back(checked(operand, providedThat(fits, truth(true), "a value does not fit into its set")));
+  }
+  if (e->op == Op::Element)
+    checks.push_back(providedThat(isWithin(scalar(e->operands[1]), DataType::positions(e->operand(0).type.size())), truth(true)));
+  return after(joinAll(checks, after), value);
+}
+
+std::pair<ExprRef, ExprRef> ValueLayout::positionOf(const ExprRef &value, DataType type) {
+  ExprRef fits = truth(true), position = number(0);
+  for (auto [part, wanted] : zip(scalarsOf(value), type.scalars())) {
+    fits = bothOf(fits, isWithin(part, wanted));
+    ExprRef digit = wanted.low() == 0 ? ordinalOf(part) : binary(Op::Subtract, part, number(wanted.low()));
+    position = flatPosition(wanted.valueCount(), position, folded(digit));
+  }
+  return {fits, position};
+}
+
+//===----------------------------------------------------------------------===//
+// Binders
+//===----------------------------------------------------------------------===//
+
+ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprMapper filter) {
+  ExprRef index = newIndex("at", DataType::positions(count), Storage::Bound), value = body(index);
+  ExprRef span = make({Op::Span, {}, {number(0), number(count - 1), filter ? filter(index) : truth(true)}});
+  return make({op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
+}
+
+ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name, Storage storage) {
+  if (domain->op == Op::Span) {
+    ExprRef span = make({Op::Span, {}, {scalar(domain->operands[0]), scalar(domain->operands[1]), truth(true)}});
+    ExprRef index = newIndex(name, storedType(*span), storage);
+    return {span, scalar(index), index};
+  }
+  DataType type = memberType(*domain), positions = DataType::range(DynamicAPInt(0), type.valueCount() - 1);
+  ExprRef index = newIndex(name, positions, storage);
+  ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(domain, 0, scalar(index));
+  DynamicAPInt stride(1);
+  return {make({Op::Span, {}, {checked(domain, number(0)), number(positions.high()), counts}}), scalar(index), decoded(type, index, stride)};
+}
+
+std::pair<ValueLayout::Domain, ExprRef> ValueLayout::opened(const Expr &e) {
+  Domain domain = domainOf(e.operands[0], e.variable->name, Storage::Bound);
+  return {domain, substitute(e.operands[1], {{e.variable.get(), domain.value}})};
+}
+
+ExprRef ValueLayout::binder(const Expr &e) {
+  auto [domain, body] = opened(e);
+  std::vector<ExprRef> span = domain.span->operands;
+  span[2] = bothOf(span[2], hasValue(body));
+  return make({e.op, e.type, {withOperands(domain.span, span), scalar(body)}, e.range, domain.index->variable});
+}
+
+ExprRef ValueLayout::hasValue(const ExprRef &e) {
+  if (!mayLackValue(*e) || e->constant)
+    return truth(!mayLackValue(*e));
+  if (isBinder(e->op)) {
+    auto [domain, body] = opened(*e);
+    return make({Op::Exists, DataType::boolean(), {domain.span, hasValue(body)}, {}, domain.index->variable});
+  }
+  ExprRef second = hasValue(e->operands[1]);
+  if (e->op == Op::Then)
+    return checked(e->operands[0], second);
+  return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second) : binary(Op::BitOr, hasValue(e->operands[0]), second);
+}
+
+//===----------------------------------------------------------------------===//
+// Scalars
+//===----------------------------------------------------------------------===//
+
+ExprRef ValueLayout::comparison(const Expr &e) {
+  const ExprRef &a = e.operands[0], &b = e.operands[1];
+  auto anywhere = [&](uint32_t length, ExprMapper holds) {
+    if (length > ShortColumn)
+      return overPositions(Op::Exists, length, [](const ExprRef &) { return truth(true); }, holds);
+    std::vector<ExprRef> all;
+    for (uint32_t i = 0; i < length; ++i)
+      all.push_back(folded(holds(number(i))));
+    return joinAll(all, eitherOf);
+  };
+  auto exceeds = [&](const ExprRef &x, const ExprRef &y) {
+    return anywhere(x->type.size(), [&](const ExprRef &at) { return bothOf(elementAt(x, 0, at), negation(elementAt(y, 0, at))); });
+  };
+  if (e.op != Op::Equal && e.op != Op::NotEqual) {
+    auto [less, more] = e.op <= Op::LessEqual ? std::pair(a, b) : std::pair(b, a);
+    return bothOf(negation(exceeds(less, more)), e.op == Op::Less || e.op == Op::Greater ? exceeds(more, less) : truth(true));
+  }
+  if (a->type.isFlat() && a->op == Op::Variable && b->op == Op::Variable)
+    return binary(e.op, columnOf(a, 0), columnOf(b, 0));
+  std::vector<ExprRef> parts;
+  for (uint32_t column = 0; column < a->type.columns().size(); ++column) {
+    uint32_t length = a->type.columns()[column].length();
+    auto at = [&](Op op, const ExprRef &i) { return folded(binary(op, elementAt(a, column, i), elementAt(b, column, i))); };
+    for (uint32_t i = 0; length <= ShortColumn && i < length; ++i)
+      parts.push_back(at(e.op, number(i)));
+    if (length <= ShortColumn)
+      continue;
+    ExprRef differs = a->type.isSet() ? eitherOf(exceeds(a, b), exceeds(b, a)) : anywhere(length, [&](const ExprRef &i) { return at(Op::NotEqual, i); });
+    parts.push_back(e.op == Op::Equal ? negation(differs) : differs);
+  }
+  return joinAll(parts, [&](const ExprRef &x, const ExprRef &y) { return binary(e.op == Op::Equal ? Op::BitAnd : Op::BitOr, x, y); });
+}
+
+ExprRef ValueLayout::computeScalar(const ExprRef &e) {
+  if (isBinder(e->op))
+    return binder(*e);
+  if (rootOf(*e))
+    return elementAt(e, 0, number(0));
+  if (e->operands.empty())
+    return e;
+  const ExprRef &a = e->operands.front(), &b = e->operands.back();
+  if (isComparison(e->op) && !a->type.isScalar())
+    return checked(a, checked(b, comparison(*e)));
+  switch (e->op) {
+  case Op::Element: case Op::Member:
+    return checked(e, elementAt(e, 0, number(0)));
+  case Op::In: {
+    auto [fits, position] = positionOf(a, b->type.element());
+    return checked(a, checked(b, bothOf(fits, elementAt(b, 0, position))));
+  }
+  case Op::Size:
+    return checked(a, overPositions(Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
+                                    [&](const ExprRef &at) { return elementAt(a, 0, at); }));
+  case Op::Lesser: case Op::Larger: {
+    ExprRef wins = binary(e->op == Op::Lesser ? Op::LessEqual : Op::GreaterEqual, scalar(a), scalar(b));
+    return choiceOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
+  }
+  case Op::Present:
+    return providedThat(hasValue(a), scalar(a), e->text);
+  case Op::Then:
+    return checked(a, scalar(b));
+  case Op::Do:
+    return within(*e, scalar(a));
+  default:
+    break;
+  }
+  std::vector<ExprRef> operands;
+  for (const ExprRef &operand : e->operands)
+    operands.push_back(scalar(operand));
+  return withOperands(e, std::move(operands));
+}
+
+ExprRef ValueLayout::scalar(const ExprRef &e) {
+  if (e->constant)
+    return e->constant->empty() ? number(0) : folded(e);
+  if (auto known = scalars.find(e.get()); known != scalars.end())
+    return known->second.second;
+  ExprRef result = placed(computeScalar(e), e->range);
+  scalars[e.get()] = {e, result};
+  return result;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,269 @@
+//===- OrderExpressions.cpp - The prelude of one statement ----------------===//
+
+#include "Order.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+class Settler final : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (e->constant || (e->operands.empty() && !e->body))
+      return folded(e);
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second;
+    ExprRef result = settle(e);
+    done[e.get()] = result;
+    return result;
+  }
+
+private:
+  ExprRef settle(const ExprRef &e) {
+    if (e->op == Op::Conditional && e->operand(0).constant)
+      return expression(e->operands[e->operand(0).isSurely(true) ? 1 : 2]);
+    if (e->op == Op::Let) {
+      ExprRef value = expression(e->operands[0]);
+      return placed(after(value, substitute(expression(e->operands[1]), {{e->variable.get(), value}})), e->range);
+    }
+    if (e->op != Op::Inlined)
+      return rewriteParts(e);
+    ExprRef result = temporary("result", storedType(*e), e->range);
+    Stmt call{Kind::Call, e->range, {orderStatement(e->body, {.isWithinStep = true})}, {}, result};
+    for (const ExprRef &argument : e->operands)
+      call.operands.push_back(expression(argument));
+    call.function = e->function;
+    call.isInExpression = true;
+    return make(Expr{.op = Op::Do, .type = e->type, .operands = {result}, .range = e->range, .body = make(std::move(call))});
+  }
+
+  DenseMap<const Expr *, ExprRef> done;
+};
+
+} // namespace
+
+ExprRef settled(const ExprRef &e) { return Settler().expression(e); }
+
+static bool hasCall(ArrayRef<ExprRef> values, function_ref<bool(const Expr &)> isSought) {
+  return any_of(values, [&](const ExprRef &e) {
+    return e->effects.has(Effects::Calls) && (isSought(*e) || hasCall(expressionsOf(*e), isSought));
+  });
+}
+
+static size_t countWithAccesses(ArrayRef<ExprRef> values) {
+  return count_if(values, [](const ExprRef &e) { return e->effects.accesses != 0; });
+}
+
+Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroundings &around, std::vector<StmtRef> &unreached)
+    : range(range), use(use), around(around), unreached(unreached), pendingValues(countWithAccesses(values)) {
+  bool callsActing = use == Use::Call || hasCall(values, [](const Expr &e) { return e.function && e.function->effects.has(Effects::Acts); });
+  if (callsActing || (around.isProvider && !around.isWithinStep))
+    unstable = Effects::ReadsOwn;
+  size_t count = use == Use::Local ? 0 : use == Use::Access || use == Use::Arguments ? 1 : 2;
+  for (const ExprRef &value : values)
+    count += value->effects.accesses;
+  if (around.isWithinStep) {
+    unstable |= Effects::ReadsShared;
+    isSplit = use == Use::Call || hasCall(values, [](const Expr &e) { return e.name || (e.function && e.function->form() == Function::Form::Steps); });
+  } else {
+    isSplit = marksAccesses = count > (around.followsAccess ? 0 : 1);
+  }
+}
+
+StmtRef Prelude::statement() const {
+  return parts.empty() ? nullptr : compound(around.isWithinStep ? Kind::Block : Kind::Prelude, range, parts);
+}
+
+void Prelude::markAccess() {
+  ++accesses;
+  if (marksAccesses)
+    parts.push_back(compound(Kind::Access, range));
+}
+
+ExprRef Prelude::newScratch(DataType type, SMRange where) { return scratches.emplace_back(scratch(type, where)); }
+
+void Prelude::failNow(const ExprRef &value) {
+  if (isSplit && value->mayFail)
+    parts.push_back(simple(Kind::Evaluate, range, nullptr, value));
+}
+
+ExprRef Prelude::keep(const ExprRef &value) {
+  if (!isSplit || !value->effects.has(unstable) || mayLackValue(*value)) {
+    failNow(value);
+    return value;
+  }
+  ExprRef kept = around.isWithinStep ? temporary("value", storedType(*value), value->range) : newScratch(storedType(*value), value->range);
+  parts.push_back(assign(kept, value, range));
+  return kept;
+}
+
+ExprRef Prelude::load(const ExprRef &place, bool isLast) {
+  if (around.isWithinStep || !isSharedPlace(*place))
+    return keep(place);
+  markAccess();
+  if (around.notesReads)
+    parts.push_back(simple(Kind::Note, range, place));
+  isSplit &= !isLast;
+  // Where a read is left out, the statement shares its step with an earlier access, and must not name this variable.
+  if (isLast && !(isConditional && marksAccesses))
+    return place;
+  ExprRef kept = isLast ? temporary("value", storedType(*place), place->range) : newScratch(storedType(*place), place->range);
+  parts.push_back(atomic(range, {assign(kept, place, range)}));
+  return kept;
+}
+
+bool Prelude::hasWork(const Expr &e) const {
+  return e.effects.has(Effects::Calls) || (!around.isWithinStep && e.effects.accesses != 0);
+}
+
+ExprRef Prelude::next(const ExprRef &value) { return lowerNext(value, use == Use::Local && !around.isWithinStep, pendingValues); }
+
+ExprRef Prelude::lowerNext(const ExprRef &e, bool isTail, size_t &pending) {
+  pending -= e->effects.accesses != 0;
+  return lower(e, isTail && pending == 0);
+}
+
+ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
+  if ((e->constant && !e->effects.has(Effects::Acts)) || (!hasWork(*e) && !isSplit))
+    return atOnce(e);
+  if (const Variable *root = rootOf(*e); root && !bound.contains(root)) {
+    size_t pending = countWithAccesses(indicesOf(*e)) + isSharedPlace(*e);
+    return load(mapIndices(e, [&](const ExprRef &index, DataType) { return lowerNext(index, isTail, pending); }), isTail);
+  }
+  if (isBinder(e->op))
+    return keep(withOperands(e, {lower(e->operands[0], isTail), atOnce(e->operands[1])}));
+  switch (e->op) {
+  case Op::Variable:
+    return atOnce(e);
+  case Op::Then: // It is a part of a formula.
+    return keep(atOnce(e));
+  case Op::And: case Op::Or: case Op::Conditional:
+    return lowerLazily(e, isTail);
+  case Op::Let:
+    return lowerLet(*e, isTail);
+  case Op::Inlined: case Op::Invoke:
+    return lowerCall(*e, isTail);
+  default:
+    break;
+  }
+  std::vector<ExprRef> operands;
+  for (size_t pending = countWithAccesses(e->operands); const ExprRef &operand : e->operands)
+    operands.push_back(lowerNext(operand, isTail, pending));
+  ExprRef result = withOperands(e, std::move(operands));
+  if (e->op == Op::Present)
+    return keep(result);
+  if (failsByItself(*result))
+    failNow(result);
+  return result;
+}
+
+ExprRef Prelude::lowerLet(const Expr &e, bool isTail) {
+  const ExprRef &body = e.operands[1];
+  ExprRef value = lower(e.operands[0], isTail && body->effects.accesses == 0);
+  SaveAndRestore outer(bound);
+  bound[e.variable.get()] = value;
+  bool hasFailed = isSplit || !value->mayFail;
+  ExprRef result = hasWork(*body) ? lower(body, isTail) : keep(atOnce(body));
+  return placed(hasFailed && !result->constant ? result : after(value, result), e.range);
+}
+
+ExprRef Prelude::lowerLazily(const ExprRef &e, bool isTail) {
+  std::vector<ExprRef> operands = e->operands;
+  size_t pending = countWithAccesses(operands);
+  operands[0] = lowerNext(operands[0], isTail, pending);
+  for (size_t i = 1; i < operands.size(); ++i) {
+    pending -= operands[i]->effects.accesses != 0;
+    operands[i] = onlyIf(operands[0], i == 1 && e->op != Op::Or, operands[i], isTail && pending == 0);
+  }
+  if (e->op == Op::Conditional && operands[0]->constant)
+    return operands[operands[0]->isSurely(true) ? 1 : 2];
+  return withOperands(e, std::move(operands));
+}
+
+ExprRef Prelude::onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail) {
+  if (condition->isSurely(when))
+    return lower(operand, isTail);
+  std::vector<StmtRef> own = std::exchange(parts, {});
+  size_t firstScratch = scratches.size(), accessesBefore = accesses;
+  SaveAndRestore conditional(isConditional, true);
+  ExprRef value = lower(operand, isTail);
+  std::swap(own, parts);
+  if (own.empty())
+    return value;
+  if (condition->constant) {
+    append_range(unreached, own);
+    scratches.resize(firstScratch);
+    return value->constant ? value : failure(value->type);
+  }
+  SMRange written = condition->range, shown = written.isValid() ? written : range;
+  // Old values would only make more states. So the variables of an operand that is left out are reset, and of those
+  // that the condition has read only its outcome is kept.
+  std::vector<StmtRef> resets;
+  for (const ExprRef &place : drop_begin(scratches, firstScratch))
+    resets.push_back(simple(Kind::Reset, shown, place));
+  if (marksAccesses && accesses != accessesBefore) {
+    ExprRef kept = newScratch(condition->type, shown);
+    parts.push_back(assign(kept, std::exchange(condition, kept), shown));
+  }
+  StmtRef taken = block(shown, std::move(own)), skipped = block(shown, std::move(resets));
+  parts.push_back(ifElse(shown, placed(condition, written), when ? taken : skipped, when ? skipped : taken));
+  return value;
+}
+
+Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
+  SMRange written = around.libraryCall.isValid() ? around.libraryCall : shown;
+  Stmt result{call.name ? Kind::Invoke : Kind::Call, call.name ? written : shown};
+  result.name = mapIndices(call.name, evaluate);
+  result.function = call.function;
+  // The arguments of a function are used at once, unless one of them has an access. Its prefix is used later.
+  auto isPrefix = [](const VariableRef &parameter) { return parameter->storage == Storage::Prefix; };
+  size_t early = call.name ? call.operands.size() : count_if(call.function->parameters, isPrefix);
+  if (countWithAccesses(ArrayRef(call.operands).drop_front(early)) != 0)
+    early = call.operands.size();
+  for (const ExprRef &argument : ArrayRef(call.operands).take_front(early))
+    result.operands.push_back(evaluate(argument));
+  for (const ExprRef &argument : drop_begin(call.operands, early)) {
+    SaveAndRestore immediate(isSplit, false);
+    result.operands.push_back(evaluate(argument));
+  }
+  if (call.name)
+    return result;
+  Surroundings inside = around;
+  inside.isWithinStep |= call.function->form() == Function::Form::Computes;
+  inside.followsAccess = result.onlyComputes = call.function->form() == Function::Form::Reads;
+  inside.libraryCall = call.function->isLibrary ? written : SMRange();
+  result.children = {orderStatement(call.body, inside)};
+  return result;
+}
+
+StmtRef Prelude::finishCall(Stmt call) const {
+  bool becomesStep = !around.isWithinStep && call.function && call.function->form() == Function::Form::Computes;
+  call.takesIdle |= call.function && call.target;
+  StmtRef result = make(std::move(call));
+  return becomesStep ? atomic(result->range, {result}) : result;
+}
+
+ExprRef Prelude::lowerCall(const Expr &call, bool isTail) {
+  bool isAccess = call.name || call.function->form() != Function::Form::Computes, isLast = isTail && isAccess;
+  size_t pending = countWithAccesses(expressionsOf(call)) + isAccess;
+  Stmt steps = callOf(call, isLast && call.name ? range : call.range, [&](const ExprRef &value) { return lowerNext(value, isTail, pending); });
+  isSplit &= !isLast;
+  ExprRef result = isSplit && !around.isWithinStep ? newScratch(storedType(call), call.range) : temporary("result", storedType(call), call.range);
+  steps.target = result;
+  steps.isInExpression = true;
+  if (call.name)
+    markAccess();
+  else
+    accesses += isAccess;
+  parts.push_back(finishCall(std::move(steps)));
+  return result;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,235 @@
+//===- OrderStatements.cpp - Statements behind their preludes -------------===//
+
+#include "Order.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+unsigned ownAccessesOf(const Stmt &s) {
+  if (s.target && isSharedPlace(*s.target))
+    return s.kind == Kind::Update || s.kind == Kind::Receive ? 2 : 1;
+  return s.meetsPartner() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
+}
+
+/// Whether the statement is no more than a call, which can store its result by itself.
+static bool isDirectCall(const Stmt &s) {
+  if (s.kind != Kind::Evaluate && (s.kind != Kind::Assign || isSharedPlace(*s.target)))
+    return false;
+  const Expr &call = *s.value();
+  return call.op == Op::Invoke || (call.op == Op::Inlined && call.function->form() != Function::Form::Reads);
+}
+
+static Use useOfCall(const Stmt &s) {
+  const FunctionRef &function = s.value()->function;
+  if (!function)
+    return Use::Access;
+  if (function->form() != Function::Form::Steps)
+    return Use::Local;
+  bool hasPrefix = !function->parameters.empty() && function->parameters.front()->storage == Storage::Prefix;
+  return s.target || hasPrefix ? Use::Call : Use::Arguments;
+}
+
+static StmtRef behind(const StmtRef &before, const StmtRef &own) { return before ? block(own->range, {before, own}) : own; }
+
+namespace {
+
+/// Orders one statement.
+class StatementOrder {
+public:
+  explicit StatementOrder(const Surroundings &around) : around(around) {}
+
+  StmtRef run(const StmtRef &s) {
+    StmtRef result = lower(s);
+    return unreached.empty() ? result : block(s->range, {result, compound(Kind::Unreached, s->range, unreached)});
+  }
+
+private:
+  StmtRef lower(const StmtRef &s) {
+    switch (s->kind) {
+    case Kind::Declare:
+      return declare(s);
+    case Kind::Assume: case Kind::Assert:
+      return claim(*s);
+    case Kind::If:
+      return branch(s);
+    case Kind::While: case Kind::DoWhile:
+      return loop(s);
+    case Kind::Choose:
+      return choose(*s);
+    case Kind::Rounds:
+      around.notesReads = s->notesReads;
+      [[fallthrough]];
+    case Kind::Await: {
+      std::vector<StmtRef> children{testOf(s->child(0))};
+      append_range(children, orderAll(ArrayRef(s->children).drop_front()));
+      return withChildren(s, std::move(children));
+    }
+    default:
+      around.isWithinStep |= s->isAtomic();
+      if (s->target || s->name || !s->operands.empty())
+        return isDirectCall(*s) ? call(*s) : step(*s);
+      return withChildren(s, orderAll(s->children));
+    }
+  }
+
+  std::vector<StmtRef> orderAll(ArrayRef<StmtRef> statements) const {
+    std::vector<StmtRef> all;
+    for (const StmtRef &s : statements)
+      all.push_back(orderStatement(s, around));
+    return all;
+  }
+
+  StmtRef declare(const StmtRef &s) {
+    StmtRef bare = simple(Kind::Declare, s->range, s->target);
+    if (!s->operands.empty())
+      return block(s->range, {bare, lower(assign(s->target, s->value(), s->range))});
+    // A loop within the step comes here again, and the variable must not keep its value from the round before.
+    return around.isWithinStep ? simple(Kind::Reset, s->range, s->target) : bare;
+  }
+
+  static ExprRef locate(const ExprRef &place, Prelude &prelude) {
+    return place ? mapIndices(place, [&](const ExprRef &index, DataType) { return prelude.next(index); }) : nullptr;
+  }
+
+  StmtRef call(const Stmt &s) {
+    ExprList values = s.target ? indicesOf(*s.target) : ExprList();
+    append_range(values, expressionsOf(*s.value()));
+    Prelude prelude(s.range, values, useOfCall(s), around, unreached);
+    ExprRef target = locate(s.target, prelude);
+    bool isDeclared = s.target && s.target->variable && s.target->variable->range.Start == s.range.Start;
+    Stmt own = prelude.callOf(*s.value(), s.target && !isDeclared ? s.range : s.value()->range,
+                              [&](const ExprRef &value) { return prelude.next(value); });
+    own.target = target;
+    own.takesIdle = s.takesIdle;
+    if (own.name)
+      prelude.markAccess();
+    return behind(prelude.statement(), prelude.finishCall(std::move(own)));
+  }
+
+  StmtRef step(const Stmt &s) {
+    constexpr Use Uses[] = {Use::Local, Use::Access, Use::Accesses};
+    Prelude prelude(s.range, valuesOf(s), Uses[ownAccessesOf(s)], around, unreached);
+    Stmt own = s;
+    own.name = mapIndices(s.name, [&](const ExprRef &index) { return prelude.next(index); });
+    if (s.usesQueue())
+      own.operands[0] = locate(s.value(), prelude);
+    own.target = locate(s.target, prelude);
+    ExprRef old = s.kind == Kind::Update ? prelude.load(own.target) : nullptr;
+    for (ExprRef &operand : drop_begin(own.operands, s.usesQueue() ? 1 : 0))
+      operand = prelude.next(operand);
+    if (old) {
+      own.kind = Kind::Assign;
+      own.operands = {binary(s.op, old, own.value(), s.range)};
+    }
+    own.children = orderAll(s.children);
+    if (ownAccessesOf(s) != 0)
+      prelude.markAccess();
+    if (s.kind == Kind::Receive && !around.isWithinStep && isSharedPlace(*s.target)) {
+      ExprRef target = std::exchange(own.target, scratch(storedType(*s.target), s.target->range));
+      prelude.add(make(own));
+      prelude.markAccess();
+      own = *assign(target, own.target, s.range);
+    }
+    return behind(prelude.statement(), asOneStep(make(std::move(own))));
+  }
+
+  /// Shared variables and the parts of sets are named only within atomic steps. Locks and queues get theirs later.
+  StmtRef asOneStep(const StmtRef &s) const {
+    bool computes = s->kind == Kind::Assign || s->kind == Kind::Return;
+    bool needsStep = computes ? s->effects.has(Effects::ReadsShared) || ownAccessesOf(*s) != 0
+                              : s->kind == Kind::Insert || s->kind == Kind::Remove;
+    return needsStep && !around.isWithinStep ? atomic(s->range, {s}) : s;
+  }
+
+  StmtRef singleTest(const ExprRef &condition, const Surroundings &where) {
+    Prelude prelude(condition->range, condition, Use::Local, where, unreached);
+    ExprRef value = prelude.next(condition);
+    return make(Stmt{.kind = Kind::Test, .range = condition->range, .children = {prelude.statement()}, .operands = {value}, .takesStep = !condition->constant});
+  }
+
+  /// In a condition with several accesses, the operators that can stop early become control. So `a && b` is two steps,
+  /// and keeps no value between them.
+  StmtRef test(const ExprRef &condition, Surroundings where) {
+    const ExprRef &inner = condition->op == Op::Not ? condition->operands.front() : condition;
+    if (where.isWithinStep || condition->constant || (inner->op != Op::And && inner->op != Op::Or) ||
+        inner->effects.accesses <= (where.followsAccess ? 0 : 1))
+      return singleTest(condition, where);
+    where.followsAccess = true;
+    bool needsAll = inner->op == Op::And;
+    StmtRef first = test(inner->operands[0], where), second = test(inner->operands[1], where);
+    StmtRef both = first->isDecided(needsAll) ? second : compound(needsAll ? Kind::All : Kind::Any, inner->range, {first, second});
+    return inner == condition ? both : compound(Kind::Not, condition->range, {both});
+  }
+
+  StmtRef testOf(const Stmt &written) {
+    Stmt result = *test(written.value(), around);
+    if (result.children.empty() && !result.effects.has(Effects::ReadsShared))
+      result.range = written.range;
+    return make(std::move(result));
+  }
+
+  StmtRef claim(const Stmt &s) {
+    StmtRef tested = test(s.value(), around);
+    if (tested->kind != Kind::Test) { // The assertion fails in the step of its last access.
+      StmtRef fails = atomic(s.range, {simple(Kind::Assert, s.range, nullptr, truth(false, s.value()->range))});
+      return behind(compound(Kind::Prelude, s.range, {compound(Kind::If, s.range, {tested, block(s.range), fails})}), atomic(s.range, {}));
+    }
+    Stmt copy = s;
+    copy.operands = tested->operands;
+    StmtRef own = make(std::move(copy));
+    if (!around.isWithinStep && (!tested->children.empty() || own->effects.has(Effects::ReadsShared)))
+      own = atomic(s.range, {own});
+    return behind(tested->children.empty() ? nullptr : tested->children.front(), own);
+  }
+
+  StmtRef branch(const StmtRef &s) {
+    StmtRef tested = testOf(s->child(0));
+    std::vector<StmtRef> ways = orderAll(ArrayRef(s->children).drop_front());
+    if (!tested->isDecided(true) && !tested->isDecided(false))
+      return withChildren(s, {tested, ways[0], ways[1]});
+    unreached.push_back(ways[tested->isDecided(true)]);
+    return behind(s->child(0).takesStep && !around.isWithinStep ? atomic(s->range, {}) : nullptr, ways[tested->isDecided(false)]);
+  }
+
+  StmtRef loop(const StmtRef &s) {
+    StmtRef result = withChildren(s, {testOf(s->child(0)), orderStatement(s->children[1], around), orderStatement(s->children[2], around)});
+    return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result}) : result;
+  }
+
+  StmtRef choose(const Stmt &s) {
+    Stmt pick{Kind::Pick, s.range, {}, s.operands, s.target};
+    pick.text = s.target->variable->name;
+    StmtRef first = orderStatement(atomic(s.range, {make(std::move(pick))}), around);
+    if (!around.isWithinStep)
+      first = compound(Kind::Prelude, s.range, {first});
+    return compound(Kind::Confined, s.range, {block(s.range, {first, orderStatement(s.children.front(), around)})});
+  }
+
+  Surroundings around;
+  std::vector<StmtRef> unreached;
+};
+
+class UnitOrder final : public Rewriter {
+public:
+  explicit UnitOrder(const Unit &unit) : around{.isProvider = !unit.operations.empty()} {}
+  ExprRef expression(const ExprRef &condition) override { return settled(condition); }
+  StmtRef statement(const StmtRef &s) override { return orderStatement(s, around); }
+
+private:
+  Surroundings around;
+};
+
+} // namespace
+
+StmtRef orderStatement(const StmtRef &s, const Surroundings &around) { return StatementOrder(around).run(s); }
+
+bool orderAccesses(Unit &unit, const PassContext &) {
+  UnitOrder(unit).run(unit);
+  return true;
+}
+
+} // namespace tenon::ir

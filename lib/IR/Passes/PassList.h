@@ -1,0 +1,34 @@
+//===- PassList.h - The single passes -------------------------------------===//
+
+#ifndef TENON_LIB_IR_PASSES_PASSLIST_H
+#define TENON_LIB_IR_PASSES_PASSLIST_H
+
+#include "tenon/IR/Passes/Passes.h"
+
+namespace tenon::ir {
+
+// Each has a file of its own, which says what it does.
+bool lowerAssumptions(Unit &unit, const PassContext &context);
+bool inlineCalls(Unit &unit, const PassContext &context);
+bool unrollBinders(Unit &unit, const PassContext &context);
+bool orderAccesses(Unit &unit, const PassContext &context);
+bool passArguments(Unit &unit, const PassContext &context);
+bool lowerLocks(Unit &unit, const PassContext &context);
+bool lowerQueues(Unit &unit, const PassContext &context);
+bool resolveLabels(Unit &unit, const PassContext &context);
+bool rememberReadings(Unit &unit, const PassContext &context);
+bool shareScratch(Unit &unit, const PassContext &context);
+bool completeRestart(Unit &unit, const PassContext &context);
+bool layOut(Unit &unit, const PassContext &context);
+
+using Kind = Stmt::Kind;
+
+/// How many accesses a statement is by itself, beside those of its values.
+unsigned ownAccessesOf(const Stmt &s);
+
+/// Whether the unit has a statement of one of these kinds. A pass asks first, since reading is cheaper than rewriting.
+bool hasStatement(const Unit &unit, llvm::ArrayRef<Kind> kinds);
+
+} // namespace tenon::ir
+
+#endif // TENON_LIB_IR_PASSES_PASSLIST_H

@@ -1,0 +1,84 @@
+//===- QueueCode.cpp - The statements of a bounded queue ------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Passes/QueueCode.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static StmtRef storeSafely(const ExprRef &place, const ExprRef &value) { return simple(Kind::Store, {}, place, value); }
+
+std::vector<QueueCode::Fate> QueueCode::fates() const {
+  std::vector<Fate> all{Fate::Kept};
+  if (queue.traits().duplicates)
+    all.push_back(Fate::Duplicated);
+  if (queue.traits().loses)
+    all.push_back(Fate::Lost);
+  return all;
+}
+
+ExprRef QueueCode::isFilled(uint32_t place) const { return binary(Op::Less, number(place), fields[0]); }
+
+ExprRef QueueCode::hasRoom() const { return binary(Op::Less, fields[0], number(queue.size())); }
+
+ExprRef QueueCode::messageAt(uint32_t place) const { return partOf(fields[1], place); }
+
+StmtRef QueueCode::grow(int64_t by) const { return storeSafely(fields[0], binary(Op::Add, fields[0], number(by))); }
+
+/// Whether `a` comes before `b` in the order of their scalars, or else is equal and `tie` holds.
+static ExprRef comesFirst(const ExprRef &a, const ExprRef &b, ExprRef tie) {
+  if (a->type.isScalar()) {
+    auto key = [](const ExprRef &e) { return e->type.isFinite() ? ordinalOf(e) : e; };
+    return choiceOf(binary(Op::Equal, key(a), key(b)), tie, binary(Op::Less, key(a), key(b)));
+  }
+  for (uint32_t part = a->type.partCount(); part-- > 0;)
+    tie = comesFirst(partOf(a, part), partOf(b, part), tie);
+  return tie;
+}
+
+ExprRef QueueCode::staysInFront(uint32_t place, const ExprRef &message) const {
+  return bothOf(isFilled(place), comesFirst(messageAt(place), message, truth(true)));
+}
+
+StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {
+  if (fate == Fate::Lost)
+    return block({});
+  std::vector<StmtRef> stores;
+  for (size_t row = fields.size(); --row > 0;) {
+    ExprRef value = row == 1 ? message : truth(fate == Fate::Duplicated);
+    if (!isSorted && (row == 1 || fate == Fate::Duplicated))
+      stores.push_back(storeSafely(elementOf(fields[row], fields[0]), value));
+    for (uint32_t i = isSorted ? queue.size() : 0; i-- > 0;) {
+      ExprRef moved = i == 0 ? value : choiceOf(staysInFront(i - 1, message), value, partOf(fields[row], i - 1));
+      stores.push_back(storeSafely(partOf(fields[row], i), choiceOf(staysInFront(i, message), partOf(fields[row], i), moved)));
+    }
+  }
+  stores.push_back(grow(1));
+  return block({}, std::move(stores));
+}
+
+StmtRef QueueCode::remove(uint32_t place) const {
+  std::vector<StmtRef> stores{grow(-1)};
+  for (const ExprRef &row : drop_begin(fields)) {
+    for (uint32_t i = place; i + 1 < queue.size(); ++i)
+      stores.push_back(storeSafely(partOf(row, i), partOf(row, i + 1)));
+    stores.push_back(simple(Kind::Reset, {}, partOf(row, queue.size() - 1)));
+  }
+  if (!queue.traits().duplicates)
+    return block({}, std::move(stores));
+  ExprRef isDoubled = partOf(fields[2], place);
+  return ifElse({}, isDoubled, simple(Kind::Reset, {}, isDoubled), block({}, std::move(stores)));
+}
+
+StmtRef QueueCode::clear() const {
+  std::vector<StmtRef> resets;
+  resets.reserve(fields.size());
+  for (const ExprRef &field : fields)
+    resets.push_back(simple(Kind::Reset, {}, field));
+  return block({}, std::move(resets));
+}
+
+} // namespace tenon::ir

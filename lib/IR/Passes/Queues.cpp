@@ -1,0 +1,65 @@
+//===- Queues.cpp - The uses of shared buffers ----------------------------===//
+//
+// Each use becomes one atomic step. It first computes its indices and its message, so that it fails without waiting.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Passes/QueueCode.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// The code for a queue, whose indices `parts` check and keep.
+static QueueCode codeOfQueue(const ExprRef &place, std::vector<StmtRef> &parts) {
+  const DataType *declared = rootOf(*place)->indexTypes.data();
+  ExprRef queue = mapIndices(place, [&](const ExprRef &index, DataType) {
+    ExprRef kept = temporary("index", DataType::range(declared->low(), declared->high()), index->range);
+    ++declared;
+    parts.push_back(assign(kept, index, index->range));
+    return kept;
+  });
+  std::vector<ExprRef> fields;
+  for (uint32_t field = 0; field < queue->type.partCount(); ++field)
+    fields.push_back(memberOf(queue, field));
+  return {queue->type, std::move(fields), /*isSorted=*/queue->type.traits().reorders};
+}
+
+static StmtRef anyOfWays(const std::vector<StmtRef> &ways) { return ways.size() == 1 ? ways.front() : compound(Kind::Select, {}, ways); }
+
+static StmtRef lowerQueueUse(const Stmt &s) {
+  std::vector<StmtRef> parts, ways;
+  QueueCode queue = codeOfQueue(s.value(), parts);
+  ExprRef message = temporary("message", s.value()->type.element(), s.value()->range);
+  if (s.kind == Kind::Clear) {
+    parts.push_back(queue.clear());
+  } else if (s.kind == Kind::Enqueue) {
+    for (QueueCode::Fate fate : queue.fates())
+      ways.push_back(queue.insert(message, fate));
+    parts.insert(parts.end(), {assign(message, s.operands[1], s.range), assume(queue.hasRoom()), anyOfWays(ways)});
+  } else {
+    parts.push_back(s.target->mayFail ? simple(Kind::Evaluate, s.range, nullptr, s.target) : nullptr);
+    ExprRef target = mapIndices(s.target, [&](const ExprRef &index, DataType) {
+      return index->constant ? index : parts.emplace_back(assign(temporary("index", storedType(*index), s.range), index, s.range))->target;
+    });
+    for (uint32_t i = 0; i < queue.readablePlaces(); ++i)
+      ways.push_back(block({}, {assume(queue.isFilled(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
+    parts.insert(parts.end(), {anyOfWays(ways), assign(target, converted(message, target->type), s.range)});
+  }
+  return atomic(s.range, std::move(parts));
+}
+
+bool lowerQueues(Unit &unit, const PassContext &) {
+  struct QueueLowering final : Rewriter {
+    StmtRef statement(const StmtRef &s) override { return s->usesQueue() ? lowerQueueUse(*s) : rewriteParts(s); }
+  };
+  if (hasStatement(unit, {Kind::Enqueue, Kind::Dequeue, Kind::Clear}))
+    QueueLowering().run(unit);
+  return true;
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,49 @@
+//===- Restart.cpp - The values after a restart ---------------------------===//
+//
+// A variable that is not durable gets its initial value again. Without one, it gets any value if it is the component's
+// own, and otherwise the value nearest to zero.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static void pickAnyValue(const ExprRef &place, std::vector<StmtRef> &parts) {
+  DataType type = storedType(*place);
+  for (uint32_t part = 0; part < type.partCount(); ++part)
+    pickAnyValue(partOf(place, part), parts);
+  if (type.isScalar())
+    parts.push_back(simple(Kind::Pick, {}, place,
+                           place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high())) : make({Op::Every, type})));
+}
+
+bool completeRestart(Unit &unit, const PassContext &context) {
+  if (!unit.restart)
+    return true;
+  std::vector<StmtRef> parts = unit.restart->children;
+  for (const VariableRef &variable : stateVariablesOf(unit)) {
+    if (variable->isDurable)
+      continue;
+    if (variable->initial) {
+      parts.push_back(simple(Kind::Store, {}, use(variable), literal(variable->type, *variable->initial)));
+    } else if (variable->storage != Storage::Own) {
+      parts.push_back(simple(Kind::Reset, {}, use(variable)));
+    } else if (variable->type.isFinite()) {
+      pickAnyValue(use(variable), parts);
+    } else {
+      context.diagnostics
+          .error(variable->range, "'" + variable->name + "' has no initializer, so '" + unit.name + "' could restart in infinitely many ways")
+          .note("give it an initializer or a range, or declare it `durable`");
+      return false;
+    }
+  }
+  unit.restart = withChildren(unit.restart, std::move(parts));
+  return true;
+}
+
+} // namespace tenon::ir

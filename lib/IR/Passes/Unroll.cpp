@@ -1,0 +1,213 @@
+//===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
+//
+// A quantifier is copied if its values take steps or have effects, or if it is a part of a label. A `choose` of one step
+// stays a loop. One with labels or further steps is copied if it has few values, because reductions see more in
+// constants, or if the steps or the alphabet depend on its variable being a constant. Otherwise it keeps its value in a
+// scratch variable.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static bool isOneStep(const Stmt &s) {
+  switch (s.kind) {
+  case Kind::Atomic:
+    return true;
+  case Kind::Block: case Kind::Idle: case Kind::Unfair: case Kind::Choose:
+    return s.children.size() == 1 && isOneStep(s.child(0));
+  case Kind::Select:
+    return all_of(make_pointee_range(s.children), isOneStep);
+  default:
+    return s.children.empty() && s.kind != Kind::Return && s.effects.accesses + ownAccessesOf(s) <= 1;
+  }
+}
+
+namespace {
+
+/// How the body of a `choose` uses its variable, and those that depend on it.
+class ChosenUses {
+public:
+  explicit ChosenUses(const Stmt &choice) : chosen(choice.target->variable.get()), dependent{chosen} {
+    walk(choice.child(0), {[&](const Stmt &s) { visit(s); }, [&](const Expr &e) { visit(e); }});
+  }
+
+  bool isInLabel = false;
+  bool decidesAlphabet = false; ///< Its bounds would give a label other values than its copies do.
+  bool decidesSteps = false;    ///< A test would take no step, or a loop have a bound, if it were a constant.
+
+private:
+  bool depends(const ExprRef &e) const {
+    return e && mentions(*e, [&](const Variable &variable) { return dependent.contains(&variable); });
+  }
+
+  void visit(const NameRef &name) {
+    for (const Name::Part &part : name ? ArrayRef(name->parts) : ArrayRef<Name::Part>())
+      if (depends(part.index)) {
+        isInLabel = true;
+        decidesAlphabet |= rootOf(*part.index) != chosen || storedType(*part.index).valueCount() > MaxLabelCases ||
+                           count_if(name->parts, [](const Name::Part &other) { return other.index != nullptr; }) > 1;
+      }
+  }
+
+  void visit(const Stmt &s) {
+    visit(s.name);
+    if (s.kind == Kind::Choose && depends(s.value()))
+      dependent.insert(s.target->variable.get());
+    decidesSteps |= (s.kind == Kind::Test && !s.takesStep && depends(s.value())) || (s.isAtomic() && s.effects.has(Effects::Loops));
+  }
+
+  void visit(const Expr &e) {
+    visit(e.name);
+    if (e.op == Op::Inlined)
+      for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
+        if (depends(argument))
+          dependent.insert(parameter.get());
+  }
+
+  const Variable *chosen;
+  DenseSet<const Variable *> dependent;
+};
+
+class Unroller final : public Rewriter {
+public:
+  explicit Unroller(const PassContext &context) : context(context) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    bool hasSteps = e->effects.has(Effects::Calls) || (!isWithinStep && e->effects.accesses != 0);
+    if (!e->effects.has(Effects::Binds | Effects::Waits) || (!hasSteps && !isInLabel) || hasFailed)
+      return e;
+    if (!isBinder(e->op))
+      return rewriteParts(e);
+    if (e->constant)
+      return folded(e);
+    Effects body = e->operand(1).effects;
+    if (!body.isPure() || (!isWithinStep && body.accesses != 0))
+      return unroll(e);
+    // Constants give a label exact bounds, and a loop in a function its bound.
+    bool gains = (isInLabel || body.has(Effects::Loops)) && isAtMost(e->operand(0), MaxLabelCases);
+    return gains ? unroll(e) : rewriteParts(e);
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (!s->effects.has(Effects::Binds | Effects::Waits) || hasFailed)
+      return s;
+    if (s->kind != Kind::Choose)
+      return rewriteParts(s);
+    constexpr int64_t FewCopies = 64;
+    const Expr &domain = *s->value();
+    bool isSingle = isWithinStep || isOneStep(s->child(0));
+    ChosenUses uses(*s);
+    bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.decidesSteps);
+    if (isAtMost(domain, needsCopies ? MaxCopies : uses.isInLabel || !isSingle ? FewCopies : 0))
+      return unroll(*s);
+    const Variable &bound = *s->target->variable;
+    VariableRef kept = newVariable(bound.name, memberType(domain), isSingle ? Storage::Temporary : Storage::Scratch, bound.range);
+    return rewriteParts(substitute(s, {{&bound, use(kept)}}));
+  }
+
+  bool hasFailed = false;
+
+private:
+  static constexpr int64_t MaxCopies = 65536;
+
+  NameRef name(const NameRef &written) override {
+    SaveAndRestore within(isInLabel, true);
+    return Rewriter::name(written);
+  }
+
+  /// Whether the copies for a domain, with those around them, are at most so many.
+  bool isAtMost(const Expr &domain, int64_t most) const {
+    std::optional<DynamicAPInt> count = capacityOf(domain);
+    return count && *count * copies <= most;
+  }
+
+  int64_t copiesWith(const Expr &domain) const { return copies * int64_t(capacityOf(domain).value_or(DynamicAPInt(1))); }
+
+  ExprRef unroll(const ExprRef &e) {
+    const ExprRef &written = e->operands.front();
+    if (!isAtMost(*written, MaxCopies)) {
+      context.diagnostics
+          .error(e->range, "each value of this quantifier takes steps of its own, and it can have more than " + Twine(MaxCopies))
+          .note("give its bounds small ranges, or test it in one step, within `when` or `atomic`");
+      hasFailed = true;
+      return e;
+    }
+    std::vector<std::pair<VariableRef, ExprRef>> kept;
+    auto keep = [&](const ExprRef &value) {
+      if (value->constant || value->op == Op::Every)
+        return value;
+      return use(kept.emplace_back(newVariable("domain", storedType(*value), Storage::Bound), expression(value)).first);
+    };
+    ExprRef domain = written->op == Op::Span ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])}) : keep(written);
+    ExprRef whole = joinInstances(e->op, instancesOf(*e, domain), e->range);
+    for (const auto &[variable, value] : reverse(kept))
+      whole = let(variable, value, whole);
+    return whole;
+  }
+
+  std::vector<ExprRef> instancesOf(const Expr &e, const ExprRef &domain) {
+    SaveAndRestore more(copies, copiesWith(*domain));
+    std::vector<ExprRef> instances;
+    forEachCandidate(*domain, [&](const ExprRef &value) {
+      ExprRef part = substitute(e.operands[1], {{e.variable.get(), value}}), counts = isInDomain(value, domain);
+      // A minimum that may have no value cannot wait in a variable, so all its indices are copied.
+      part = part->op == Op::Min || part->op == Op::Max ? unroll(part) : expression(part);
+      instances.push_back(e.op == Op::Forall   ? eitherOf(negation(counts), part)
+                          : e.op == Op::Exists ? bothOf(counts, part)
+                                               : choiceOf(counts, part, neutralOf(e.op)));
+      return !hasFailed && !decides(e.op, *instances.back());
+    });
+    return instances;
+  }
+
+  /// The test whether the domain of a `choose` has a value. It is null if that is sure.
+  StmtRef testOf(const Stmt &choice, const ExprRef &value) {
+    ExprRef counts = isInDomain(value, choice.value());
+    if (counts->isSurely(true))
+      return nullptr;
+    StmtRef test = statement(atomic(choice.range, {assume(counts)}));
+    return isWithinStep ? test : compound(Kind::Prelude, choice.range, {test});
+  }
+
+  StmtRef unroll(const Stmt &choice) {
+    SaveAndRestore more(copies, copiesWith(*choice.value()));
+    const Variable &variable = *choice.target->variable;
+    std::vector<StmtRef> branches;
+    forEachCandidate(*choice.value(), [&](const ExprRef &value) {
+      Stmt instance{Kind::Instance, choice.range, {testOf(choice, value), statement(substitute(choice.children.front(), {{&variable, value}}))}};
+      instance.text = variable.name + " = " + textOf(value->type, *value->constant);
+      branches.push_back(make(std::move(instance)));
+      return !hasFailed;
+    });
+    if (branches.empty())
+      return block(choice.range, {choice.value()->mayFail ? testOf(choice, number(0)) : nullptr, assume(truth(false, choice.range))});
+    return compound(Kind::Confined, choice.range, std::move(branches));
+  }
+
+  const PassContext &context;
+  int64_t copies = 1; ///< Of the code at work.
+  bool isInLabel = false;
+};
+
+} // namespace
+
+bool unrollBinders(Unit &unit, const PassContext &context) {
+  Unroller unroller(context);
+  unroller.run(unit);
+  return !unroller.hasFailed;
+}
+
+} // namespace tenon::ir
