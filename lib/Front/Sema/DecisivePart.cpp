@@ -1,16 +1,26 @@
 //===- DecisivePart.cpp - Why a condition fails ---------------------------===//
 
+#include "ConditionChecker.h"
+
 #include "tenon/Front/Sema/DecisivePart.h"
-
-#include "DataValues.h"
-#include "ObserverElaborator.h"
-
-#include "llvm/Support/SaveAndRestore.h"
-#include "llvm/Support/SourceMgr.h"
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Types/ValueText.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+static void prependIndex(DecisivePart &part, const ir::Variable &variable, const ir::Expr &value) {
+  if (!value.constant)
+    return;
+  if (std::string text = variable.name + " = " + textOf(value.type, *value.constant); !is_contained(part.indices, text))
+    part.indices.insert(part.indices.begin(), text);
+}
 
 namespace {
 
@@ -19,170 +29,129 @@ class PartFinder {
 public:
   using Part = std::optional<DecisivePart>;
 
-  PartFinder(const UnboundConstraint &condition, const SystemModel &system, ConditionJudge judge)
-      : names(&condition), system(system), judge(judge) {}
+  PartFinder(ConditionJudge judge, DiagnosticEngine &unheard) : judge(judge), unheard(unheard) {}
 
-  Part find(const ast::Expr &e) {
-    Part all = whole(e);
-    Part less = all ? narrow(e, *all) : std::nullopt;
-    return less ? less : all;
+  DecisivePart whole(const ExprRef &e) {
+    ExprRef compiled = compileCondition(e, unheard);
+    return {e->range, judge(compiled), compiled};
   }
 
-  bool holds(const ast::Expr &e) {
-    Part all = whole(e);
-    return all && all->value == true;
+  DecisivePart find(const ExprRef &e) {
+    DecisivePart all = whole(e);
+    return narrow(*e, all).value_or(all);
   }
 
 private:
-  /// The limits of a typer are meant for one reading of a condition, so each reading gets its own.
-  void withTyper(function_ref<void(DataTyper &)> use) {
-    withTyperOf(*names, system, unheard, [&](DataTyper &typer) {
-      typer.quantified = bound;
-      typer.defersFailures = true;
-      use(typer);
-    });
+  Part narrow(const ir::Expr &e, const DecisivePart &all) {
+    switch (e.op) {
+    case Op::Not:
+      return narrow(e.operand(0), whole(e.operands[0]));
+    case Op::And: case Op::Or:
+      return narrowJunction(e, all);
+    case Op::Forall: case Op::Exists:
+      return all.value == (e.op == Op::Forall) ? std::nullopt : narrowQuantifier(e);
+    case Op::Let:
+      return isInstance(e) ? Part(instanceOf(e, e.operands[0])) : std::nullopt;
+    case Op::Call:
+      return narrowCall(e, all);
+    case Op::Conditional: {
+      std::optional<bool> outcome = whole(e.operands[0]).value;
+      Part part = outcome ? Part(find(e.operands[*outcome ? 1 : 2])) : std::nullopt;
+      if (part)
+        part->context = all.context;
+      return part;
+    }
+    default:
+      return std::nullopt;
+    }
   }
 
-  Part whole(const ast::Expr &e);
-  Part narrow(const ast::Expr &e, const DecisivePart &all);
-  Part narrowJunction(const ast::BinaryExpr &e, const DecisivePart &all);
-  Part narrowQuantifier(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices);
-  Part narrowCall(const ast::CallExpr &call, const DecisivePart &all);
+  /// Whether it is an instance of a quantifier that has been checked for each value, or joins such instances.
+  static bool isInstance(const ir::Expr &e) {
+    if (e.op == Op::Let)
+      return e.variable->range.isValid();
+    return (e.op == Op::And || e.op == Op::Or) && (e.operand(1).op == Op::Let || !e.operand(1).range.isValid()) && isInstance(e.operand(1));
+  }
 
-  const UnboundConstraint *names;
-  const SystemModel &system;
+  DecisivePart instanceOf(const ir::Expr &binder, const ExprRef &value) {
+    DecisivePart part = find(substitute(binder.operands[1], {{binder.variable.get(), value}}));
+    prependIndex(part, *binder.variable, *value);
+    return part;
+  }
+
+  Part narrowJunction(const ir::Expr &e, const DecisivePart &all) {
+    bool goesOnIf = e.op == Op::And;
+    if (all.value == goesOnIf && isInstance(e))
+      return std::nullopt;
+    DecisivePart left = whole(e.operands[0]);
+    if (all.value != goesOnIf)
+      return left.value == goesOnIf ? find(e.operands[1]) : narrow(e.operand(0), left).value_or(left);
+    // Both sides were needed. If only one of them has more to tell, the other is its premise.
+    Part first = narrow(e.operand(0), left), second = narrow(e.operand(1), whole(e.operands[1]));
+    if (first && first->indices.empty() && (!second || !second->indices.empty()))
+      first.reset();
+    Part part = first && second ? std::nullopt : first ? first : second;
+    if (part)
+      part->context = all.context;
+    return part;
+  }
+
+  /// It halves the candidates until the first that decides is left.
+  Part narrowQuantifier(const ir::Expr &e) {
+    constexpr int64_t Far = int64_t(1) << 62;
+    const ExprRef &domain = e.operands[0];
+    auto decides = [&](const ExprRef &values) {
+      return whole(ir::make({e.op, e.type, {values, e.operands[1]}, e.range, e.variable})).value != (e.op == Op::Forall);
+    };
+    DataType type = memberType(*domain);
+    auto valueAt = [&](const DynamicAPInt &position) { return type.isFinite() ? ir::literal(type, type.valueAt(position)) : ir::number(position - Far); };
+    auto upTo = [&](const DynamicAPInt &last) {
+      if (domain->op == Op::Span)
+        return withOperands(domain, {domain->operands[0], binary(Op::Lesser, domain->operands[1], valueAt(last))});
+      std::vector<Rational> flags(DataType::set(type).size());
+      std::fill_n(flags.begin(), int64_t(last) + 1, Rational(DynamicAPInt(1)));
+      ExprRef first = ir::literal(DataType::set(type), std::move(flags));
+      return domain->op == Op::Every ? first : binary(Op::Intersection, domain, first);
+    };
+    if (!whole(isInDomain(valueAt(DynamicAPInt(0)), domain)).value)
+      return std::nullopt;
+    DynamicAPInt low(0), high = type.isFinite() ? type.valueCount() - 1 : DynamicAPInt(Far) * 2;
+    while (low < high)
+      if (DynamicAPInt middle = (low + high) / 2; decides(upTo(middle)))
+        high = middle;
+      else
+        low = middle + 1;
+    return instanceOf(e, valueAt(low));
+  }
+
+  Part narrowCall(const ir::Expr &call, const DecisivePart &all) {
+    const ir::Stmt &body = *call.function->body;
+    if (!all.value || body.children.empty() || body.child(0).kind != ir::Stmt::Kind::Return)
+      return std::nullopt;
+    ir::Bindings arguments;
+    for (auto [parameter, argument] : zip(call.function->parameters, call.operands))
+      arguments[parameter.get()] = argument;
+    Part part = narrow(*substitute(body.child(0).value(), arguments), all);
+    for (size_t i = call.operands.size(); part && i-- > 0;)
+      prependIndex(*part, *call.function->parameters[i], call.operand(i));
+    return part;
+  }
+
   ConditionJudge judge;
-  SourceMgr noSources;
-  DiagnosticEngine unheard{noSources};
-  std::vector<std::pair<StringRef, IndexValue>> bound;
+  DiagnosticEngine &unheard;
 };
 
 } // namespace
 
-static void prependIndex(DecisivePart &part, StringRef name, const IndexValue &value) {
-  std::string text = value.label.str();
-  if (text.empty()) {
-    std::vector<Rational> scalars;
-    for (const DataExprRef &scalar : scalarsOf(value.constant)) {
-      if (!scalar->isConstant())
-        return;
-      scalars.push_back(scalar->constant);
-    }
-    ArrayRef<Rational> rest = scalars;
-    text = takeText(value.constant->type, rest);
-  }
-  if (text = name.str() + " = " + text; !is_contained(part.indices, text))
-    part.indices.insert(part.indices.begin(), text);
-}
-
-PartFinder::Part PartFinder::whole(const ast::Expr &e) {
-  if (const auto *enclosed = dyn_cast<ast::ParenExpr>(&e))
-    return whole(*enclosed->inner);
-  DataExprRef typed;
-  withTyper([&](DataTyper &typer) { typed = typer.condition(e, "a condition"); });
-  return typed ? Part({e.range, judge(typed), typed}) : std::nullopt;
-}
-
-PartFinder::Part PartFinder::narrow(const ast::Expr &e, const DecisivePart &all) {
-  if (const auto *enclosed = dyn_cast<ast::ParenExpr>(&e))
-    return narrow(*enclosed->inner, all);
-  if (const auto *negation = dyn_cast<ast::UnaryExpr>(&e)) {
-    Part inner = whole(*negation->operand);
-    return inner ? narrow(*negation->operand, *inner) : std::nullopt;
-  }
-  if (const auto *junction = dyn_cast<ast::BinaryExpr>(&e);
-      junction && (junction->op == ast::BinaryOperator::And || junction->op == ast::BinaryOperator::Or))
-    return narrowJunction(*junction, all);
-  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e); quantifier && all.value != quantifier->isUniversal())
-    return narrowQuantifier(*quantifier, quantifier->indices);
-  if (const auto *call = dyn_cast<ast::CallExpr>(&e))
-    return narrowCall(*call, all);
-  const auto *choice = dyn_cast<ast::ConditionalExpr>(&e);
-  Part test = choice ? whole(*choice->condition) : std::nullopt;
-  Part part = test && test->value ? find(*test->value ? *choice->whenTrue : *choice->whenFalse) : std::nullopt;
-  if (part)
-    part->context = all.context;
-  return part;
-}
-
-PartFinder::Part PartFinder::narrowJunction(const ast::BinaryExpr &e, const DecisivePart &all) {
-  bool goesOnIf = e.op == ast::BinaryOperator::And;
-  Part left = whole(*e.lhs);
-  if (!left)
-    return std::nullopt;
-  if (all.value != goesOnIf)
-    return left->value == goesOnIf ? find(*e.rhs) : narrow(*e.lhs, *left).value_or(*left);
-  // Both sides were needed. If only one of them has more to tell, the other is its premise.
-  Part right = whole(*e.rhs);
-  Part first = narrow(*e.lhs, *left), second = right ? narrow(*e.rhs, *right) : std::nullopt;
-  if (first && first->indices.empty() && (!second || !second->indices.empty()))
-    first.reset();
-  if (first.has_value() == second.has_value())
-    return std::nullopt;
-  Part part = first ? first : second;
-  part->context = all.context;
-  return part;
-}
-
-PartFinder::Part PartFinder::narrowQuantifier(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
-  if (indices.empty()) {
-    Part instance = whole(*e.operand);
-    if (!instance || instance->value == e.isUniversal())
-      return std::nullopt;
-    return narrow(*e.operand, *instance).value_or(*instance);
-  }
-  std::optional<IndexDomain> domain;
-  withTyper([&](DataTyper &typer) { domain = typer.domainOf(indices.front()); });
-  if (!domain)
-    return std::nullopt;
-  for (DynamicAPInt value = domain->low; value <= domain->high; ++value)
-    domain->listed.push_back({DataTyper::constantInt(value, {})});
-  StringRef name = indices.front().variable->name;
-  for (const IndexValue &value : domain->listed) {
-    if (value.isMember && judge(value.isMember) != true)
-      continue;
-    bound.emplace_back(name, value);
-    Part part = narrowQuantifier(e, indices.drop_front());
-    bound.pop_back();
-    if (part) {
-      prependIndex(*part, name, value);
-      return part;
-    }
-  }
-  return std::nullopt;
-}
-
-PartFinder::Part PartFinder::narrowCall(const ast::CallExpr &call, const DecisivePart &all) {
-  const UnboundConstraint *callee = names->callees.lookup(call.callee.name).get();
-  if (!callee || !all.value || callee->function->body->items.empty())
-    return std::nullopt;
-  const auto *returned = dyn_cast<ast::ReturnStatement>(callee->function->body->items.front());
-  if (!returned || !returned->value)
-    return std::nullopt;
-  std::vector<std::pair<StringRef, IndexValue>> parameters;
-  withTyper([&](DataTyper &typer) {
-    for (auto [argument, formal] : zip(call.arguments, callee->function->formals))
-      if (DataExprRef value = typer.typeAs(*argument, callee->types.at(&formal.name), "a parameter"))
-        parameters.push_back({formal.name.name, {value}});
-  });
-  SaveAndRestore ownNames(names, callee);
-  SaveAndRestore ownValues(bound, parameters);
-  Part part = narrow(*returned->value, all);
-  if (part)
-    for (const auto &[name, value] : reverse(parameters))
-      prependIndex(*part, name, value);
-  return part;
-}
-
-std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc where, const SystemModel &system,
-                                           ConditionJudge judge) {
+std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc where, const SystemModel &system, ConditionJudge judge) {
+  SourceMgr noSources;
+  DiagnosticEngine unheard(noSources);
+  PartFinder finder(judge, unheard);
   // The instances of an indexed fluent share their place, and one that holds is meant.
   for (const auto &condition : observer.conditions) {
-    if (condition->expression->range.Start != where)
-      continue;
-    PartFinder finder(*condition, system, judge);
-    if (observer.isInvariant || finder.holds(*condition->expression))
-      return finder.find(*condition->expression);
+    ExprRef checked = condition->expression->range.Start == where ? checkCondition(*condition, system, unheard).value : nullptr;
+    if (checked && (observer.isInvariant || finder.whole(checked).value == true))
+      return finder.find(checked);
   }
   return std::nullopt;
 }

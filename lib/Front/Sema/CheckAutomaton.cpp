@@ -1,0 +1,116 @@
+//===- CheckAutomaton.cpp - The actions of the automaton form -------------===//
+
+#include "AutomatonElaborator.h"
+#include "ComponentChecker.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::StmtRef;
+
+namespace {
+
+class ComponentAutomaton final : public AutomatonElaborator {
+public:
+  ComponentAutomaton(const ast::ComponentDefinition &definition, UnitChecker &unit) : AutomatonElaborator(unit.analyzer, definition.name), values(unit, {}) {}
+
+  std::optional<std::vector<ir::State>> run(ArrayRef<ast::LocalProcess> locals) {
+    std::vector<ir::State> all;
+    for (const RawState &state : build(locals)) {
+      if (hasFailed)
+        return std::nullopt;
+      all.push_back({state.name, state.range, state.accepting, state.isEnd, state.isStop, state.isIdle});
+      for (const RawTransition &transition : state.transitions)
+        all.back().transitions.push_back({actionOf(transition, state), transition.target});
+    }
+    return all;
+  }
+
+private:
+  using Kind = ir::Stmt::Kind;
+
+  bool isData(const ast::Expr &e) override { return values.isData(e); }
+
+  bool isConstraint(const ast::Expr &e) override {
+    return anyPart(e, [&](const ast::Expr &part) {
+      Slot slot;
+      const auto *name = dyn_cast<ast::NameExpr>(&part);
+      return name ? !llvm::isUpper(name->name.front()) && !analyzer.scope.find(name->name, slot) : isDataOnly(part);
+    });
+  }
+
+  size_t constraint(const ast::Expr &e) override {
+    ExprChecker::Region region(values);
+    values.situation.isWithinStep = true;
+    hasFailed |= !constraints.emplace_back(values.condition(e, "a constraint"));
+    return constraints.size() - 1;
+  }
+
+  bool checkLabel(LabelId label, const ast::LabelElement &element) override {
+    if (!values.isMutex(element.parts.front().name))
+      return values.unit.ports()->checkAction(label, element.range);
+    values.refuseMutex(element.parts.front().name, element.range, "it has no actions");
+    return false;
+  }
+
+  /// `name` is that of the channel, if the elaborator has found it.
+  bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
+    using Syntax = ast::SimpleStatement::Kind;
+    ast::SimpleStatement step;
+    step.kind = action.kind == ast::Action::Kind::Assign ? Syntax::Assign : action.place ? Syntax::Read : action.value ? Syntax::Write : Syntax::Label;
+    step.range = action.range;
+    step.target = action.label;
+    step.place = action.place;
+    step.value = action.value;
+    ExprChecker::Region region(values);
+    values.situation.isWithinStep = &action == guardedAction;
+    StatementChecker statements(values, /*isInAutomaton=*/true);
+    result.code = action.statement ? statements.nested(*action.statement).statement : name ? statements.communication(step, name) : statements.step(step, step.range);
+    hasFailed |= !result.code;
+    return result.code != nullptr;
+  }
+
+  bool communicate(LabelId label, const ast::Action &action, RawAction &result) override {
+    return check(action, std::make_shared<const ir::Name>(ir::Name{{{{label}}}, action.label->range}), result);
+  }
+
+  bool compound(const ast::Action &action, RawAction &result) override {
+    if (!action.statement && action.kind != ast::Action::Kind::Assign && !values.isQueue(action.label->parts.front().name) &&
+        none_of(action.label->parts, [&](const ast::LabelPart &part) { return values.isDataIndex(part); }))
+      return false;
+    check(action, nullptr, result);
+    return true;
+  }
+
+  StmtRef actionOf(const RawTransition &transition, const RawState &state) const {
+    const RawAction &action = transition.action;
+    ExprRef condition = conditionOf(transition, state, constraints);
+    SMRange whole(transition.guard ? transition.start : action.range.Start, action.range.End);
+    if (!transition.isConstraint) {
+      auto name = std::make_shared<const ir::Name>(ir::Name{{{action.labels}}, action.range});
+      StmtRef own = action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
+      return condition ? ir::atomic(whole, {assume(condition), own}) : own;
+    }
+    if (!condition) // An `[else]` without constraints has been reported.
+      return nullptr;
+    if (condition->effects.accesses != 0 || condition->effects.has(ir::Effects::ChecksRanges))
+      return ir::atomic(whole, {assume(condition)});
+    return ir::make(ir::Stmt{.kind = Kind::Assume, .range = action.range, .operands = {condition}, .text = action.isElse ? "else" : ""});
+  }
+
+  ExprChecker values;
+  std::vector<ExprRef> constraints;
+  bool hasFailed = false;
+};
+
+} // namespace
+
+std::optional<std::vector<ir::State>> checkAutomaton(const ast::ComponentDefinition &definition, UnitChecker &unit) {
+  return ComponentAutomaton(definition, unit).run(definition.locals);
+}
+
+} // namespace tenon

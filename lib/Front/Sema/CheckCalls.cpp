@@ -1,0 +1,137 @@
+//===- CheckCalls.cpp - Calls, and the names of what is called ------------===//
+
+#include "ComponentPorts.h"
+#include "ExprChecker.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+std::shared_ptr<ir::Name> ExprChecker::nameOf(const ast::LabelElement &label) {
+  if (situation.isInOperation) {
+    diagnostics.error(label.range, "the body of an operation only computes: it cannot communicate, call an operation or do an action");
+    return nullptr;
+  }
+  auto name = std::make_shared<ir::Name>(ir::Name{{}, label.range});
+  for (ArrayRef<ast::LabelPart> rest = label.parts; !rest.empty();) {
+    ArrayRef<ast::LabelPart> fixed = rest.take_until([&](const ast::LabelPart &part) { return isDataIndex(part); });
+    ir::Name::Part &own = name->parts.emplace_back();
+    if (fixed.empty())
+      own.index = check(*rest.front().index.low);
+    if (fixed.empty() ? !own.index : !expandFixed({label.range, fixed}, own.labels))
+      return nullptr;
+    rest = rest.drop_front(std::max<size_t>(fixed.size(), 1));
+  }
+  return name;
+}
+
+bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelId> &labels) {
+  for (const ast::LabelPart &part : label.parts) {
+    if (part.index.variable) {
+      operators().reject(part.index.variable->range, "a statement cannot declare an index variable", "write the index, or a range without a variable");
+      return false;
+    }
+    for (const ast::Expr *bound : {part.index.low, part.index.high})
+      if (bound && refuseDataIn(*bound, [&](const ast::Expr &e) { return isData(e); }, "a range of indices", "a single index can be a variable", diagnostics))
+        return false;
+  }
+  unsigned errors = diagnostics.errorCount();
+  Scope::Region region(analyzer.scope);
+  const LabelPattern *pattern = analyzer.resolve(label);
+  analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
+  return diagnostics.errorCount() == errors && analyzer.evaluator.expandAll(*pattern, analyzer.environment, labels);
+}
+
+std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const {
+  auto whole = name ? std::make_shared<ir::Name>(*name) : nullptr;
+  if (whole && situation.prefix)
+    whole->parts.insert(whole->parts.begin(), situation.prefix->parts.begin(), situation.prefix->parts.end());
+  return whole;
+}
+
+ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range) {
+  ir::Expr result{Op::Call, {}, {}, range};
+  Situation inside = situation;
+  std::vector<ir::VariableRef> prefixes;
+  if (callee.parts.size() > 1) {
+    Region region(*this);
+    situation.isInOperation = false; // The function may have no use for its prefix.
+    std::shared_ptr<ir::Name> prefix = nameOf({callee.range, callee.parts.drop_back()});
+    if (!prefix)
+      return nullptr;
+    for (ir::Name::Part &part : prefix->parts)
+      if (part.index) {
+        result.operands.push_back(part.index);
+        part.index = use(prefixes.emplace_back(ir::newVariable("prefix", storedType(*part.index), ir::Storage::Prefix)), part.index->range);
+      }
+    inside.prefix = withPrefix(prefix);
+  }
+  result.function = unit.check(written, callee.range, inside, prefixes);
+  if (!result.function)
+    return nullptr;
+  for (auto [argument, parameter] : zip(arguments, drop_begin(result.function->parameters, prefixes.size())))
+    result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
+  result.type = result.function->result.value_or(DataType());
+  return is_contained(result.operands, nullptr) ? nullptr : ir::make(std::move(result));
+}
+
+ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range) {
+  StringRef word = callee.parts.back().name;
+  std::shared_ptr<ir::Name> name = withPrefix(nameOf(callee));
+  if (!name || !unit.ports()->addCall(*name, word))
+    return nullptr;
+  ir::Expr result{Op::Invoke, name->signature->result.value_or(DataType()), {}, range};
+  result.name = name;
+  for (auto [i, argument, type] : enumerate(arguments, name->signature->parameters)) {
+    if (!result.operands.emplace_back(checkAs(*argument, type, "parameter " + Twine(i + 1) + " of '" + word + "'")))
+      return nullptr;
+    warnOutside(result.operands.back(), type);
+  }
+  return ir::make(std::move(result));
+}
+
+ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range, bool needsValue) {
+  StringRef word = callee.parts.back().name;
+  const ast::FunctionStatement *function = unit.functionOf(callee);
+  if (unit.ports() ? !function && !analyzer.operations.contains(word) : !function || callee.parts.size() > 1) {
+    unit.reportUnknownFunction(callee);
+    return nullptr;
+  }
+  auto [declared, signature] = analyzer.operations.lookup(word);
+  if (function)
+    declared = function->name.range;
+  else if (!signature)
+    return nullptr;
+  if (size_t wanted = function ? function->formals.size() : signature->parameters.size(); arguments.size() != wanted) {
+    analyzer.diagnostics.error(range, "'" + word + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") + " and is given " + Twine(arguments.size()))
+        .note(declared, "'" + word + "' is defined here");
+    return nullptr;
+  }
+  if (needsValue && (function ? function->result.kind == ast::TypeName::Kind::Void : !signature->result)) {
+    analyzer.diagnostics.error(range, "'" + word + "' returns no value").note(declared, "it is defined here as `void`");
+    return nullptr;
+  }
+  return function ? callFunction(*function, callee, arguments, range) : callOperation(callee, arguments, range);
+}
+
+ExprRef ExprChecker::call(const ast::CallExpr &e) {
+  if (e.callee.name == "int" || e.callee.name == "real" || e.width)
+    return conversion(e);
+  if (e.label && e.label->parts.size() > 1 && isMutex(e.label->parts.front().name)) {
+    refuseMutex(e.label->parts.front().name, e.range, "its calls have no value");
+    return nullptr;
+  }
+  if (!analyzer.macroNames.contains(e.callee.name))
+    return call(*e.label, e.arguments, e.range, /*needsValue=*/true);
+  const Expression *body = analyzer.macroOf(e);
+  std::vector<ExprRef> values;
+  for (const ast::Expr *argument : e.arguments)
+    values.push_back(checkAs(*argument, DataType(), "a parameter of a def"));
+  ExprRef value = body ? expandMacro(*body, values, diagnostics) : nullptr;
+  return value ? placed(value, e.range) : nullptr;
+}
+
+} // namespace tenon

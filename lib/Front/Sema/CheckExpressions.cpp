@@ -1,0 +1,310 @@
+//===- CheckExpressions.cpp - The types of expressions --------------------===//
+
+#include "ExprChecker.h"
+
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+bool alwaysGives(bool outcome, const ExprRef &condition) {
+  if (!condition || condition->constant)
+    return condition && condition->isSurely(outcome);
+  if (condition->op == Op::Not)
+    return alwaysGives(!outcome, condition->operands.front());
+  auto gives = [&](const ExprRef &operand) { return alwaysGives(outcome, operand); };
+  if (condition->op != Op::And && condition->op != Op::Or)
+    return false;
+  return outcome == (condition->op == Op::And) ? all_of(condition->operands, gives) : any_of(condition->operands, gives);
+}
+
+OperatorChecker ExprChecker::operators() const {
+  return {diagnostics, situation.defersFailures, !symbols.empty() && symbols.back().kind == DataSymbol::Kind::Quantified};
+}
+
+void ExprChecker::checkUnused(function_ref<void()> run) {
+  Region region(*this);
+  situation.defersFailures = situation.isUnused = true;
+  size_t mark = diagnostics.all().size();
+  run();
+  diagnostics.takeSince(mark);
+}
+
+ExprRef ExprChecker::checkAs(const ast::Expr &e, DataType wanted, const Twine &what) {
+  return operators().convert(check(e, wanted), wanted, what);
+}
+
+ExprRef ExprChecker::condition(const ast::Expr &e, const Twine &what) {
+  return operators().convert(check(e), DataType::boolean(), what, /*isNeeded=*/true);
+}
+
+std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twine &what) {
+  ExprRef value = operators().convert(check(e), DataType(), what, /*isNeeded=*/true);
+  if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr)
+    return known->front().numerator;
+  if (value)
+    operators().reject(e.range, what + " must be known when the model is compiled", "use numbers, constants and parameters");
+  return std::nullopt;
+}
+
+/// Visits the numbers in a value that are known not to fit.
+static void forEachMisfit(const ExprRef &value, DataType type, function_ref<void(const ir::Expr &, DataType)> visit) {
+  if (value->op == Op::Aggregate || value->op == Op::Fill)
+    for (auto [part, operand] : enumerate(value->operands))
+      forEachMisfit(operand, type.part(part), visit);
+  else if (type.isScalar() && value->constant && !type.holds(*value->constant))
+    visit(*value, type);
+}
+
+void ExprChecker::warnOutside(const ExprRef &value, DataType type) {
+  if (value && !situation.isInChoose)
+    forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) {
+      diagnostics.warning(Warning::OutOfRange, part.range,
+                          "the value " + printInteger(part.number()) + " is outside of " + range.name() + ": this goes to ERROR");
+    });
+}
+
+ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, const ast::Declarator &item, const Twine &otherwise) {
+  std::string subject = "the initial value of '" + item.name.name.str() + "'";
+  ir::ConstantRef known = computeConstant(*value);
+  if (!known)
+    operators().reject(item.initial->range, subject + " has to be a constant", otherwise);
+  if (!known || type.holds(*known))
+    return known;
+  std::vector<std::pair<SMRange, DataType>> misfits;
+  forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) { misfits.emplace_back(part.range, range); });
+  misfits.emplace_back(value->range, type);
+  diagnostics.error(misfits.front().first, subject + " is outside of its range " + misfits.front().second.name());
+  return nullptr;
+}
+
+/// How many braces are open at the first scalar of a value.
+static size_t braceDepthOf(DataType type) {
+  return type.isScalar() ? 0 : 1 + braceDepthOf(type.isSet() ? type.element() : type.part(0));
+}
+
+/// How many of them a `{}` stands for with which a value of the type begins.
+static size_t depthOfEmptySet(DataType type) {
+  return type.isSet() || type.isScalar() ? braceDepthOf(type) : depthOfEmptySet(type.part(0));
+}
+
+ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
+  size_t depth = 0;
+  const ast::Expr *first = &e;
+  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
+    first = cast<ast::ListExpr>(first)->items.front();
+  if (isa<ast::ListExpr>(first))
+    depth += depthOfEmptySet(wanted);
+  if (wanted.isArray() && !lacksType(*first))
+    checkUnused([&] {
+      ExprRef value = check(*first);
+      depth += value ? braceDepthOf(value->type) : 0;
+    });
+  if (!wanted.isArray() || depth >= braceDepthOf(wanted))
+    return checkAs(e, wanted, "variable '" + name + "'");
+  ExprRef element = initializer(e, wanted.element(), name);
+  return element ? ir::make({Op::Fill, wanted, {element}, e.range}) : nullptr;
+}
+
+static DynamicAPInt parseDigits(StringRef digits, unsigned radix) {
+  DynamicAPInt value(0);
+  for (constexpr size_t PerWord = 15; !digits.empty(); digits = digits.substr(PerWord)) {
+    int64_t scale = 1, chunk = 0;
+    for (char digit : digits.take_front(PerWord)) {
+      scale *= radix;
+      chunk = chunk * radix + hexDigitValue(digit);
+    }
+    value = value * scale + chunk;
+  }
+  return value;
+}
+
+ExprRef ExprChecker::numeral(StringRef spelling, SMRange range) {
+  constexpr size_t MaxDigits = 100000;
+  if (spelling.size() > MaxDigits)
+    return operators().reject(range, "this number has more than " + Twine(MaxDigits) + " digits");
+  if (auto [whole, digits] = spelling.split('.'); whole != spelling)
+    return ir::literal(DataType::real(), {Rational(parseDigits((whole + digits).str(), 10), parseDigits("1" + std::string(digits.size(), '0'), 10))}, range);
+  unsigned radix = spelling.consume_front_insensitive("0x") ? 16 : spelling.starts_with("0") ? 8 : 10;
+  return ir::number(parseDigits(spelling, radix), range);
+}
+
+ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
+  std::vector<ExprRef> members;
+  for (const ast::Expr *item : e.items) {
+    ExprRef value = members.emplace_back(checkAs(*item, type.element(), "a member of this set"));
+    if (!value)
+      return nullptr;
+    if (value->constant && !type.element().holds(*value->constant) && !situation.defersFailures)
+      return operators().reject(item->range, "a " + type.name() + " cannot hold this value");
+  }
+  return ir::make({Op::SetOf, type, std::move(members), e.range});
+}
+
+ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
+  if (!expected || expected->isScalar())
+    return operators().reject(e.range, "values in braces are a record or an array, and " +
+                                           (expected ? "a value of type " + expected->name() : "none") + " is expected here");
+  DataType type = *expected;
+  if (type.isSet())
+    return setOf(e, type);
+  if (type.hasFields() && e.items.size() < type.partCount())
+    return operators().reject(e.range, "the member '" + type.members()[e.items.size()] + "' of '" + type.name() + "' is missing");
+  if (e.items.size() != type.partCount())
+    return operators().reject(e.range, "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
+                                           ", and this has " + Twine(e.items.size()));
+  std::vector<ExprRef> parts;
+  for (auto [i, item] : enumerate(e.items))
+    if (!parts.emplace_back(checkAs(*item, type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")))
+      return nullptr;
+  return ir::make({Op::Aggregate, type, std::move(parts), e.range});
+}
+
+ExprRef ExprChecker::conversion(const ast::CallExpr &e) {
+  if (e.arguments.size() != 1)
+    return operators().reject(e.callee.range, "the conversion '" + e.callee.name + "' takes one value");
+  Expected wanted = e.width ? analyzer.resolveBits(*e.width, *this) : e.callee.name == "int" ? DataType() : DataType::real();
+  const ast::Expr &operand = *e.arguments.front();
+  return wanted ? operators().cast(check(operand, labelOf(operand) ? Expected(DataType()) : std::nullopt), *wanted, e.range) : nullptr;
+}
+
+bool ExprChecker::lacksType(const ast::Expr &e) const {
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
+    return lacksType(*paren->inner);
+  if (const auto *arms = dyn_cast<ast::ConditionalExpr>(&e))
+    return lacksType(*arms->whenTrue) && lacksType(*arms->whenFalse);
+  if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
+    const DataSymbol *symbol = findValue(name->name);
+    return !isDataOnly(e) && labelOf(e) && !(symbol && symbol->value);
+  }
+  return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
+}
+
+/// Each of two that belong together is expected to have the type of the other. If something `chooses`, only one of them
+/// is evaluated.
+std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected, const ExprRef &chooses) {
+  auto checkArm = [&](const ast::Expr &e, Expected wanted) {
+    Region region(*this);
+    situation.defersFailures |= chooses && chooses->isSurely(&e != &first);
+    return check(e, wanted);
+  };
+  auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
+  bool isReversed = !expected && lacksType(first) && (!lacksType(second) || (isShared(second) && !isShared(first)));
+  const ast::Expr &later = isReversed ? first : second;
+  ExprRef one = checkArm(isReversed ? second : first, expected);
+  ExprRef other = one ? checkArm(later, one->type) : lacksType(later) ? nullptr : check(later);
+  return isReversed ? std::pair(other, one) : std::pair(one, other);
+}
+
+/// Within a quantifier, an operand that a constant rules out need not make sense, as in `i == N-1 || t[i+1].x`.
+ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
+  ExprRef a = check(*e.lhs);
+  bool isDecided = a && a->type == DataType::boolean() && a->isSurely(e.op == ast::BinaryOperator::Or);
+  if (isDecided && operators().isLazy) {
+    checkUnused([&] { check(*e.rhs); });
+    return a;
+  }
+  Region region(*this);
+  situation.defersFailures |= isDecided;
+  ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type) : a || !lacksType(*e.rhs) ? check(*e.rhs) : nullptr;
+  return operators().binary(e.op, e.opRange, a, b);
+}
+
+/// `x in {a, b}` needs no type of sets.
+ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
+  ArrayRef<const ast::Expr *> items = cast<ast::ListExpr>(e.rhs)->items;
+  // In `ack in {a, b}`, an item says which enumeration is meant.
+  const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
+  ExprRef example = lacksType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
+  ExprRef value = check(*e.lhs, example ? Expected(example->type) : std::nullopt);
+  if (!value)
+    return nullptr;
+  ir::VariableRef sought = ir::newVariable("sought", value->type, ir::Storage::Bound);
+  std::vector<ExprRef> tests{ir::truth(false)};
+  for (const ast::Expr *item : items)
+    if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), check(*item, value->type))))
+      return nullptr;
+  return let(sought, value, ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
+}
+
+ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
+  if (isa<ast::ListExpr>(e.rhs))
+    return isListed(e);
+  ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
+  if (!set)
+    return nullptr;
+  value = operators().convert(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set->type.element(), "a member of this set");
+  return value ? ir::binary(Op::In, value, set) : nullptr;
+}
+
+ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
+  if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
+    return junction(e);
+  if (e.op == ast::BinaryOperator::In)
+    return membership(e);
+  auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isSet() ? expected : std::nullopt);
+  return operators().binary(e.op, e.opRange, a, b);
+}
+
+ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
+  ExprRef chooses = condition(*e.condition, "what stands before '?'");
+  const ast::Expr &chosen = chooses && chooses->isSurely(true) ? *e.whenTrue : *e.whenFalse;
+  if (!chooses || !chooses->constant || !operators().isLazy || (!expected && lacksType(chosen))) {
+    auto [whenTrue, whenFalse] = checkBoth(*e.whenTrue, *e.whenFalse, expected, chooses);
+    return operators().conditional(chooses, whenTrue, whenFalse, e.range);
+  }
+  // The other arm need not make sense for this value of an index. If it does, it can widen an integer.
+  ExprRef value = check(chosen, expected), other;
+  checkUnused([&] { other = check(&chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue); });
+  ExprRef wider = value && other ? converted(value, other->type) : nullptr;
+  return wider ? wider : value;
+}
+
+ExprRef ExprChecker::check(const ast::Expr &e, Expected expected) {
+  switch (e.kind()) {
+  case ast::Expr::Kind::Integer:
+    return numeral(cast<ast::IntegerExpr>(e).spelling, e.range);
+  case ast::Expr::Kind::Decimal:
+    return numeral(cast<ast::DecimalExpr>(e).spelling, e.range);
+  case ast::Expr::Kind::Paren:
+    return check(*cast<ast::ParenExpr>(e).inner, expected);
+  case ast::Expr::Kind::Name:
+    return named(cast<ast::NameExpr>(e), expected);
+  case ast::Expr::Kind::Path:
+    return path(cast<ast::PathExpr>(e));
+  case ast::Expr::Kind::Part:
+    return part(cast<ast::PartExpr>(e));
+  case ast::Expr::Kind::Call:
+    return call(cast<ast::CallExpr>(e));
+  case ast::Expr::Kind::Unary:
+    return operators().unary(cast<ast::UnaryExpr>(e).op, check(*cast<ast::UnaryExpr>(e).operand), e.range);
+  case ast::Expr::Kind::Binary: {
+    ExprRef value = binary(cast<ast::BinaryExpr>(e), expected);
+    return value ? placed(value, e.range) : nullptr;
+  }
+  case ast::Expr::Kind::Conditional:
+    return choice(cast<ast::ConditionalExpr>(e), expected);
+  case ast::Expr::Kind::Quantifier:
+    return quantifier(cast<ast::QuantifierExpr>(e));
+  case ast::Expr::Kind::List:
+    return list(cast<ast::ListExpr>(e), expected);
+  case ast::Expr::Kind::LabelConstant:
+    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? expected : std::nullopt);
+  case ast::Expr::Kind::SetSize:
+    if (cast<ast::SetSizeExpr>(e).set->kind == ast::LabelSet::Kind::Named)
+      return analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
+    [[fallthrough]];
+  case ast::Expr::Kind::SetElement:
+    return operators().reject(e.range, "labels and sets are not data: they can stand in indices and guards only");
+  }
+  llvm_unreachable("all kinds of expression are covered");
+}
+
+} // namespace tenon

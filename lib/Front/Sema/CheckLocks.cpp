@@ -1,0 +1,101 @@
+//===- CheckLocks.cpp - Mutexes and `synchronized` ------------------------===//
+
+#include "ComponentPorts.h"
+#include "StatementChecker.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+ir::ExprRef StatementChecker::mutexAt(const ast::LabelElement &label) {
+  const ast::LabelPart &root = label.parts.front();
+  ir::ExprRef whole = unit.sharedVariable({root.name, root.range}, values.situation);
+  if (!whole)
+    return nullptr;
+  size_t dimensions = whole->type.columns().front().steps.size();
+  if (label.parts.size() == 1 + dimensions && all_of(label.parts.drop_front(), isSingleIndex))
+    return values.follow(whole, label);
+  values.refuseMutex(root.name, label.range, dimensions == 0 ? "it has no elements or members" : "exactly one of them is needed here");
+  return nullptr;
+}
+
+ir::StmtRef StatementChecker::callMutex(const ast::SimpleStatement &written, SMRange range) {
+  StringRef word = written.target->parts.back().name;
+  ArrayRef<ast::LabelPart> parts = written.target->parts.drop_back();
+  if ((word != "lock" && word != "unlock") || !written.arguments.empty()) {
+    values.refuseMutex(parts.front().name, range, "only `lock()` and `unlock()` can be called");
+    return nullptr;
+  }
+  ir::ExprRef mutex = mutexAt({{written.target->range.Start, parts.back().range.End}, parts});
+  return mutex ? simple(word == "lock" ? Kind::Lock : Kind::Unlock, range, mutex) : nullptr;
+}
+
+static ast::LabelElement lockOf(const ast::SynchronizedStatement &statement) {
+  return statement.lock ? *statement.lock : ast::LabelElement{statement.head, {}};
+}
+
+bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &statement, StringRef word) {
+  SMRange range = lockOf(statement).range;
+  SmallVector<ast::LabelPart, 4> parts(lockOf(statement).parts);
+  StringRef root = parts.empty() ? StringRef() : parts.front().name;
+  parts.emplace_back().name = word;
+  if (!analyzer.operations.contains(word)) {
+    std::vector<StringRef> mutexes;
+    copy_if(analyzer.shared->keys(), std::back_inserter(mutexes), [&](StringRef other) { return values.isMutex(other); });
+    std::string problem = root.empty()                                   ? "this names no mutex"
+                          : values.find(root) || values.findShared(root) ? "'" + root.str() + "' is a variable and no mutex"
+                                                                         : "no mutex named '" + root.str() + "'";
+    diagnostics.wrongName(range, problem + ", and nobody offers the operation '" + word + "'", root.empty() ? "" : nearestName(diagnostics, root, mutexes))
+        .note("declare `shared mutex m;` outside of components, and write `synchronized (m) …`");
+    return false;
+  }
+  if (const ast::FunctionStatement *hiding = unit.functionOf({range, parts})) {
+    diagnostics.error(range, "`synchronized` calls the operation '" + word + "', which a function hides here")
+        .note(hiding->name.range, "rename this function, or call it without `synchronized`");
+    return false;
+  }
+  const auto &[declared, message] = analyzer.operations.at(word);
+  if (!message || (!message->result && message->parameters.empty()))
+    return message != nullptr;
+  diagnostics.error(range, "`synchronized` needs the operation `void " + word + "()`").note(declared, "this one has other types; call it without `synchronized`");
+  return false;
+}
+
+/// The name of the operation `lock`. The call of `unlock` is the next site.
+ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &statement) {
+  if (!checkLockOperation(statement, "lock") || !checkLockOperation(statement, "unlock"))
+    return nullptr;
+  if (values.situation.isWithinStep) {
+    Diagnostic &error = diagnostics.error(statement.head, "the lock of a provider takes two calls, and one step can have only one");
+    if (unit.writtenCall().isValid())
+      error.note(unit.writtenCall(), "its function is called here");
+    error.note("use a `shared mutex`, or take the lock first: `synchronized (m) atomic { … }`");
+    return nullptr;
+  }
+  std::shared_ptr<ir::Name> lock = values.withPrefix(values.nameOf(lockOf(statement)));
+  if (!lock)
+    return nullptr;
+  if (any_of(lock->parts, [](const ir::Name::Part &part) { return !part.index && part.labels.size() != 1; })) {
+    diagnostics.error(lock->range, "`synchronized` takes exactly one lock").note("nest it to take several, or choose one with `select { … or … }`");
+    return nullptr;
+  }
+  ir::Name unlock = *lock;
+  lock->parts.push_back({{analyzer.model->labels->intern("lock")}});
+  unlock.parts.push_back({{analyzer.model->labels->intern("unlock")}});
+  return unit.ports()->addCall(*lock, "lock") && unit.ports()->addCall(unlock, "unlock") ? lock : nullptr;
+}
+
+StatementChecker::Flow StatementChecker::synchronize(const ast::SynchronizedStatement &statement) {
+  ir::Stmt whole{Kind::Synchronized, statement.head};
+  if (statement.lock && values.isMutex(statement.lock->parts.front().name))
+    whole.target = mutexAt(*statement.lock);
+  else
+    whole.name = providerOf(statement);
+  Flow inner = nested(*statement.body);
+  whole.children = {inner.statement};
+  return {inner.statement && (whole.target || whole.name) ? ir::make(std::move(whole)) : nullptr, inner.completes};
+}
+
+} // namespace tenon

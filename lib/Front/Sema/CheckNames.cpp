@@ -1,0 +1,245 @@
+//===- CheckNames.cpp - What names and paths mean -------------------------===//
+
+#include "ExprChecker.h"
+
+#include "tenon/Support/NameSuggestion.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+const DataSymbol *ExprChecker::find(StringRef name) const {
+  for (const DataSymbol &symbol : reverse(symbols))
+    if (symbol.name.name == name)
+      return &symbol;
+  return unit.seesComponent() ? unit.ownVariable(name) : nullptr;
+}
+
+const DataSymbol *ExprChecker::findValue(StringRef name) const {
+  Slot slot;
+  const DataSymbol *symbol = find(name);
+  return symbol == unit.ownVariable(name) && analyzer.scope.find(name, slot) ? nullptr : symbol;
+}
+
+const SharedDeclaration *ExprChecker::findShared(StringRef name) const {
+  return analyzer.isShared(name) && !find(name) ? &analyzer.shared->at(name) : nullptr;
+}
+
+bool ExprChecker::checkNewName(const ast::Identifier &name, const DataSymbol *earlier) {
+  auto clash = [&](StringRef what, SMRange other, StringRef note) {
+    diagnostics.error(name.range, "'" + name.name + "' is " + what + "; choose another name").note(other, note);
+    return false;
+  };
+  if (analyzer.isInLibrary(name.range)) // The library cannot know which names the user's file has.
+    return true;
+  if (earlier)
+    return clash("declared already", earlier->name.range, "the earlier declaration, in the same block");
+  if (const ast::FunctionStatement *function = unit.seesComponent() ? unit.ownFunction(name.name) : nullptr)
+    return clash("a function already", function->name.range, "it is defined here");
+  if (const ChannelModel *channel = unit.ports() ? analyzer.findChannel(name.name) : nullptr)
+    return clash("the name of a channel", channel->range, "it is declared here");
+  if (name.name != "true" && name.name != "false")
+    return true;
+  diagnostics.error(name.range, "'" + name.name + "' is a value, not a name");
+  return false;
+}
+
+bool ExprChecker::declare(const DataSymbol &symbol) {
+  auto earlier = find_if(drop_begin(symbols, regionStart), [&](const DataSymbol &one) { return one.name.name == symbol.name.name; });
+  bool isGood = checkNewName(symbol.name, earlier == symbols.end() ? nullptr : &*earlier);
+  symbols.push_back(symbol);
+  return isGood && symbol.variable;
+}
+
+std::optional<StringRef> ExprChecker::labelOf(const ast::Expr &index) const {
+  if (const auto *quoted = dyn_cast<ast::LabelConstantExpr>(&index); quoted && quoted->label->parts.size() == 1)
+    return quoted->label->parts.front().name;
+  const auto *name = dyn_cast<ast::NameExpr>(&index);
+  if (const DataSymbol *symbol = name ? findValue(name->name) : nullptr)
+    return symbol->label.empty() ? std::nullopt : std::optional(symbol->label);
+  return name ? unit.memberNamed(name->name) : std::nullopt;
+}
+
+bool ExprChecker::isData(const ast::Expr &e) const {
+  const auto *name = dyn_cast<ast::NameExpr>(&e);
+  return (name && (findValue(name->name) || findShared(name->name))) || isDataOnly(e);
+}
+
+bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
+  return part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable &&
+         anyPart(*part.index.low, [&](const ast::Expr &e) { return isData(e); });
+}
+
+/// Unless an enumeration is expected, the member has to say which one is meant. Where a number is, its position does.
+ExprRef ExprChecker::member(StringRef name, SMRange range, Expected expected) {
+  std::vector<DataType> types = expected && expected->isEnum() ? std::vector{*expected} : analyzer.enumerationsWith(name);
+  if (types.empty())
+    return operators().reject(range, "a label is data only where a member of a set is expected");
+  DataType type = types.front();
+  std::optional<uint32_t> position = type.find(name);
+  for (DataType other : drop_begin(types))
+    if (expected != DataType() || other.find(name) != position)
+      return operators().reject(range, "'" + name + "' is a member of both '" + type.name() + "' and '" + other.name() + "'",
+                                "store it in a variable of the type that is meant");
+  if (position)
+    return ir::literal(type, {Rational(DynamicAPInt(*position))}, range);
+  diagnostics.wrongName(range, "'" + name + "' is no member of '" + type.name() + "'", nearestName(diagnostics, name, type.members()))
+      .note("its members are " + join(type.members(), ", "));
+  return nullptr;
+}
+
+void ExprChecker::refuseMutex(StringRef name, SMRange range, StringRef problem) {
+  const ir::VariableRef &mutex = analyzer.shared->at(name).variable;
+  std::string one = name.str();
+  for (DataType type = mutex ? mutex->type : DataType(); type.isArray(); type = type.element())
+    one += "[…]";
+  diagnostics.error(range, "'" + name + "' is " + (one == name ? "a mutex" : "an array of mutexes") + ": " + problem)
+      .note("write `synchronized (" + one + ") …`, or `" + one + ".lock();` and `" + one + ".unlock();`");
+}
+
+ExprRef ExprChecker::readShared(const ast::Identifier &name) {
+  if (!unit.ports() || !analyzer.shared->at(name.name).isMutex)
+    return unit.sharedVariable(name, situation);
+  refuseMutex(name.name, name.range, "a component cannot read or assign it");
+  return nullptr;
+}
+
+static ExprRef valueOfSymbol(const DataSymbol &symbol, SMRange range) {
+  return symbol.value ? placed(symbol.value, range) : symbol.variable ? ir::use(symbol.variable, range) : nullptr;
+}
+
+ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
+  if (const DataSymbol *symbol = findValue(e.name))
+    return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range) : member(symbol->label, e.range, expected);
+  std::optional<StringRef> label = labelOf(e);
+  if (label && expected && expected->isEnum() && (expected->find(*label) || *label != e.name || !findShared(e.name)))
+    return member(*label, e.range, expected);
+  if (e.name == "true" || e.name == "false")
+    return ir::truth(e.name == "true", e.range);
+  if (findShared(e.name))
+    return readShared({e.name, e.range});
+  if (label && !analyzer.enumerationsWith(*label).empty())
+    return member(*label, e.range, expected);
+  bool found = false;
+  ExprRef value = analyzer.constantNamed({e.name, e.range}, found);
+  if (!found)
+    unit.reportUnknown({e.name, e.range}, "variable", *this, std::nullopt);
+  return value;
+}
+
+ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, Expected declared) {
+  ExprRef index = check(e, lacksType(e) ? Expected(declared.value_or(DataType())) : std::nullopt);
+  if (index && (index->type.isEnum() || index->type.is(DataType::Kind::Bits)))
+    index = ordinalOf(index);
+  index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
+  DataType all = DataType::range(declared ? declared->low() : DynamicAPInt(0), DynamicAPInt(array.size() - 1));
+  if (!index || staysWithin(*index, all))
+    return index;
+  if (index->constant && !situation.defersFailures)
+    return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
+                                                "', which has the elements " + printInteger(all.low()) + " to " + printInteger(all.high()));
+  if (all.low() == 0)
+    return index;
+  // The array of a shared channel begins at 0 even if its indices do not, so a lower index is moved out of the array.
+  ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
+  return let(kept, index, choiceOf(ir::binary(Op::Less, use(kept), ir::number(all.low())), ir::number(-1), use(kept)));
+}
+
+ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, StringRef root, SMRange range, ArrayRef<DataType> indexTypes) {
+  for (size_t i = 0; whole && i < steps.size(); ++i) {
+    const ast::PathStep &step = steps[i];
+    DataType type = storedType(*whole);
+    if (step.index && type.isArray()) {
+      ExprRef position = index(*step.index, type, root, i < indexTypes.size() ? Expected(indexTypes[i]) : std::nullopt);
+      whole = position ? elementOf(whole, position) : nullptr;
+    } else if (step.index || !type.hasFields()) {
+      std::string written = writtenText({range.Start, step.range.Start}).rtrim(". ").str();
+      std::string lack = type.isArray() ? ": an element is written `" + written + "[i]`" : step.index ? ", and has no elements" : ", and has no members";
+      return operators().reject(step.range, Twine("'") + written + "' is of type " + type.name() + lack);
+    } else if (std::optional<uint32_t> field = type.find(step.name.name)) {
+      whole = memberOf(whole, *field);
+    } else {
+      return operators().reject(step.range, "'" + type.name() + "' has no member '" + step.name.name + "'", "its members are " + join(type.members(), ", "));
+    }
+  }
+  return whole ? placed(whole, range) : nullptr;
+}
+
+ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label) {
+  std::vector<ast::PathStep> steps;
+  for (const ast::LabelPart &part : label.parts.drop_front()) {
+    bool isElement = part.kind == ast::LabelPart::Kind::Index && !part.dotBefore && part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable;
+    steps.push_back({part.range, {part.name, part.range}, isElement ? part.index.low : nullptr});
+  }
+  return follow(whole, steps, label.parts.front().name, label.range);
+}
+
+/// The whole is evaluated before the indices, so it must not be taken for the beginning of a longer place.
+ExprRef ExprChecker::part(const ast::PartExpr &e) {
+  ExprRef whole = check(*e.whole);
+  ir::VariableRef kept = whole && rootOf(*whole) ? ir::newVariable("whole", storedType(*whole), ir::Storage::Bound) : nullptr;
+  ExprRef result = follow(kept ? use(kept) : whole, e.steps, writtenText(e.whole->range), e.range);
+  return kept && result ? let(kept, whole, result) : result;
+}
+
+ExprRef ExprChecker::path(const ast::PathExpr &e) {
+  const DataSymbol *symbol = find(e.root.name);
+  // A scalar has no parts. So the index of a quantifier leaves the path to an outer name, and so does any variable in a
+  // condition, where that may be the prefix of a component.
+  auto givesWay = [&](const DataSymbol &one) {
+    return (one.kind == DataSymbol::Kind::Quantified || !unit.ports()) && (!one.variable || one.variable->type.isScalar());
+  };
+  if (symbol && givesWay(*symbol)) {
+    auto outer = find_if(reverse(symbols), [&](const DataSymbol &one) { return one.name.name == e.root.name && !givesWay(one); });
+    symbol = outer != symbols.rend() ? &*outer : unit.seesComponent() ? unit.ownVariable(e.root.name) : nullptr;
+  }
+  if (symbol)
+    return follow(valueOfSymbol(*symbol, e.root.range), e.steps, e.root.name, e.range);
+  auto shared = analyzer.shared->find(e.root.name);
+  if (shared == analyzer.shared->end() || unit.isForeign(e))
+    return unit.foreignValue(e, *this);
+  ExprRef whole = readShared(e.root);
+  return whole ? follow(whole, e.steps, e.root.name, e.range, shared->second.variable->indexTypes) : nullptr;
+}
+
+void ExprChecker::reportNoPlace(const ast::LabelElement &label, Expected wanted) {
+  const ast::LabelPart &first = label.parts.front();
+  bool isNamed = first.kind == ast::LabelPart::Kind::Set && first.set->kind == ast::LabelSet::Kind::Named;
+  Slot slot;
+  if (label.parts.size() > 1 && (isNamed || (!first.name.empty() && label.parts[1].kind == ast::LabelPart::Kind::Name)))
+    unit.refuseForeignChange(label.range, isNamed ? first.set->name.name : first.name);
+  else if (first.kind != ast::LabelPart::Kind::Name)
+    diagnostics.error(label.range, "a variable is needed here");
+  else if (const Scope::Variable *index = analyzer.scope.find(first.name, slot))
+    diagnostics.error(first.range, "'" + first.name + "' is an index, which cannot be changed").note(index->range, "it is declared here");
+  else
+    unit.reportUnknown({first.name, first.range}, label.parts.size() == 1 ? "variable" : "array", *this, wanted);
+}
+
+ExprRef ExprChecker::place(const ast::LabelElement &label, Expected wanted) {
+  const ast::LabelPart &first = label.parts.front();
+  const DataSymbol *symbol = find(first.name);
+  if (symbol && symbol->kind == DataSymbol::Kind::Chosen)
+    return operators().reject(first.range, "'" + first.name + "' is the variable of a `choose`, and cannot be assigned", "copy it into a variable");
+  if (isQueue(first.name))
+    return operators().reject(first.range, "'" + first.name + "' is a channel, and cannot be assigned", "it changes by `!`, `?` and `.clear`");
+  if (symbol && symbol->variable)
+    symbol->variable->isAssigned = true;
+  if (symbol)
+    return follow(valueOfSymbol(*symbol, first.range), label);
+  if (!findShared(first.name))
+    reportNoPlace(label, wanted);
+  else if (!unit.ports())
+    unit.refuseEffect(label.range);
+  else
+    return follow(readShared({first.name, first.range}), label);
+  return nullptr;
+}
+
+} // namespace tenon

@@ -1,0 +1,384 @@
+//===- CheckStatements.cpp - Blocks, functions and control ----------------===//
+
+#include "StatementChecker.h"
+
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::StmtRef;
+
+/// It is null if one of the children is.
+static StmtRef ifAllChecked(ir::Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
+  return is_contained(children, nullptr) ? nullptr : ir::compound(kind, range, std::move(children));
+}
+
+static StmtRef onCondition(ir::Stmt::Kind kind, SMRange range, const ExprRef &condition) {
+  return condition ? simple(kind, range, nullptr, condition) : nullptr;
+}
+
+ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters) {
+  ir::Function head{written.name.name, written.range, std::move(parameters)};
+  if (written.result.kind != ast::TypeName::Kind::Void) {
+    head.result = analyzer.resolveType(written.result, values);
+    if (!head.result)
+      return nullptr;
+  }
+  std::vector<DataSymbol> formals;
+  for (const ast::Formal &formal : written.formals) {
+    std::optional<DataType> type = analyzer.resolveType(formal.type, values);
+    formals.push_back({formal.name, type ? unit.localVariable(formal.name, *type) : nullptr});
+  }
+  bool isGood = true;
+  for (const DataSymbol &formal : formals) {
+    isGood &= values.declare(formal);
+    if (formal.variable)
+      head.parameters.push_back(formal.variable);
+  }
+  ir::FunctionRef whole = body(written, std::move(head));
+  return isGood ? whole : nullptr;
+}
+
+ir::FunctionRef StatementChecker::body(const ast::FunctionStatement &written, ir::Function head) {
+  owner = &written;
+  result = head.result;
+  Flow flow = sequence(written.body->items, written.body->range);
+  if (!flow.statement)
+    return nullptr;
+  head.body = flow.statement;
+  head.isLibrary = analyzer.isInLibrary(written.range);
+  if (result && flow.completes) {
+    // The values of a `choose`, and the constant arguments in a condition, may keep all runs from the end.
+    bool mayReturn = contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
+    if (!mayReturn || (!unit.ports() && head.parameters.empty())) {
+      diagnostics.error(written.name.range, "'" + written.name.name + "' can reach its end without a `return`");
+      return nullptr;
+    }
+    ExprRef missing = ir::failure(*result, "a function ends without a `return`");
+    head.body = ir::block(written.body->range, {head.body, simple(Kind::Return, written.name.range, nullptr, missing)});
+  }
+  return ir::make(std::move(head));
+}
+
+void StatementChecker::warnUnreachable(SMRange range, StringRef why) {
+  if (!values.situation.isInChoose && unit.ports())
+    diagnostics.warning(Warning::UnreachableCode, range, "this statement cannot be reached" + why);
+}
+
+StatementChecker::Flow StatementChecker::sequence(ArrayRef<const ast::Statement *> items, SMRange range, Declarer declareOwn) {
+  std::vector<StmtRef> children;
+  bool completes = true, hasWarned = false;
+  for (const ast::Statement *item : items) {
+    if (declareOwn && isa<ast::FunctionStatement>(item))
+      continue;
+    if (!completes && !isa<ast::EmptyStatement>(item) && !std::exchange(hasWarned, true))
+      warnUnreachable(item->range, "");
+    Flow flow = statement(*item, declareOwn);
+    completes &= flow.completes;
+    children.push_back(flow.statement);
+  }
+  return {ifAllChecked(Kind::Block, range, std::move(children)), completes};
+}
+
+StatementChecker::Flow StatementChecker::nested(const ast::Statement &written) {
+  ExprChecker::Region region(values);
+  return statement(written);
+}
+
+/// Whether a statement acts, waits or chooses by itself. Assignments and calls depend on what they name.
+static bool needsThread(const ast::Statement &statement) {
+  if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement))
+    return !claim->isAssert;
+  if (const auto *jump = dyn_cast<ast::JumpStatement>(&statement))
+    return jump->word == ast::JumpStatement::Word::Accept;
+  return isa<ast::SelectStatement, ast::ChooseStatement, ast::WhenStatement, ast::IdleStatement, ast::UnfairStatement, ast::SynchronizedStatement>(statement);
+}
+
+/// Whether control can come back from a statement that may be a call.
+static bool comesBack(const StmtRef &s) {
+  return !s || s->operands.empty() || !s->value()->function || s->value()->function->mayReturn;
+}
+
+StatementChecker::Flow StatementChecker::statement(const ast::Statement &written, Declarer declareOwn) {
+  using Syntax = ast::Statement::Kind;
+  if (!unit.ports() && needsThread(written)) {
+    unit.refuseEffect(written.range);
+    return {};
+  }
+  switch (written.kind()) {
+  case Syntax::Block: {
+    ExprChecker::Region region(values);
+    return sequence(cast<ast::BlockStatement>(written).items, written.range);
+  }
+  case Syntax::Function:
+    diagnostics.error(cast<ast::FunctionStatement>(written).name.range, "a function has to be defined directly in the component, not within a block");
+    return {};
+  case Syntax::Declare: {
+    const ast::Declaration &declaration = cast<ast::DeclareStatement>(written).declaration;
+    return {declareOwn ? declareOwn(declaration) : declare(declaration)};
+  }
+  case Syntax::If:
+    return conditional(cast<ast::IfStatement>(written).branches, cast<ast::IfStatement>(written).otherwise);
+  case Syntax::Loop:
+    return loop(cast<ast::LoopStatement>(written));
+  case Syntax::Select:
+    return select(cast<ast::SelectStatement>(written));
+  case Syntax::Jump:
+    return jump(cast<ast::JumpStatement>(written));
+  case Syntax::Return:
+    return {returns(cast<ast::ReturnStatement>(written)), false};
+  case Syntax::Claim:
+    return {claim(cast<ast::ClaimStatement>(written))};
+  case Syntax::Step: {
+    StmtRef checked = step(cast<ast::StepStatement>(written).step, written.range);
+    return {checked, comesBack(checked)};
+  }
+  case Syntax::Synchronized:
+    return synchronize(cast<ast::SynchronizedStatement>(written));
+  case Syntax::Atomic: case Syntax::When:
+    return oneStep(written);
+  case Syntax::Idle:
+    return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwn));
+  case Syntax::Unfair:
+    return marked(written, Kind::Unfair, nested(*cast<ast::UnfairStatement>(written).body));
+  case Syntax::Choose:
+    return choose(cast<ast::ChooseStatement>(written), cast<ast::ChooseStatement>(written).indices);
+  case Syntax::Empty:
+    return {ir::block(written.range)};
+  }
+  llvm_unreachable("all kinds of statement are covered");
+}
+
+std::optional<DataType> StatementChecker::declaredType(const ast::Declaration &declaration, const ast::Declarator &item) {
+  return analyzer.arrayOf(analyzer.resolveType(declaration.type, values), item.sizes, values);
+}
+
+StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ExprRef &value) {
+  SMRange name = item.name.range;
+  return simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End}, use(variable, name), value);
+}
+
+StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
+  std::vector<StmtRef> all;
+  for (const ast::Declarator &item : declaration.items) {
+    std::optional<DataType> type = declaredType(declaration, item);
+    ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, item.name.name) : nullptr;
+    values.warnOutside(value, type.value_or(DataType()));
+    DataSymbol symbol{item.name, type ? unit.localVariable(item.name, *type) : nullptr};
+    bool isGood = values.declare(symbol) && (value || !item.initial) && (!declaration.isDurable || unit.allowsLateDurable(item.name));
+    all.push_back(isGood ? declarationOf(symbol.variable, item, value) : nullptr);
+  }
+  return ifAllChecked(Kind::Block, declaration.range, std::move(all));
+}
+
+StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::Branch> branches, const ast::Statement *otherwise) {
+  ExprChecker::Region region(values);
+  bool &defers = values.situation.defersFailures;
+  std::vector<std::pair<ExprRef, Flow>> checked;
+  for (const ast::IfStatement::Branch &branch : branches) {
+    ExprRef condition = values.condition(*branch.condition, "the condition of 'if'");
+    bool isRuledOut = std::exchange(defers, defers || alwaysGives(false, condition));
+    checked.emplace_back(condition, nested(*branch.body));
+    defers = isRuledOut || alwaysGives(true, condition);
+  }
+  auto isChosen = [&](const ir::Variable &variable) {
+    return any_of(values.symbols, [&](const DataSymbol &one) { return one.kind == DataSymbol::Kind::Chosen && one.variable.get() == &variable; });
+  };
+  Flow rest = otherwise ? nested(*otherwise) : Flow{ir::block({})};
+  for (size_t i = branches.size(); i-- > 0;) {
+    const auto &[condition, body] = checked[i];
+    if (!condition)
+      return {};
+    StmtRef test = ir::make(ir::Stmt{.kind = Kind::Test, .range = branches[i].head, .operands = {condition},
+                                     .takesStep = values.situation.isInChoose && mentions(*condition, isChosen)});
+    rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
+            (body.completes && !condition->isSurely(false)) || (rest.completes && !condition->isSurely(true))};
+  }
+  return rest;
+}
+
+/// Whether control can surely pass through a statement without a step. What a call does can depend on its arguments, and
+/// what a `choose` does on its values. If these do nothing, a loop around them spins silently.
+static bool takesNoStep(const ir::Stmt &s) {
+  using Kind = ir::Stmt::Kind;
+  switch (s.kind) {
+  case Kind::Block: case Kind::Idle: case Kind::Unfair: {
+    auto jump = find_if(s.children, [](const StmtRef &child) { return child->kind == Kind::Continue; });
+    return all_of(make_pointee_range(make_range(s.children.begin(), jump)), takesNoStep);
+  }
+  case Kind::Select:
+    return any_of(make_pointee_range(s.children), takesNoStep);
+  case Kind::If:
+    return s.child(0).value()->constant && takesNoStep(s.child(s.child(0).isDecided(true) ? 1 : 2));
+  case Kind::While:
+    return s.child(0).isDecided(false);
+  case Kind::Evaluate:
+    return s.value()->function && s.value()->operands.empty() && !s.takesIdle && takesNoStep(*s.value()->function->body);
+  default:
+    return s.kind == Kind::Accept || s.kind == Kind::Continue || (s.kind == Kind::Declare && s.operands.empty());
+  }
+}
+
+StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written) {
+  using Form = ast::LoopStatement::Form;
+  ExprChecker::Region region(values);
+  StmtRef start = written.declaration ? declare(*written.declaration) : written.initial ? step(*written.initial, written.initial->range) : ir::block({});
+  StringRef what = written.form == Form::For ? "the condition of 'for'" : "the condition of 'while'";
+  ExprRef condition = written.condition ? values.condition(*written.condition, what) : ir::truth(true);
+  bool testsFirst = written.form != Form::DoWhile, isEndless = condition && condition->isSurely(true);
+  values.situation.defersFailures |= testsFirst && alwaysGives(false, condition);
+  loops.push_back(false);
+  StmtRef body = nested(*written.body).statement;
+  bool isLeft = loops.back();
+  loops.pop_back();
+  StmtRef next = written.step ? step(*written.step, written.step->range) : ir::block({});
+  if (testsFirst && condition && condition->isSurely(false))
+    warnUnreachable(written.body->range, ": the condition never holds");
+  if (isEndless && body && !written.step && !values.situation.defersFailures && takesNoStep(*body)) {
+    diagnostics.error(written.head, "this loop can go round for ever without a step").note("each round needs an action, an assignment or a condition");
+    body = nullptr;
+  }
+  StmtRef whole = ifAllChecked(testsFirst ? Kind::While : Kind::DoWhile, written.head, {onCondition(Kind::Test, written.head, condition), body, next});
+  return {ifAllChecked(Kind::Block, written.range, {start, whole}), !isEndless || isLeft};
+}
+
+StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &written) {
+  std::vector<StmtRef> children;
+  bool completes = false;
+  for (ArrayRef<const ast::Statement *> branch : written.branches) {
+    ExprChecker::Region region(values);
+    Flow flow = sequence(branch, branch.empty() ? written.range : SMRange(branch.front()->range.Start, branch.back()->range.End));
+    completes |= flow.completes;
+    children.push_back(flow.statement);
+  }
+  return {ifAllChecked(Kind::Select, written.range, std::move(children)), completes};
+}
+
+/// Each number that a set of labels lists is a domain of its own. There are none after an error.
+std::vector<ExprRef> StatementChecker::domainsOfChoice(const ast::IndexSpec &index) {
+  auto refuse = [&](StringRef message, StringRef note) {
+    diagnostics.error(index.range, message).note(note);
+    return std::vector<ExprRef>();
+  };
+  if (!index.variable)
+    return refuse("`choose` needs a variable", "write `choose [i:0..3] …`");
+  std::optional<IndexDomain> all = values.domainOf(index);
+  if (!all)
+    return {};
+  if (all->domain && all->domain->effects.has(ir::Effects::Acts | ir::Effects::HasSteps))
+    return refuse("the values of a `choose` cannot depend on a call that takes steps", "keep the result in a variable first");
+  if (all->listed.empty())
+    return {all->domain ? all->domain : binary(ir::Op::Span, ir::number(1), ir::number(0))};
+  std::vector<ExprRef> domains;
+  for (const DataSymbol &listed : all->listed) {
+    if (!listed.value)
+      return refuse("these labels are no values of a type", "give the set a name, as in `set Kind = {ask, ack}`");
+    domains.push_back(binary(ir::Op::Span, listed.value, listed.value));
+  }
+  return domains;
+}
+
+StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &written, ArrayRef<ast::IndexSpec> indices) {
+  if (indices.empty())
+    return nested(*written.body);
+  std::vector<ExprRef> domains = domainsOfChoice(indices.front());
+  if (domains.empty())
+    return {};
+  DataType type = memberType(*domains.front());
+  for (const ExprRef &more : drop_begin(domains))
+    type = DataType::range(std::min(type.low(), more->operand(0).number()), std::max(type.high(), more->operand(0).number()));
+  ExprChecker::Region region(values);
+  values.situation.defersFailures = values.situation.isInChoose = true;
+  ast::Identifier name = indices.front().variable.value_or(ast::Identifier());
+  DataSymbol symbol{name, ir::newVariable(name.name, type, ir::Storage::Bound, name.range), DataSymbol::Kind::Chosen};
+  Flow body{ir::block({})};
+  auto checkBody = [&] { return values.declare(symbol) ? choose(written, indices.drop_front()) : Flow(); };
+  if (capacityOf(*domains.front()) == DynamicAPInt(0))
+    values.checkUnused(checkBody);
+  else
+    body = checkBody();
+  std::vector<StmtRef> choices;
+  choices.reserve(domains.size());
+  for (const ExprRef &domain : domains)
+    choices.push_back(body.statement ? ir::make({Kind::Choose, written.range, {body.statement}, {domain}, ir::use(symbol.variable, name.range)}) : nullptr);
+  return {choices.size() == 1 ? choices.front() : ifAllChecked(Kind::Select, written.range, choices), body.completes};
+}
+
+StatementChecker::Flow StatementChecker::marked(const ast::Statement &written, Kind kind, Flow inner) {
+  if (values.situation.isWithinStep) {
+    StringRef word = kind == Kind::Idle ? "idle" : kind == Kind::Unfair ? "unfair" : "accept";
+    diagnostics.error(written.range, "'" + word + "' marks a place between steps, and this is within one").note("write it in front of the step");
+    return {nullptr, inner.completes};
+  }
+  if (kind == Kind::Accept)
+    return {ir::compound(kind, written.range)};
+  if (kind == Kind::Idle && inner.statement && inner.statement->kind == Kind::Evaluate) {
+    ir::Stmt call = *inner.statement;
+    call.takesIdle = true;
+    inner.statement = ir::make(std::move(call));
+  }
+  return {ifAllChecked(kind, written.range, {inner.statement}), inner.completes};
+}
+
+StatementChecker::Flow StatementChecker::jump(const ast::JumpStatement &written) {
+  if (written.word == ast::JumpStatement::Word::Accept)
+    return marked(written, Kind::Accept, {});
+  bool isBreak = written.word == ast::JumpStatement::Word::Break;
+  if (loops.empty()) {
+    diagnostics.error(written.range, Twine(isBreak ? "'break'" : "'continue'") + " stands outside of any loop");
+    return {};
+  }
+  loops.back() = loops.back() || isBreak;
+  return {ir::compound(isBreak ? Kind::Break : Kind::Continue, written.range), false};
+}
+
+StmtRef StatementChecker::returns(const ast::ReturnStatement &written) {
+  std::string name = owner ? "'" + owner->name.name.str() + "'" : "";
+  if (!owner && isInAutomaton)
+    diagnostics.error(written.range, "'return' stands outside of any function; the automaton form ends by `-> END`");
+  else if (!result && !written.value)
+    return ir::compound(Kind::Return, written.range);
+  else if (!owner)
+    diagnostics.error(written.value->range, "a component returns no value");
+  else if (!result)
+    diagnostics.error(written.value->range, name + " is `void` and returns no value").note(owner->name.range, "it is defined here");
+  else if (!written.value)
+    diagnostics.error(written.range, name + " has to return a value here").note(owner->result.range, "it is defined with this type");
+  else if (ExprRef value = values.checkAs(*written.value, *result, "the result of " + name))
+    return simple(Kind::Return, written.range, nullptr, value);
+  return nullptr;
+}
+
+StmtRef StatementChecker::claim(const ast::ClaimStatement &written) {
+  return onCondition(written.isAssert ? Kind::Assert : Kind::Assume, written.range,
+                     values.condition(*written.condition, written.isAssert ? "the condition of 'assert'" : "what 'assume' is given"));
+}
+
+StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) {
+  ExprChecker::Region region(values);
+  values.situation.isWithinStep = true;
+  const auto *guarded = dyn_cast<ast::WhenStatement>(&written);
+  if (!guarded) {
+    Flow body = statement(*cast<ast::AtomicStatement>(written).body);
+    return {ifAllChecked(Kind::Atomic, written.range, {body.statement}), body.completes};
+  }
+  const ast::Statement &inner = *guarded->step;
+  if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement, ast::EmptyStatement,
+           ast::UnfairStatement, ast::SynchronizedStatement, ast::ClaimStatement>(inner)) {
+    diagnostics.error({written.range.Start, inner.range.Start}, "'when' guards one communication, call, action, assignment or `atomic` block")
+        .note(isa<ast::IdleStatement>(inner)      ? "`idle` comes first: `idle when (…) …`"
+              : isa<ast::ChooseStatement>(inner)  ? "`choose` comes first: `choose […] when (…) …`"
+              : isa<ast::DeclareStatement>(inner) ? "declare the variable before it"
+                                                  : "`when (…) atomic { … }` makes one step of several");
+    return {};
+  }
+  ExprRef guard = values.condition(*guarded->condition, "the condition of 'when'");
+  values.situation.defersFailures |= alwaysGives(false, guard);
+  Flow body = statement(inner);
+  return {ifAllChecked(Kind::Atomic, written.range, {guard ? assume(guard) : nullptr, body.statement}), body.completes};
+}
+
+} // namespace tenon

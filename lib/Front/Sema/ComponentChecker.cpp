@@ -1,0 +1,191 @@
+//===- ComponentChecker.cpp - One component with its parameters' values ---===//
+
+#include "ComponentChecker.h"
+#include "ComponentSummary.h"
+#include "UnsetLocals.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::StmtRef;
+
+void ComponentChecker::run() {
+  unsigned errors = diagnostics.errorCount();
+  component.isAutomaton = definition.isAutomaton;
+  declareFunctions();
+  unit.body = checkBody();
+  bool isGood = unit.body != nullptr;
+  if (definition.isAutomaton) {
+    std::optional<std::vector<ir::State>> states = checkAutomaton(definition, *this);
+    if (states)
+      unit.states = std::move(*states);
+    isGood &= states.has_value();
+  }
+  isGood &= checkFunctions();
+  isGood &= !definition.crash.isValid() || addCrash();
+  if (definition.extension)
+    ownPorts.extendAlphabet(*definition.extension);
+  if (isGood && diagnostics.errorCount() == errors)
+    component.checked = std::make_shared<const ir::Unit>(unit);
+}
+
+bool ComponentChecker::compile() {
+  if (!component.checked)
+    return false;
+  Model &model = *analyzer.model;
+  for (int stage = 0; stage <= static_cast<int>(ir::Stage::Layout); ++stage) {
+    if (!analyzer.options.afterPass)
+      stage = static_cast<int>(ir::Stage::Layout);
+    if (!runPasses(unit, {diagnostics, model.labels.get(), &ownPorts}, static_cast<ir::Stage>(stage)))
+      return false;
+    if (analyzer.options.afterPass)
+      analyzer.options.afterPass(unit, model);
+  }
+  ownPorts.finish();
+  adoptCode(component, std::move(unit));
+  summarize(component, model);
+  warnOfUnsetLocals(component, diagnostics);
+  return true;
+}
+
+const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
+  auto found = variables.find(name);
+  return found == variables.end() ? nullptr : &found->second;
+}
+
+ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Situation &situation) {
+  const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
+  if (variable && !situation.isUnused && !situation.lacksCaller && !is_contained(unit.shared, variable))
+    unit.shared.push_back(variable);
+  return variable ? use(variable, name.range) : nullptr;
+}
+
+/// A function of the file gets a parameter of the component only for a name that is no constant.
+void ComponentChecker::declareParameters(const ast::FunctionStatement &function) {
+  for (auto [parameter, value] : zip(definition.parameters, component.arguments))
+    if (!analyzer.functionOrders.contains(&function) || !analyzer.lookup(analyzer.constants, parameter.name.name)) {
+      analyzer.scope.declare({parameter.name.name, parameter.name.range, /*isParameter=*/true});
+      analyzer.environment.push_back(value);
+    }
+}
+
+void ComponentChecker::declareFunctions() {
+  for (const ast::Statement *item : definition.items)
+    if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && !function->isOperation)
+      if (auto [entry, isNew] = functions.try_emplace(function->name.name, function); !isNew)
+        diagnostics.error(function->name.range, "duplicate function '" + function->name.name + "'").note(entry->second->name.range, "it is defined here already");
+}
+
+StmtRef ComponentChecker::checkBody() {
+  auto isHead = [](const ast::Statement *item) { return isa<ast::DeclareStatement, ast::FunctionStatement>(item); };
+  std::vector<const ast::Statement *> items;
+  for (const ast::Statement *item : definition.items)
+    if (!definition.isAutomaton || isHead(item))
+      items.push_back(item);
+    else
+      diagnostics.error(item->range, "only declarations and functions can stand here: what '" + definition.name.name + "' does is said behind the `=`");
+  auto first = find_if_not(items, isHead);
+  bool isAtBeginning = true;
+  ExprChecker values(*this, {});
+  auto declare = [&](const ast::Declaration &declaration) {
+    isAtBeginning &= first == items.end() || declaration.range.Start.getPointer() < (*first)->range.Start.getPointer();
+    std::vector<StmtRef> all;
+    for (const ast::Declarator &item : declaration.items)
+      all.push_back(declareOwn(declaration, item, isAtBeginning));
+    return is_contained(all, nullptr) ? nullptr : ir::block(declaration.range, std::move(all));
+  };
+  return StatementChecker(values).sequence(items, definition.braces, declare).statement;
+}
+
+bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
+  if (definition.restarts)
+    diagnostics.error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
+        .note("declare it at the beginning of the component, before anything but constant initializers");
+  return !definition.restarts;
+}
+
+/// An initializer is an assignment, unless it is among the constant ones with which the component begins.
+StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning) {
+  ExprChecker values(*this, {});
+  StringRef name = item.name.name;
+  std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
+  bool isGood = values.checkNewName(item.name, ownVariable(name));
+  ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, name) : nullptr;
+  std::shared_ptr<ir::Variable> variable = type ? ir::newVariable(name, *type, ir::Storage::Own, item.name.range) : nullptr;
+  variables[name] = {item.name, variable};
+  forgetFunctions();
+  if (!isGood || !type || (item.initial && !value))
+    return nullptr;
+  variable->isDurable = declaration.isDurable;
+  isAtBeginning &= !value || value->constant || definition.isAutomaton;
+  if (!isAtBeginning && declaration.isDurable && !allowsLateDurable(item.name))
+    return nullptr;
+  if (value && isAtBeginning) {
+    variable->initial = values.initialValue(value, *type, item, "assign it in an action: `" + name + " := …`");
+    return variable->initial ? declarationOf(variable, item, nullptr) : nullptr;
+  }
+  values.warnOutside(value, *type);
+  // Conditions see the variable from the start, so it has its constant before control gets here.
+  if (value)
+    variable->initial = (value->constant && type->holds(*value->constant) ? value : ir::leastOf(*type))->constant;
+  return declarationOf(variable, item, value);
+}
+
+bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
+  using Kind = ir::Stmt::Kind;
+  const ast::Identifier &name = operation.name;
+  std::shared_ptr<const MessageType> message = analyzer.operations[name.name].message;
+  std::optional<uint32_t> number = message ? ownPorts.operationChannel(analyzer.model->labels->intern(name.name), name.range) : std::nullopt;
+  if (!number)
+    return false;
+  if (is_contained(component.reads, *number))
+    diagnostics.error(name.range, "duplicate operation '" + name.name + "'");
+  component.reads.push_back(*number);
+
+  ExprChecker values(*this, {.isWithinStep = true, .isInOperation = true});
+  ir::Expr parameters{ir::Op::Tuple, {}};
+  for (auto [formal, type] : zip(operation.formals, message->parameters)) {
+    values.declare({formal.name, ir::newVariable(formal.name.name, type, ir::Storage::Temporary, formal.name.range)});
+    parameters.operands.push_back(ir::use(values.symbols.back().variable, formal.name.range));
+    parameters.range = {operation.formals.front().type.range.Start, formal.name.range.End};
+  }
+  ExprRef guard = operation.guard ? values.condition(*operation.guard, "the condition of 'when'") : nullptr;
+  ir::FunctionRef body = StatementChecker(values).body(operation, {.name = name.name, .range = operation.range, .result = message->result, .effects = {ir::Effects::HasSteps}});
+  if (!body || (operation.guard && !guard))
+    return false;
+  if (body->effects.has(ir::Effects::Acts) || (guard && guard->effects.has(ir::Effects::Acts)))
+    analyzer.changingOperations.insert(name.name);
+  ExprRef call = ir::make(ir::Expr{.op = ir::Op::Call, .type = message->result.value_or(DataType()), .function = body});
+  ExprRef result = message->result ? ir::temporary(name.name, *message->result, name.range) : nullptr;
+  unit.operations.push_back(ir::atomic(
+      operation.range, {ir::make(ir::Stmt{.kind = Kind::Receive, .target = ir::make(std::move(parameters)), .channel = *number}), guard ? assume(guard) : nullptr,
+                        simple(result ? Kind::Assign : Kind::Evaluate, {}, result, call), result ? simple(Kind::Reply, {}, nullptr, result) : nullptr}));
+  return true;
+}
+
+/// Every function is also checked by itself, since nobody may call it, or only code that is ruled out.
+bool ComponentChecker::checkFunctions() {
+  bool isGood = true;
+  for (const ast::Statement *item : definition.items)
+    if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->body)
+      isGood &= function->isOperation ? offer(*function) : check(*function, {}, {.lacksCaller = true}) != nullptr;
+  for (const ast::FunctionStatement *function : borrowed.takeVector())
+    if (analyzer.checkedFunctions.insert({&definition, function}).second)
+      isGood &= check(*function, {}, {.lacksCaller = true}) != nullptr;
+  return isGood;
+}
+
+bool ComponentChecker::addCrash() {
+  LabelId label = analyzer.model->labels->intern(definition.restarts ? "restart" : "crash");
+  component.crash = {definition.crash, {label}};
+  component.restart = definition.restarts;
+  // The place behind a crash is no local process, so it cannot have the mark.
+  component.hasAccept = is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)), ast::LocalProcess::Mark::Accept);
+  if (definition.restarts)
+    unit.restart = ir::atomic(definition.crash, {ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Action, .range = definition.crash, .labels = {label}})});
+  return ownPorts.action(label, {{}, definition.crash});
+}
+
+} // namespace tenon

@@ -1,0 +1,95 @@
+//===- ComponentMistakes.cpp - Names that a component does not have -------===//
+
+#include "ComponentChecker.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr StringLiteral HowToShare = "declare it `shared`, outside of the components, or send the value over a channel";
+
+/// What declares a variable that takes values of the type.
+static std::string suggestedDeclaration(StringRef name, DataType type) {
+  const std::string &base = type.innermost().name();
+  return "`" + base + " " + name.str() + type.name().substr(base.size()) + ";`";
+}
+
+static const ast::Declarator *findOwnDeclarator(const ast::ComponentDefinition &component, StringRef name) {
+  for (const ast::Statement *item : component.items)
+    if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
+      for (const ast::Declarator &declarator : declare->declaration.items)
+        if (declarator.name.name == name)
+          return &declarator;
+  return nullptr;
+}
+
+void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef what, const ExprChecker &checker, std::optional<DataType> type) {
+  const auto &[name, range] = written;
+  if (analyzer.findChannel(name)) {
+    diagnostics.error(range, "'" + name + "' is a channel, not a variable").note("`" + name + "?x` reads from it into a variable");
+    return;
+  }
+  if (seesComponent() && ownFunction(name)) {
+    diagnostics.error(range, "'" + name + "' is a function: its arguments are missing");
+    return;
+  }
+  if (type && type->isEnum() && type->find(name)) {
+    diagnostics.error(range, "'" + name + "' is a member of '" + type->name() + "', and a variable is needed here")
+        .note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
+    return;
+  }
+  std::vector<StringRef> visible;
+  if (seesComponent())
+    append_range(visible, variables.keys());
+  for (const DataSymbol &symbol : checker.symbols)
+    visible.push_back(symbol.name.name);
+  std::string meant = nearestName(diagnostics, name, visible, map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
+  // A name that is misspelt is mended where it stands, and one that is not declared at one place.
+  if (meant.empty() && !checker.situation.isUnused && !undeclared.insert(name).second)
+    return;
+  Diagnostic &error = diagnostics.wrongName(range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
+  for (const auto &other : analyzer.componentDefinitions)
+    if (const ast::Declarator *same = other.second == &definition ? nullptr : findOwnDeclarator(*other.second, name)) {
+      error.note(same->name.range, "this one is of component '" + other.getKey() + "'; declare it `shared`, outside of the components, if both are to use it");
+      return;
+    }
+  if (meant.empty())
+    error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length" : suggestedDeclaration(name, type.value_or(DataType()))));
+}
+
+ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
+  const ast::PathStep &first = path.steps.front();
+  if (first.index)
+    reportUnknown(path.root, "array", checker, std::nullopt);
+  else if (analyzer.findChannel(path.root.name))
+    diagnostics.error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
+        .note("a component can look into a `shared channel` that has a buffer");
+  else if (path.root.name == definition.name.name)
+    diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
+  else
+    diagnostics.error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component").note(HowToShare);
+  return nullptr;
+}
+
+void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
+  if (owner == definition.name.name)
+    diagnostics.error(where, "a component writes its own variables without its name");
+  else
+    diagnostics.error(where, "component '" + definition.name.name + "' cannot change a variable of another component").note(HowToShare);
+}
+
+void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
+  const ast::LabelPart &name = callee.parts.back();
+  std::string lack = ("no function named '" + name.name + "' in component '" + definition.name.name + "'").str();
+  if (name.kind != ast::LabelPart::Kind::Name)
+    diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
+  else if (name.name == "min" || name.name == "max")
+    diagnostics.error(name.range, lack).note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
+  else
+    diagnostics.wrongName(name.range, lack + ", and nobody offers such an operation",
+                          nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
+}
+
+} // namespace tenon

@@ -1,0 +1,163 @@
+//===- ComponentPorts.cpp - The actions, channels and calls of a component -===//
+
+#include "ComponentPorts.h"
+#include "ExprChecker.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void ComponentPorts::warnIfOfChannel(LabelPath action, SMRange range) {
+  LabelPath owner = action.drop_back();
+  StringRef verb = action.back().text();
+  std::optional<LabelId> name = owner.empty() ? std::nullopt : labels.find(owner);
+  const ChannelModel *channel = name ? analyzer.findChannel(*name) : nullptr;
+  if (!channel)
+    return;
+  bool clears = verb == channel->bufferWord("clear");
+  if (clears && !channel->buffer)
+    diagnostics.warning(Warning::ChannelAction, range, "channel '" + sourceName(owner) + "' has no buffer, so this is a plain action that clears nothing");
+  else if (!clears && !channel->valuesNamed(action.take_back()))
+    diagnostics
+        .warning(Warning::ChannelAction, range, "'" + verb + "' is no operation of channel '" + sourceName(owner) + "', so this is a plain action that does nothing to it")
+        .note("a channel has only `!`, `?` and, with a buffer, `clear`; to tell the reader something, send a value");
+}
+
+bool ComponentPorts::checkAction(LabelId label, SMRange range) {
+  if (const ChannelModel *found = analyzer.findChannel(label)) {
+    diagnostics.error(range, "'" + found->name + "' is a channel: read from it or write to it")
+        .note(found->range, "it is declared here")
+        .note("`" + found->name + "?x` reads into a variable, `" + found->name + "!e` writes a value");
+    return false;
+  }
+  StringRef text = labels.text(label);
+  if (analyzer.operations.contains(text) || (analyzer.functions.contains(text) && !analyzer.isInLibrary(range))) {
+    diagnostics.error(range, "'" + text + "' is " + (analyzer.operations.contains(text) ? "an operation" : "a function") + ": call it with parentheses, `" + text + "(…)`");
+    return false;
+  }
+  warnIfOfChannel(labels.path(label), range);
+  return analyzer.checkNoValue(label, range);
+}
+
+bool ComponentPorts::checkAction(const ir::Name &name) {
+  return any_of(name.parts, [](const ir::Name::Part &part) { return part.index != nullptr; }) ||
+         all_of(casesOf(name, labels).front().labels, [&](LabelId label) { return checkAction(label, name.range); });
+}
+
+bool ComponentPorts::action(LabelId label, const ir::Name &name) {
+  component.alphabet.push_back(label);
+  return checkAction(label, name.range);
+}
+
+const ChannelModel *ComponentPorts::findChannel(const ir::Name &name) const {
+  std::vector<ir::LabelCase> cases = casesOf(name, labels);
+  for (const ir::LabelCase &one : cases)
+    if (const ChannelModel *found = one.labels.empty() ? nullptr : analyzer.findChannel(one.labels.front()))
+      return found;
+  // The arguments of a call may yet bound the indices.
+  auto found = !cases.empty() ? channels.end() : find_if(channels, [&](const ChannelModel &channel) {
+    LabelPath rest = labels.path(channel.label);
+    for (const ir::Name::Part &part : name.parts) {
+      LabelPath own = part.labels.empty() ? rest.take_front() : labels.path(part.labels.front());
+      if (rest.empty() || rest.take_front(own.size()) != own)
+        return false;
+      rest = rest.drop_front(own.size());
+    }
+    return rest.empty() && !channel.isOperation();
+  });
+  return found == channels.end() ? nullptr : &*found;
+}
+
+void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) const {
+  std::vector<ir::LabelCase> cases = casesOf(name, labels);
+  std::string text = cases.empty() ? writtenText(name.range).str() : sourceName(labels.path(cases.front().labels.front()));
+  Diagnostic &error = diagnostics.wrongName(name.range, "no channel named '" + text + "'",
+                                            nearestName(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
+  std::string parts;
+  for (const ChannelModel &known : !cases.empty() && diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
+    if (labels.covers(cases.front().labels.front(), known.label) && parts.size() < 40)
+      parts += (parts.empty() ? "" : ", ") + known.name;
+  if (!parts.empty())
+    error.note("its channels have indices: " + parts);
+  else if (isVariable)
+    error.note("it is a variable; a channel is declared outside of components, `channel c : int;`");
+  else
+    error.note("a channel is declared with the type of its values: `channel " + text + " : int;`");
+}
+
+std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const ir::Stmt &use) {
+  const ChannelModel *found = analyzer.findChannel(label);
+  if (!found)
+    return std::nullopt;
+  bool reads = use.kind == ir::Stmt::Kind::Receive;
+  uint32_t number = reads && found->buffer ? found->buffer->writes.front() : analyzer.channelNumbers.lookup(label);
+  (reads ? component.reads : component.writes).push_back(number);
+  return Channel{number, found->type};
+}
+
+std::optional<uint32_t> ComponentPorts::operationChannel(LabelId label, SMRange range) {
+  std::string text = sourceName(labels.path(label));
+  if (const ChannelModel *channel = analyzer.findChannel(label)) {
+    diagnostics.error(range, "'" + text + "' is the name of a channel and of an operation").note(channel->range, "the channel is declared here");
+    return std::nullopt;
+  }
+  auto [entry, isNew] = analyzer.operationNumbers.try_emplace(label, static_cast<uint32_t>(channels.size()));
+  const auto &[declared, message] = analyzer.operations.at(labels.path(label).back().text());
+  if (isNew)
+    channels.push_back({label, text, {}, declared, message});
+  return entry->second;
+}
+
+/// A call needs a provider only for one of the values that the types of its indices allow.
+bool ComponentPorts::addCall(ir::Name &name, StringRef operation) {
+  name.signature = analyzer.operations.at(operation).message;
+  name.site = static_cast<uint32_t>(sites.size());
+  sites.push_back({{name.range, {}}});
+  for (const ir::LabelCase &one : casesOf(name, labels))
+    for (LabelId label : one.labels) {
+      std::optional<uint32_t> number = operationChannel(label, name.range);
+      if (!number)
+        return false;
+      sites.back().call.channels.push_back(*number);
+    }
+  return true;
+}
+
+std::optional<uint32_t> ComponentPorts::operation(LabelId label, const ir::Name &name) {
+  std::optional<uint32_t> number = operationChannel(label, name.range);
+  if (!number)
+    return std::nullopt;
+  component.writes.push_back(*number);
+  Site &site = sites[name.site];
+  site.isUsed = true;
+  if (!is_contained(site.call.channels, *number))
+    site.call.channels.push_back(*number);
+  return number;
+}
+
+void ComponentPorts::extendAlphabet(const ast::LabelSet &extension) {
+  unsigned errors = diagnostics.errorCount();
+  const SetPattern *set = analyzer.resolve(extension);
+  std::vector<LabelId> all;
+  if (diagnostics.errorCount() != errors || !analyzer.evaluator.expandSet(*set, analyzer.environment, all))
+    return;
+  for (LabelId label : all)
+    if (analyzer.findChannel(label))
+      component.writes.push_back(component.reads.emplace_back(analyzer.channelNumbers.lookup(label)));
+    else
+      component.alphabet.push_back(label);
+}
+
+void ComponentPorts::finish() {
+  for (std::vector<uint32_t> *numbers : {&component.alphabet, &component.reads, &component.writes}) {
+    sort(*numbers);
+    numbers->erase(llvm::unique(*numbers), numbers->end());
+  }
+  for (Site &site : sites)
+    if (site.isUsed)
+      component.calls.push_back(std::move(site.call));
+}
+
+} // namespace tenon

@@ -1,0 +1,54 @@
+//===- ComponentPorts.h - The actions, channels and calls of a component --===//
+
+#ifndef TENON_LIB_FRONT_SEMA_COMPONENTPORTS_H
+#define TENON_LIB_FRONT_SEMA_COMPONENTPORTS_H
+
+#include "Analyzer.h"
+
+#include "tenon/IR/Passes/Passes.h"
+
+namespace tenon {
+
+/// Knows what labels mean in a model, and collects those that the passes find in one component.
+class ComponentPorts final : public ir::Ports {
+public:
+  ComponentPorts(Analyzer &analyzer, ComponentModel &component) : analyzer(analyzer), component(component) {}
+
+  /// These return false after an error. The labels of a name with data in it are checked when the passes know them.
+  bool checkAction(const ir::Name &name);
+  bool checkAction(LabelId label, llvm::SMRange range);
+  /// Gives a name its signature and its site.
+  bool addCall(ir::Name &name, llvm::StringRef operation);
+  std::optional<uint32_t> operationChannel(LabelId label, llvm::SMRange range);
+  /// The first channel that a name may mean.
+  const ChannelModel *findChannel(const ir::Name &name) const;
+  void reportNoChannel(const ir::Name &name, bool isVariable) const;
+  /// Adds the labels of `+ {…}`, where the name of a channel counts as both of its ends.
+  void extendAlphabet(const ast::LabelSet &extension);
+  /// Sorts what has been collected.
+  void finish();
+
+  bool action(LabelId label, const ir::Name &name) override;
+  std::optional<Channel> channel(LabelId label, const ir::Stmt &use) override;
+  std::optional<uint32_t> operation(LabelId label, const ir::Name &name) override;
+  bool changesState(llvm::StringRef operation) const override { return analyzer.changingOperations.contains(operation); }
+
+private:
+  struct Site {
+    ComponentModel::CallSite call;
+    bool isUsed = false;
+  };
+
+  void warnIfOfChannel(LabelPath action, llvm::SMRange range);
+
+  Analyzer &analyzer;
+  DiagnosticEngine &diagnostics = analyzer.diagnostics;
+  LabelTable &labels = *analyzer.model->labels;
+  std::vector<ChannelModel> &channels = analyzer.model->channels;
+  ComponentModel &component;
+  std::vector<Site> sites;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_COMPONENTPORTS_H

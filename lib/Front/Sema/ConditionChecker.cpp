@@ -1,0 +1,228 @@
+//===- ConditionChecker.cpp - Conditions over the variables of a system ---===//
+
+#include "ConditionChecker.h"
+#include "ExprChecker.h"
+
+#include "tenon/IR/Passes/Passes.h"
+#include "tenon/IR/Types/ValueText.h"
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+
+/// The prefixes of a leaf, and then the name of its definition.
+static PathBuffer fullNameOf(const SystemLeaf &leaf) {
+  return joinedPath(leaf.prefix, readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
+}
+
+bool isRootOf(const SystemLeaf &leaf, StringRef name) { return fullNameOf(leaf).front().text() == name; }
+
+/// A component goes by its prefixes, or its own name if there are none, or both.
+static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
+  return leaf.component && !leaf.component->isShared && (key == LabelPath(leaf.prefix) || key == LabelPath(fullNameOf(leaf)));
+}
+
+static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
+  for (const ast::PathStep &step : steps) {
+    std::optional<uint32_t> field = type.hasFields() ? type.find(step.name.name) : std::nullopt;
+    if (step.index ? !type.isArray() : !field)
+      return false;
+    type = type.part(field.value_or(0));
+  }
+  return true;
+}
+
+namespace {
+
+/// Without a system, paths into components have no value, and that is no mistake.
+class ConditionChecker final : public UnitChecker {
+public:
+  ConditionChecker(Analyzer &analyzer, DiagnosticEngine &diagnostics, const SystemModel *system) : UnitChecker(analyzer, diagnostics), system(system) {}
+
+  std::optional<StringRef> memberNamed(StringRef name) const override {
+    std::optional<StringRef> member = analyzer.memberNamed(name);
+    return member != name || analyzer.isInSomeSet(name) ? member : std::nullopt;
+  }
+
+  void reportUnknown(const ast::Identifier &name, StringRef, const ExprChecker &, std::optional<DataType>) override {
+    if (analyzer.isInSomeSet(name.name))
+      diagnostics.error(name.range, "'" + name.name + "' is a member of a set, and none is expected here");
+    else
+      analyzer.diagnostics.wrongName(name.range, "variable '" + name.name + "' is not defined here", nearestName(diagnostics, name.name, analyzer.shared->keys()))
+          .note("a variable of a component is written with the component's name: `Client." + name.name + "`");
+  }
+
+  /// A variable that no component of the system uses keeps its initial value.
+  ExprRef sharedVariable(const ast::Identifier &name, const Situation &) override {
+    sharedUses.push_back(name);
+    const ir::VariableRef &declared = analyzer.shared->at(name.name).variable;
+    if (!declared || !system)
+      return declared ? use(declared, name.range) : nullptr;
+    for (auto [number, leaf] : enumerate(system->leaves))
+      if (ir::VariableRef found = leaf.component && leaf.component->isShared ? observe(number, name.name) : nullptr)
+        return use(found, name.range);
+    if (declared->initial)
+      return ir::literal(declared->type, *declared->initial, name.range);
+    diagnostics.error(name.range, "no component of '" + system->name + "' uses the shared variable '" + name.name + "'").note(declared->range, "it is declared here");
+    return nullptr;
+  }
+
+  /// A prefix of components can have the name of a shared variable, whose own parts come first.
+  bool isForeign(const ast::PathExpr &path) const override {
+    auto declared = analyzer.shared->find(path.root.name);
+    if (declared == analyzer.shared->end())
+      return true;
+    const ir::VariableRef &variable = declared->second.variable;
+    if (all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) || (variable && hasPartAt(variable->type, path.steps)))
+      return false;
+    return !system || any_of(system->leaves, [&](const SystemLeaf &leaf) { return !leaf.prefix.empty() && isRootOf(leaf, path.root.name); });
+  }
+
+  ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
+    if (system)
+      return find(path, path.steps, PathPart(path.root.name), nullptr, checker);
+    for (const ast::PathStep &step : path.steps)
+      if (step.index && !checker.labelOf(*step.index))
+        checker.check(*step.index);
+    return nullptr;
+  }
+
+  std::vector<ast::Identifier> sharedUses;
+
+private:
+  ir::VariableRef observe(uint32_t leaf, StringRef name) {
+    for (auto [number, column] : enumerate(system->leaves[leaf].component->variables))
+      if (!column.isLocal && column.declared && declaredNameOf(column) == name) {
+        std::shared_ptr<ir::Variable> &known = observed[{leaf, number}];
+        if (!known) {
+          known = ir::newVariable(name, *column.declared, ir::Storage::Observed, column.range);
+          known->number = number;
+          known->leaf = leaf;
+        }
+        return known;
+      }
+    return nullptr;
+  }
+
+  /// `key` is what the path has named before these steps, and `nearest` the last leaf that went by a part of that. The
+  /// longest names are tried last: `c[1].buffer[i]` is the element of an array, and `c[1]` the component.
+  ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest, ExprChecker &checker) {
+    if (steps.empty())
+      return nearest ? reportNoVariable(path, *nearest->component) : reportNoComponent(path);
+    auto goOn = [&](StringRef part) { return find(path, steps.drop_front(), joinedPath(key, readPath(part)), nearest, checker); };
+    const ast::PathStep &step = steps.front();
+    if (step.index)
+      return select(*step.index, key, goOn, checker);
+    SmallVector<ir::VariableRef, 2> found;
+    for (auto [number, leaf] : enumerate(system->leaves))
+      if (goesBy(leaf, key)) {
+        nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
+        found.push_back(observe(number, step.name.name));
+      }
+    llvm::erase(found, nullptr);
+    if (found.size() < 2)
+      return found.empty() ? goOn(step.name.name) : checker.follow(use(found.front()), steps.drop_front(), step.name.name, path.range);
+    Diagnostic &error = diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " + Twine(found.size()) + " components of '" + system->name + "'");
+    for (const ir::VariableRef &candidate : found)
+      error.note(system->leaves[candidate->leaf].component->range, "one of them is here");
+    error.note("give them different prefixes in the composition: `(a:P || b:P)`, then `a." + step.name.name + "`");
+    return nullptr;
+  }
+
+  /// An index that is no constant picks among the components that have the rest of the path, and fails for any other.
+  ExprRef select(const ast::Expr &written, LabelPath key, function_ref<ExprRef(StringRef)> goOn, ExprChecker &checker) {
+    if (std::optional<StringRef> label = checker.labelOf(written))
+      return goOn(*label);
+    ExprRef index = checker.check(written);
+    if (index && !index->type.isEnum())
+      index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
+    if (!index || index->constant)
+      return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
+    std::map<int64_t, std::string> names;
+    for (const SystemLeaf &leaf : system->leaves)
+      if (PathBuffer name = fullNameOf(leaf); name.size() > key.size() && LabelPath(name).take_front(key.size()) == key) {
+        PathPart part = name[key.size()];
+        if (std::optional<int64_t> value = index->type.isEnum() ? std::optional<int64_t>(index->type.find(part.text())) : part.number())
+          names[*value] = part.text();
+      }
+    ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
+    ExprRef rest;
+    for (const auto &entry : reverse(names)) {
+      ExprRef value;
+      checker.checkUnused([&] { value = goOn(entry.second); });
+      if (!value)
+        continue;
+      ExprRef isMeant = binary(ir::Op::Equal, use(kept), ir::literal(index->type, {Rational(DynamicAPInt(entry.first))}));
+      rest = checker.operators().conditional(isMeant, value, rest ? rest : ir::failure(value->type, "no component has this index"), value->range);
+      if (!rest)
+        return nullptr;
+    }
+    return rest ? let(kept, index, rest) : goOn(names.empty() ? "0" : names.begin()->second);
+  }
+
+  ExprRef reportNoVariable(const ast::PathExpr &path, const ComponentModel &component) {
+    const ast::PathStep &last = *find_if(reverse(path.steps), [](const ast::PathStep &step) { return !step.index; });
+    diagnostics
+        .wrongName(last.name.range, "component '" + component.declaredName + "' has no variable '" + last.name.name + "'",
+                   nearestName(diagnostics, last.name.name, map_range(component.variables, std::mem_fn(&VariableModel::name))))
+        .note(component.range, "the component is defined here");
+    return nullptr;
+  }
+
+  ExprRef reportNoComponent(const ast::PathExpr &path) {
+    constexpr size_t MaxListed = 8;
+    SmallVector<StringRef, 16> candidates;
+    for (const SystemLeaf &leaf : system->leaves)
+      if (leaf.component && !leaf.component->isShared)
+        candidates.push_back(leaf.name);
+    SMRange named = path.root.range;
+    for (size_t i = 0; i + 1 < path.steps.size() && path.steps[i].index; ++i)
+      named.End = path.steps[i].range.End;
+    diagnostics
+        .wrongName(path.root.range, "'" + system->name + "' has no component named '" + writtenText(named) + "'",
+                   nearestName(diagnostics, path.root.name, candidates, analyzer.shared->keys()))
+        .note(candidates.empty() ? "it has no components with variables at all"
+                                 : "its components are " + join(ArrayRef(candidates).take_front(MaxListed), ", ") + (candidates.size() > MaxListed ? ", …" : ""));
+    return nullptr;
+  }
+
+  const SystemModel *system;
+  DenseMap<std::pair<uint32_t, size_t>, std::shared_ptr<ir::Variable>> observed;
+};
+
+} // namespace
+
+/// Only unknown names are reported now. Other mistakes count if a goal uses the condition.
+UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
+  DiagnosticEngine unheard(diagnostics.sourceManager());
+  ConditionChecker unit(*this, unheard, nullptr);
+  ExprChecker(unit, {.isWithinStep = true, .defersFailures = true}).check(e);
+  return {&e, declarations, model->labels, options.language, order, scope, environment};
+}
+
+CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics, StringRef what) {
+  SemaOptions options;
+  options.language = condition.language;
+  options.labels = condition.labels;
+  Analyzer analyzer(options, diagnostics, condition.declarations);
+  analyzer.order = condition.order;
+  analyzer.scope = condition.scope;
+  analyzer.environment = condition.environment;
+  ConditionChecker unit(analyzer, diagnostics, &system);
+  ExprRef value = ExprChecker(unit, {.isWithinStep = true}).condition(*condition.expression, what);
+  return {value, std::move(unit.sharedUses)};
+}
+
+ExprRef compileCondition(const ExprRef &checked, DiagnosticEngine &diagnostics) {
+  ir::Unit unit{.name = {}, .condition = checked};
+  return checked && runPasses(unit, {diagnostics}) ? unit.condition : nullptr;
+}
+
+ExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics) {
+  return compileCondition(checkCondition(condition, system, diagnostics).value, diagnostics);
+}
+
+} // namespace tenon

@@ -1,0 +1,45 @@
+//===- Declarations.h - What the top level of a model declares ------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_DECLARATIONS_H
+#define TENON_LIB_FRONT_SEMA_DECLARATIONS_H
+
+#include "SharedVariables.h"
+
+#include "tenon/Front/Sema/Model.h"
+#include "tenon/Front/Syntax/Ast.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/StringMap.h"
+
+namespace tenon {
+
+/// The names that expressions can use. They outlast the analysis, because a condition is checked again for each system.
+struct Declarations {
+  /// A constant, range, set or record. It is visible to definitions of a higher order only.
+  struct Entry {
+    llvm::SMRange range;
+    size_t order = 0;
+    bool valid = false; ///< Evaluated without problems.
+    Value constant;
+    int32_t low = 0, high = 0;
+    llvm::ArrayRef<LabelId> labels;
+    std::optional<DataType> type; ///< Of a record, or of a set of plain names.
+  };
+  struct Macro {
+    const Expression *body;
+    size_t formals;
+    Slot slots;
+    uint64_t cost; ///< The length of its text with all calls written out.
+  };
+
+  llvm::StringMap<Entry> constants, ranges, sets, records;
+  llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
+  llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders;
+  SharedDeclarations shared;
+  llvm::StringMap<llvm::SMRange> macroNames;
+  llvm::StringMap<Macro> macros; ///< Those defined so far.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_DECLARATIONS_H

@@ -1,0 +1,149 @@
+//===- ExprChecker.h - The names and types of expressions -----------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_EXPRCHECKER_H
+#define TENON_LIB_FRONT_SEMA_EXPRCHECKER_H
+
+#include "OperatorChecker.h"
+#include "UnitChecker.h"
+
+namespace tenon {
+
+/// The values of an index: those of a domain of the IR, or else those that a set of labels lists.
+struct IndexDomain {
+  ir::ExprRef domain;
+  std::vector<DataSymbol> listed = {};
+};
+
+/// Checks the expressions of one body, and has the names that this declares.
+class ExprChecker {
+public:
+  using Expected = std::optional<DataType>;
+
+  /// A scope, at whose end the names and the situation are again as they were.
+  class Region {
+  public:
+    explicit Region(ExprChecker &owner) : owner(owner), situation(owner.situation), outerStart(std::exchange(owner.regionStart, owner.symbols.size())) {}
+    ~Region() {
+      owner.symbols.resize(std::exchange(owner.regionStart, outerStart));
+      owner.situation = situation;
+    }
+    Region(const Region &) = delete;
+    Region &operator=(const Region &) = delete;
+
+  private:
+    ExprChecker &owner;
+    Situation situation;
+    size_t outerStart;
+  };
+
+  ExprChecker(UnitChecker &unit, Situation situation) : unit(unit), situation(std::move(situation)) {}
+
+  // CheckExpressions.cpp
+  /// Members of sets and lists in braces may have no type by themselves, and take the one that is `expected`.
+  ir::ExprRef check(const ast::Expr &e, Expected expected = {});
+  /// `what` names the place in a message: "the condition of 'while'", or "variable 'x'".
+  ir::ExprRef condition(const ast::Expr &e, const llvm::Twine &what);
+  ir::ExprRef checkAs(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
+  /// As checkAs(), but one value can stand for all elements of an array.
+  ir::ExprRef initializer(const ast::Expr &e, DataType wanted, llvm::StringRef name);
+  /// The constant of an initializer, if it fits. `otherwise` tells what to do with one that is not constant.
+  ir::ConstantRef initialValue(const ir::ExprRef &value, DataType type, const ast::Declarator &item, const llvm::Twine &otherwise);
+  std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
+  /// A constant that a range does not have is legal, and hardly meant.
+  void warnOutside(const ir::ExprRef &value, DataType type);
+  OperatorChecker operators() const;
+  /// Checks code that has no effect on the model, and so must not make it invalid.
+  void checkUnused(llvm::function_ref<void()> run);
+
+  // CheckNames.cpp
+  /// Returns false after an error.
+  bool declare(const DataSymbol &symbol);
+  bool checkNewName(const ast::Identifier &name, const DataSymbol *earlier);
+  const DataSymbol *find(llvm::StringRef name) const;
+  /// The declaration, if the name means a shared variable here.
+  const SharedDeclaration *findShared(llvm::StringRef name) const;
+  bool isMutex(llvm::StringRef name) const { return findShared(name) && findShared(name)->isMutex; }
+  bool isQueue(llvm::StringRef name) const { return findShared(name) && findShared(name)->channel; }
+  /// Reports a use of a mutex that neither takes nor releases it.
+  void refuseMutex(llvm::StringRef name, llvm::SMRange range, llvm::StringRef problem);
+  /// Goes from a value to its part. `root` is how the whole is written, and `range` is that of the result.
+  ir::ExprRef follow(ir::ExprRef whole, llvm::ArrayRef<ast::PathStep> steps, llvm::StringRef root, llvm::SMRange range,
+                     llvm::ArrayRef<DataType> indexTypes = {});
+  ir::ExprRef follow(const ir::ExprRef &whole, const ast::LabelElement &label);
+  /// What a statement changes. It is meant for values of the type `wanted`.
+  ir::ExprRef place(const ast::LabelElement &label, Expected wanted = {});
+  /// The label that an index stands for, if it is no number.
+  std::optional<llvm::StringRef> labelOf(const ast::Expr &index) const;
+  /// Whether the outermost part of an expression is a variable, or what only data has.
+  bool isData(const ast::Expr &e) const;
+  bool isDataIndex(const ast::LabelPart &part) const;
+
+  // CheckBinders.cpp
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+
+  // CheckCalls.cpp
+  /// The name that these parts spell, without the prefix of the call around it.
+  std::shared_ptr<ir::Name> nameOf(const ast::LabelElement &label);
+  std::shared_ptr<ir::Name> withPrefix(const ir::NameRef &name) const;
+  ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range, bool needsValue);
+
+  UnitChecker &unit;
+  Analyzer &analyzer = unit.analyzer;
+  DiagnosticEngine &diagnostics = unit.diagnostics;
+  Situation situation;
+  std::vector<DataSymbol> symbols; ///< The innermost is last.
+
+private:
+  // CheckExpressions.cpp
+  bool lacksType(const ast::Expr &e) const;
+  std::pair<ir::ExprRef, ir::ExprRef> checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected, const ir::ExprRef &chooses = nullptr);
+  ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
+  ir::ExprRef list(const ast::ListExpr &e, Expected expected);
+  ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
+  ir::ExprRef conversion(const ast::CallExpr &e);
+  ir::ExprRef binary(const ast::BinaryExpr &e, Expected expected);
+  ir::ExprRef junction(const ast::BinaryExpr &e);
+  ir::ExprRef membership(const ast::BinaryExpr &e);
+  ir::ExprRef isListed(const ast::BinaryExpr &e);
+  ir::ExprRef choice(const ast::ConditionalExpr &e, Expected expected);
+
+  // CheckNames.cpp
+  /// As find(), but an index of the automaton form hides a variable of the component.
+  const DataSymbol *findValue(llvm::StringRef name) const;
+  ir::ExprRef named(const ast::NameExpr &e, Expected expected);
+  ir::ExprRef member(llvm::StringRef name, llvm::SMRange range, Expected expected);
+  ir::ExprRef path(const ast::PathExpr &e);
+  ir::ExprRef readShared(const ast::Identifier &name);
+  ir::ExprRef index(const ast::Expr &e, DataType array, llvm::StringRef root, Expected declared);
+  void reportNoPlace(const ast::LabelElement &label, Expected wanted);
+
+  // CheckBinders.cpp
+  ir::ExprRef quantifier(const ast::QuantifierExpr &e);
+  ir::ExprRef bind(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef instantiate(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices, IndexDomain values);
+  bool takesPartInNames(const ast::QuantifierExpr &e, llvm::StringRef variable) const;
+
+  // CheckCalls.cpp
+  ir::ExprRef call(const ast::CallExpr &e);
+  ir::ExprRef callFunction(const ast::FunctionStatement &function, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
+  ir::ExprRef callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
+
+  size_t regionStart = 0;
+};
+
+/// Whether the values of an index are those of a named range or a set of labels.
+bool hasNamedDomain(const ast::IndexSpec &index);
+
+/// A call of the `def` with this body.
+ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
+
+/// Whether constants keep a condition from having any other outcome, even if it reads variables.
+bool alwaysGives(bool outcome, const ir::ExprRef &condition);
+
+inline llvm::StringRef writtenText(llvm::SMRange range) {
+  return {range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer())};
+}
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_EXPRCHECKER_H

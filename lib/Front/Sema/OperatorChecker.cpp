@@ -1,0 +1,178 @@
+//===- OperatorChecker.cpp - The types that operators take ----------------===//
+
+#include "OperatorChecker.h"
+
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Printer.h"
+#include "tenon/Support/Numbers.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+static bool isBitsType(DataType type) { return type.is(DataType::Kind::Bits); }
+
+static bool isIntegerType(DataType type) { return type == DataType() || isBitsType(type); }
+
+static bool isNumberType(DataType type) { return isIntegerType(type) || type.is(DataType::Kind::Real); }
+
+ExprRef OperatorChecker::reject(SMRange where, const Twine &message, const Twine &note) const {
+  Diagnostic &error = diagnostics.error(where, message);
+  if (!note.str().empty())
+    error.note(note);
+  return nullptr;
+}
+
+/// The number that keeps a value from becoming bits, if that is the only obstacle.
+static const ir::Expr *misfitNumber(const ExprRef &e, DataType wanted) {
+  if (e->type != DataType() || !isBitsType(wanted))
+    return nullptr;
+  if (e->op == Op::Conditional && !e->constant)
+    return misfitNumber(e->operands[converted(e->operands[1], wanted) ? 2 : 1], wanted);
+  return e->constant ? e.get() : nullptr;
+}
+
+ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine &what, bool isNeeded) const {
+  if (ExprRef result = e ? converted(e, wanted) : nullptr; result || !e)
+    return result;
+  if (const ir::Expr *misfit = misfitNumber(e, wanted))
+    return reject(misfit->range, "the value " + printInteger(misfit->number()) + " does not fit into " + wanted.name() +
+                                     (what.isTriviallyEmpty() ? "" : ", the type of " + what.str()));
+  std::string note;
+  if (isBitsType(wanted) && isIntegerType(e->type))
+    note = "`" + wanted.name() + "(…)` converts it, modulo 2**" + std::to_string(wanted.width());
+  else if (wanted.valueType() == DataType() && e->type.isScalar() && e->type.isFinite())
+    note = "`int(…)` converts it";
+  else if (wanted == DataType::boolean() && isNumberType(e->type))
+    note = "a condition is a comparison or a bool: write `… != 0`";
+  return reject(e->range, what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", and this is of type " + e->type.name(), note);
+}
+
+ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) const {
+  if (!e || e->type == wanted)
+    return e;
+  if (!e->type.isScalar() || e->type.is(DataType::Kind::Real))
+    return reject(e->range, "a value of type " + e->type.name() + " cannot be converted to " + wanted.name());
+  return placed(isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted), range);
+}
+
+ExprRef OperatorChecker::asSet(const ExprRef &e, StringRef user) const {
+  if (!e || e->type.isSet())
+    return e;
+  return reject(e->range, user + " needs a set, and this is of type " + e->type.name(), "a set is declared as in `set<0..3> s = {};`");
+}
+
+ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SMRange range) const {
+  if (!operand)
+    return nullptr;
+  DataType type = operand->type;
+  auto needs = [&](StringRef what, StringRef note = {}) {
+    return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
+                  "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(), note);
+  };
+  switch (op) {
+  case ast::UnaryOperator::Plus:
+    return isNumberType(type) ? operand : needs("a number");
+  case ast::UnaryOperator::Minus:
+    return isNumberType(type) ? ir::make({Op::Negate, type, {operand}, range}) : needs("a number");
+  case ast::UnaryOperator::Not:
+    return type == DataType::boolean() ? placed(negation(operand), range) : needs("a condition", "write `… == 0`");
+  case ast::UnaryOperator::Complement:
+    return isIntegerType(type) ? ir::make({Op::Complement, type, {operand}, range}) : needs("an int or bits");
+  case ast::UnaryOperator::Size:
+    return asSet(operand, "'#'") ? ir::make({Op::Size, {}, {operand}, range}) : nullptr;
+  }
+  llvm_unreachable("all operators are covered");
+}
+
+/// Gives both operands one type.
+bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
+  DataType left = a->type, right = b->type;
+  if (converted(a, right) || misfitNumber(a, right))
+    return (a = convert(a, right, "")) != nullptr;
+  if (converted(b, left) || misfitNumber(b, left))
+    return (b = convert(b, left, "")) != nullptr;
+  std::string note;
+  if (isBitsType(left) && isBitsType(right))
+    note = "`" + left.name() + "(…)` converts the other";
+  else if (isIntegerType(left) && isIntegerType(right))
+    note = "`int(…)` and `" + (isBitsType(left) ? left : right).name() + "(…)` convert";
+  reject(where, "'" + spelling + "' cannot be applied to the types " + left.name() + " and " + right.name(), note);
+  return false;
+}
+
+ExprRef OperatorChecker::conditional(const ExprRef &condition, ExprRef a, ExprRef b, SMRange range) const {
+  if (!condition || !a || !b || !unify(range, "? :", a, b))
+    return nullptr;
+  return ir::make(ir::Expr{.op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
+}
+
+ExprRef OperatorChecker::onSets(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
+  Op own = op == Op::BitOr ? Op::Union : op == Op::BitAnd ? Op::Intersection : op == Op::Subtract ? Op::Difference : op;
+  if (a->type == b->type && (own != op || isComparison(op)))
+    return ir::binary(own, a, b);
+  return reject(where, "this operator cannot be applied to the types " + a->type.name() + " and " + b->type.name(),
+                "two sets of one type have `|`, `&`, `-` and the comparisons; `s += x;` adds one member");
+}
+
+/// A shift or a power.
+ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef count) const {
+  StringRef noun = op == Op::Power ? "exponent" : "distance";
+  if (!(op == Op::Power ? isNumberType(a->type) : isIntegerType(a->type)) || !isIntegerType(count->type))
+    return reject(where, "'" + spellingOf(op) + "' needs " + (op == Op::Power ? "a number and an int" : "ints or bits") +
+                             ", and these are of type " + a->type.name() + " and " + count->type.name());
+  if (op == Op::Power || count->type != a->type)
+    count = ordinalOf(count);
+  ExprRef result = ir::binary(op, a, count);
+  if (result->constant || !count->constant)
+    return result;
+  if (count->number() < 0 && !defersFailures)
+    return reject(count->range, "the " + noun + " is negative: " + printInteger(count->number()));
+  if (count->number() > ir::MaxConstantExponent && !isBitsType(a->type))
+    return reject(count->range, "this " + noun + " is too large: the largest here is " + Twine(ir::MaxConstantExponent));
+  return result;
+}
+
+ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
+  DataType type = a->type;
+  auto refuse = [&](StringRef what) { return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name()); };
+  if (op <= Op::BitAnd && !isIntegerType(type) && type != DataType::boolean())
+    return refuse("needs ints, bits or bools");
+  if (op >= Op::Less && !isNumberType(type) && !type.isEnum())
+    return refuse(isComparison(op) ? "compares numbers" : "needs numbers");
+  if (op == Op::Remainder && !isIntegerType(type))
+    return reject(where, "'%' needs ints or bits, and these are reals");
+  if ((op == Op::Divide || op == Op::Remainder) && b->isSurely(false) && !defersFailures)
+    return reject(b->range, "division by zero");
+  return ir::binary(op, a, b);
+}
+
+ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, ExprRef a, ExprRef b) const {
+  static_assert(int(Op::Power) - int(Op::Or) == int(ast::BinaryOperator::Power), "both list the operators in one order");
+  auto op = static_cast<Op>(int(Op::Or) + int(written));
+  if (!a || !b)
+    return nullptr;
+  SMRange range = a->range.isValid() && b->range.isValid() ? SMRange(a->range.Start, b->range.End) : where;
+  bool isEquality = op == Op::Equal || op == Op::NotEqual;
+  DataType named = a->type.innermost().isNumeric() ? b->type : a->type;
+  ExprRef result;
+  if ((a->type.isSet() || b->type.isSet()) && !isEquality) {
+    result = onSets(op, where, a, b);
+  } else if (!named.innermost().isNumeric() && !isEquality && !(named.isEnum() && isComparison(op))) {
+    reject(where, "values of type " + named.name() + " can only be compared" + (named.isEnum() ? "" : ", with `==` and `!=`"));
+  } else if (op <= Op::And) {
+    if (const ExprRef &wrong = a->type == DataType::boolean() ? b : a; wrong->type != DataType::boolean())
+      return reject(wrong->range, "'" + spellingOf(op) + "' needs conditions, and this is of type " + wrong->type.name(), "write `… != 0`");
+    result = ir::make(ir::Expr{.op = op, .type = a->type, .operands = {a, b}, .isLazy = isLazy});
+  } else if (op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power) {
+    result = counted(op, where, a, b);
+  } else if (unify(where, spellingOf(op), a, b)) {
+    result = onEqualTypes(op, where, a, b);
+  }
+  return result ? placed(result, range) : nullptr;
+}
+
+} // namespace tenon

@@ -1,0 +1,250 @@
+//===- ResolveTypes.cpp - Types, and the constants within data ------------===//
+
+#include "ExprChecker.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A value may have this many scalars, each of which is a field of every state.
+static constexpr int64_t MaxScalars = 1 << 16;
+
+bool Analyzer::isInSomeSet(StringRef name) const {
+  LabelId label = LabelTable::Tau;
+  return model->labels->lookup(name, label) && any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
+}
+
+/// A set is a type if it has members, and only plain names.
+std::optional<DataType> Analyzer::enumerationOf(StringRef name, const Entry &set) const {
+  std::vector<std::string> members;
+  for (LabelId label : set.labels) {
+    LabelPath path = model->labels->path(label);
+    if (path.size() != 1 || path.front().isNumber())
+      return std::nullopt;
+    members.push_back(path.front().text().str());
+  }
+  return members.empty() ? std::nullopt : std::optional(DataType::enumeration(name, std::move(members)));
+}
+
+std::vector<DataType> Analyzer::enumerationsWith(StringRef member) const {
+  std::vector<DataType> all;
+  if (LabelId label = LabelTable::Tau; model->labels->lookup(member, label))
+    for (StringRef name : sets.keys())
+      if (const Entry *set = lookup(sets, name); set && is_contained(set->labels, label))
+        if (std::optional<DataType> type = enumerationOf(name, *set))
+          all.push_back(*type);
+  sort(all, [](DataType a, DataType b) { return a.name() < b.name(); });
+  return all;
+}
+
+std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
+  Value value;
+  if (Slot slot; scope.find(name, slot))
+    value = slot < environment.size() ? environment[slot] : value;
+  else if (const Entry *entry = lookup(constants, name))
+    value = entry->constant;
+  else if (!llvm::isUpper(name.front()))
+    return !shared->contains(name) || isInSomeSet(name) ? std::optional(name) : std::nullopt;
+  return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
+}
+
+ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
+  StringRef name = size.set->name.name;
+  if (const Entry *set = lookup(sets, name))
+    return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
+  diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
+  return nullptr;
+}
+
+ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
+  std::optional<Value> value;
+  if (Slot slot; scope.find(name.name, slot))
+    value = slot < environment.size() ? environment[slot] : Value(0);
+  else if (const Entry *entry = lookup(constants, name.name))
+    value = entry->constant;
+  found = value || llvm::isUpper(name.name.front());
+  if (value && !value->isLabel())
+    return ir::number(DynamicAPInt(value->number()), name.range);
+  if (value)
+    diagnostics.error(name.range, "'" + name.name + "' is the label '" + model->labels->text(value->label()) + "', and no member of a set is expected here");
+  else if (lookup(ranges, name.name) || lookup(sets, name.name))
+    diagnostics.error(name.range, "'" + name.name + "' is a " + (lookup(ranges, name.name) ? "range" : "set") + ", not a value");
+  else if (found)
+    reportUndefinedUpper(name.name, name.range, UpperUse::Value);
+  return nullptr;
+}
+
+/// Whether a set or an index, which is the `user`, can have all values of a type.
+static bool checkEnumerable(DataType type, SMRange where, StringRef user, DiagnosticEngine &diagnostics) {
+  DynamicAPInt count(1);
+  if (type.isFinite() && all_of(type.scalars(), [&](DataType scalar) { return (count *= scalar.valueCount()) <= MaxScalars; }))
+    return true;
+  diagnostics.error(where, "the type '" + type.name() + "' has too many values for " + user + "; the limit is " + Twine(MaxScalars))
+      .note(type.isFinite() ? "use smaller ranges, or a record and a set for each kind of message" : "use a range, such as `0..3`");
+  return false;
+}
+
+std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
+  std::vector<LabelId> labels;
+  StringRef name = index.set ? StringRef() : cast<ast::NameExpr>(index.low)->name;
+  if (index.set) {
+    unsigned errors = diagnostics.errorCount();
+    const SetPattern *set = resolve(*index.set);
+    environment.resize(std::max<size_t>(environment.size(), scope.slotCount()));
+    if (diagnostics.errorCount() != errors || !evaluator.expandSet(*set, environment, labels))
+      return std::nullopt;
+  } else if (const Entry *range = lookup(ranges, name)) {
+    return IndexDomain{binary(ir::Op::Span, ir::number(range->low), ir::number(range->high))};
+  } else if (const Entry *set = lookup(sets, name)) {
+    if (std::optional<DataType> type = enumerationOf(name, *set))
+      return IndexDomain{ir::make({ir::Op::Every, *type})};
+    labels = set->labels;
+  } else if (const Entry *record = lookup(records, name)) {
+    if (!checkEnumerable(record->type, index.low->range, "an index", diagnostics))
+      return std::nullopt;
+    return IndexDomain{ir::make({ir::Op::Every, record->type})};
+  } else if (Slot slot; lookup(constants, name) || scope.find(name, slot)) {
+    diagnostics.error(index.low->range, "'" + name + "' is one value, not a range or a set").note("a range is written `0.." + name + "-1`");
+    return std::nullopt;
+  } else {
+    reportUndefinedUpper(name, index.low->range, UpperUse::Values);
+    return std::nullopt;
+  }
+  IndexDomain domain;
+  for (LabelId label : labels)
+    if (Value value = Value::ofLabel(label, *model->labels); value.isNumber())
+      domain.listed.emplace_back().value = ir::number(value.number());
+    else
+      domain.listed.emplace_back().label = model->labels->text(label);
+  return domain;
+}
+
+std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
+  StringRef name = type.name.name;
+  if (const Entry *range = lookup(ranges, name)) {
+    if (range->low <= range->high)
+      return DataType::range(DynamicAPInt(range->low), DynamicAPInt(range->high));
+    diagnostics.error(type.range, "the range '" + name + "' is empty").note(range->range, "it is defined here");
+  } else if (const Entry *record = lookup(records, name)) {
+    return record->type;
+  } else if (const Entry *set = lookup(sets, name)) {
+    if (std::optional<DataType> enumeration = enumerationOf(name, *set))
+      return enumeration;
+    diagnostics.error(type.range, "the set '" + name + "' is no type: its members have to be plain names, without dots and indices").note(set->range, "it is defined here");
+  } else if (lookup(constants, name)) {
+    diagnostics.error(type.range, "'" + name + "' is a constant, not a type").note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
+  } else {
+    reportUndefinedUpper(name, type.range, UpperUse::Values);
+  }
+  return std::nullopt;
+}
+
+std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, ExprChecker &checker) {
+  std::optional<DynamicAPInt> low = checker.constant(*type.low, "the bound of a range");
+  std::optional<DynamicAPInt> high = checker.constant(*type.high, "the bound of a range");
+  if (!low || !high)
+    return std::nullopt;
+  if (*low <= *high)
+    return DataType::range(*low, *high);
+  diagnostics.error({type.low->range.Start, type.high->range.End}, "this range is empty: it has no values");
+  return std::nullopt;
+}
+
+/// A constant from 1 to `most`.
+static std::optional<uint32_t> resolveCount(const ast::Expr &e, StringRef what, int64_t most, ExprChecker &checker) {
+  std::optional<DynamicAPInt> value = checker.constant(e, what);
+  if (value && *value >= 1 && *value <= most)
+    return static_cast<uint32_t>(static_cast<int64_t>(*value));
+  if (value)
+    checker.diagnostics.error(e.range, what + " is a number from 1 to " + Twine(most));
+  return std::nullopt;
+}
+
+std::optional<DataType> Analyzer::resolveBits(const ast::Expr &width, ExprChecker &checker) {
+  constexpr int64_t MaxWidth = 4096;
+  std::optional<uint32_t> count = resolveCount(width, "the width of 'bits'", MaxWidth, checker);
+  return count ? std::optional(DataType::bits(*count)) : std::nullopt;
+}
+
+std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChecker &checker) {
+  std::optional<DataType> base;
+  switch (type.kind) {
+  case ast::TypeName::Kind::Void: case ast::TypeName::Kind::Int:
+    base = DataType();
+    break;
+  case ast::TypeName::Kind::Real:
+    base = DataType::real();
+    break;
+  case ast::TypeName::Kind::Bool:
+    base = DataType::boolean();
+    break;
+  case ast::TypeName::Kind::Bits:
+    base = resolveBits(*type.width, checker);
+    break;
+  case ast::TypeName::Kind::Set:
+    if (std::optional<DataType> member = resolveType(*type.member, checker); member && checkEnumerable(*member, type.member->range, "a set", diagnostics))
+      base = DataType::set(*member);
+    break;
+  case ast::TypeName::Kind::Named:
+    base = resolveNamedType(type);
+    break;
+  case ast::TypeName::Kind::Range:
+    base = resolveRange(type, checker);
+    break;
+  }
+  return arrayOf(base, type.sizes, checker);
+}
+
+bool Analyzer::checkScalars(uint64_t count, SMRange where) {
+  if (count > MaxScalars)
+    diagnostics.error(where, "this makes " + Twine(count) + " single values; a variable or a buffer can have " + Twine(MaxScalars));
+  return count <= MaxScalars;
+}
+
+std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, ArrayRef<const ast::Expr *> sizes, ExprChecker &checker) {
+  if (!element)
+    return std::nullopt;
+  DataType type = *element;
+  for (const ast::Expr *written : reverse(sizes)) {
+    std::optional<uint32_t> size = resolveCount(*written, "the size of an array", MaxScalars, checker);
+    if (!size || !checkScalars(type.scalarCount() * *size, written->range))
+      return std::nullopt;
+    type = DataType::array(type, *size);
+  }
+  return type;
+}
+
+void Analyzer::defineRecord(const ast::StructDefinition &definition) {
+  StringRef name = definition.name.name;
+  Entry &entry = records[name];
+  if (entry.order != order)
+    return;
+  unsigned errors = diagnostics.errorCount();
+  if (ranges.contains(name) || sets.contains(name))
+    diagnostics.error(definition.name.range, "'" + name + "' is the name of a range or set, too; choose another name");
+  if (definition.members.empty())
+    diagnostics.error(definition.name.range, "a record needs a member");
+  std::vector<std::string> members;
+  std::vector<DataType> types;
+  uint64_t count = 0;
+  withConstants([&](ExprChecker &checker) {
+    for (const ast::Declaration &declaration : definition.members)
+      for (const ast::Declarator &item : declaration.items) {
+        if (declaration.type.name.name == name)
+          diagnostics.error(declaration.type.range, "a record cannot contain itself");
+        if (is_contained(members, item.name.name))
+          diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
+        if (item.initial)
+          diagnostics.error(item.initial->range, "a member has no initial value").note("a variable can have one: `" + name + " v = {…};`");
+        members.push_back(item.name.name.str());
+        count += types.emplace_back(arrayOf(resolveType(declaration.type, checker), item.sizes, checker).value_or(DataType())).scalarCount();
+      }
+  });
+  entry.valid = checkScalars(count, definition.name.range) && diagnostics.errorCount() == errors;
+  if (entry.valid)
+    entry.type = DataType::record(name, std::move(members), std::move(types));
+}
+
+} // namespace tenon

@@ -1,0 +1,118 @@
+//===- UnitChecker.cpp - The functions of one unit ------------------------===//
+
+#include "StatementChecker.h"
+#include "UnitChecker.h"
+
+#include "tenon/Support/NameSuggestion.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Analyzer::withConstants(function_ref<void(ExprChecker &)> use) {
+  UnitChecker unit(*this, diagnostics);
+  ExprChecker checker(unit, {.isWithinStep = true});
+  use(checker);
+}
+
+ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name) {
+  diagnostics.error(name.range, "'" + name.name + "' is a shared variable, and only constants can be used here");
+  return nullptr;
+}
+
+ir::ExprRef UnitChecker::foreignValue(const ast::PathExpr &path, ExprChecker &) {
+  diagnostics.error(path.range, "only numbers and constants can be used here");
+  return nullptr;
+}
+
+void UnitChecker::reportUnknown(const ast::Identifier &name, StringRef, const ExprChecker &, std::optional<DataType>) {
+  diagnostics.error(name.range, "no constant named '" + name.name + "'");
+}
+
+void UnitChecker::reportUnknownFunction(const ast::LabelElement &callee) {
+  const ast::LabelPart &name = callee.parts.back();
+  analyzer.diagnostics
+      .wrongName(name.range, "a condition or a constant can call only a def or a function of the file, without a prefix",
+                 nearestName(analyzer.diagnostics, name.name, analyzer.functions.keys()))
+      .note("define it outside of the components");
+}
+
+void UnitChecker::refuseEffect(SMRange where) {
+  analyzer.diagnostics
+      .error(active.back().range, "a condition or a constant cannot call '" + active.back().function->name.name + "', which does more than compute a value")
+      .note(where, "it may change only its own variables, and cannot act, wait or choose");
+}
+
+bool UnitChecker::isActive(const ast::FunctionStatement *function) const {
+  return is_contained(map_range(active, std::mem_fn(&ActiveCall::function)), function);
+}
+
+SMRange UnitChecker::writtenCall() const {
+  for (const ActiveCall &call : reverse(active))
+    if (call.range.isValid() && !analyzer.isInLibrary(call.range))
+      return call.range;
+  return {};
+}
+
+/// The component's own functions come before those of the file. Within a function, its name means the operation of that
+/// name, if there is one. The library does not see the functions of the file.
+const ast::FunctionStatement *UnitChecker::functionOf(const ast::LabelElement &callee) const {
+  StringRef name = callee.parts.back().name;
+  const ast::FunctionStatement *function = callee.parts.size() == 1 && seesComponent() ? ownFunction(name) : nullptr;
+  if (!function)
+    function = analyzer.functions.lookup(name);
+  if (function && analyzer.isInLibrary(callee.range) && !analyzer.isInLibrary(function->range))
+    return nullptr;
+  return isActive(function) && analyzer.operations.contains(name) ? nullptr : function;
+}
+
+std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &name, DataType type) {
+  std::shared_ptr<ir::Variable> &known = locals[name.range.Start.getPointer()];
+  if (!known || known->type != type) {
+    known = ir::newVariable(name.name, type, ir::Storage::Local, name.range);
+    known->function = active.empty() ? StringRef() : active.back().function->name.name;
+  }
+  return known;
+}
+
+ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const Situation &situation,
+                                   std::vector<ir::VariableRef> prefixes) {
+  constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double them.
+  if (isActive(&function)) {
+    analyzer.diagnostics.error(call, "function '" + function.name.name + "' calls itself")
+        .note(function.name.range, "functions are inlined, so they cannot be recursive");
+    return nullptr;
+  }
+  Instance instance{situation, {}, nullptr};
+  for (const ActiveCall &outer : active)
+    if (analyzer.operations.contains(outer.function->name.name))
+      instance.wrappers.push_back(outer.function);
+  for (const Instance &known : checked[&function])
+    if (known.situation == situation && known.wrappers == instance.wrappers)
+      return known.function;
+  if (++checks == MaxChecks)
+    diagnostics.error(call, "the calls with prefixes expand to more than " + Twine(MaxChecks) + " statements");
+  if (checks >= MaxChecks)
+    return nullptr;
+  if (analyzer.functionOrders.contains(&function)) {
+    borrowed.insert(&function);
+    extend(call);
+  }
+
+  // Its names mean what they do where it is defined. It sees the constants before it, and those before the unit.
+  SaveAndRestore indices(analyzer.scope, Scope());
+  SaveAndRestore values(analyzer.environment, Environment());
+  SaveAndRestore place(analyzer.order, std::max(order, analyzer.functionOrders.lookup(&function)));
+  declareParameters(function);
+  active.push_back({&function, call});
+  ExprChecker inner(*this, situation);
+  instance.function = StatementChecker(inner).function(function, std::move(prefixes));
+  active.pop_back();
+  if (!situation.prefix)
+    checked[&function].push_back(instance);
+  return instance.function;
+}
+
+} // namespace tenon
