@@ -1,7 +1,9 @@
 //===- NetworkLowering.cpp - Leaves and rules to networks -----------------===//
 
 #include "AmongChannels.h"
+#include "SharedAccesses.h"
 #include "SystemChannels.h"
+#include "SystemMemory.h"
 
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
@@ -213,6 +215,19 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
 // Finite data
 //===----------------------------------------------------------------------===//
 
+/// The whole system as the only component of a network. There is none if the budget ends.
+static std::optional<Network> undividedNetwork(std::shared_ptr<const ProgramSystem> programs, const std::string &name,
+                                               const Budget &budget) {
+  auto origin = std::make_shared<ComponentOrigin>();
+  origin->system = std::move(programs);
+  std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*origin->system, budget, &origin->meaningOf));
+  if (!lts)
+    return std::nullopt;
+  Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(name)));
+  only.components.front().origin = origin;
+  return only;
+}
+
 Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system, ChannelValues outer) {
   outer.remove_if([&](const auto &entry) { return channelsOf(system.name).find(entry.first) != nullptr; });
   if (auto cached = dataCache.find(system.name); cached != dataCache.end() && outer.empty())
@@ -220,7 +235,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
   if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
     return std::nullopt;
   if (!system.isFlat || !outer.empty())
-    return lowerApart(system, budget, {}, outer);
+    return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
   // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
   // the parts and the whole are tried in turn, with a limit of transitions that grows.
   // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
@@ -236,21 +251,17 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
           limits.cancel();
       };
       if (inParts) {
-        Lowered<DividedNetwork> parts = lowerApart(system, limits);
+        Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
+        if (parts.failure().isIndivisible)
+          return lowerApart(system, budget, /*mayStayWhole=*/true);
         isPartTooLarge =
             parts.failure().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
         if ((limits.exceeded() != Budget::Limit::Cancelled && !isPartTooLarge) || parts)
           return parts;
         failureOfParts = parts.failure();
       } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
-        auto origin = std::make_shared<ComponentOrigin>();
-        origin->system = std::make_shared<const ProgramSystem>(std::move(*whole));
-        std::optional<Lts> lts = expectedToStdOptional(lowerToLts(*origin->system, limits, &origin->meaningOf));
-        if (!lts)
-          continue;
-        Network only = networkOfOne(std::make_shared<const Lts>(lts->renamed(system.name)));
-        only.components.front().origin = origin;
-        return dataCache[system.name] = {only, {{system.name, only.components}}};
+        if (auto only = undividedNetwork(std::make_shared<const ProgramSystem>(std::move(*whole)), system.name, limits))
+          return dataCache[system.name] = {*only, {{system.name, only->components}}};
       }
     }
   return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts : LoweringFailure::outOf(budget);
@@ -265,10 +276,10 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
     if (progress.transitions > maxTransitions)
       limits.cancel();
   };
-  bool isSmall = lowerApart(system, limits).has_value();
-  if (!isSmall)
-    largeSystems[system.name] = maxTransitions;
-  return isSmall;
+  Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
+  if (!parts)
+    largeSystems[system.name] = parts.failure().isIndivisible ? UINT64_MAX : maxTransitions;
+  return parts.has_value();
 }
 
 OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
@@ -295,14 +306,14 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
 }
 
 Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
-  Lowered<DividedNetwork> divided = lowerApart(system, budget, extend);
+  Lowered<DividedNetwork> divided = lowerApart(system, budget, /*mayStayWhole=*/false, extend);
   if (!divided)
     return divided.failure();
   return std::move(divided->network);
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
-                                                       function_ref<void(ProgramSystem &)> extend,
+                                                       bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
                                                        const ChannelValues &outer) {
   Lowered<SystemParts> parts = lowerParts(system, *this);
   if (parts && !outer.empty())
@@ -321,7 +332,21 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
     channels.followValues(program, *programs->terms);
+  if (!keepNeededHalves(*following, diagnostics) || !keepNeededHalves(*programs, diagnostics))
+    return std::nullopt;
   gatherVariables(*following);
+  auto kept = [&](const DividedNetwork &made) {
+    return extend || !outer.empty() ? made : dataCache[system.name] = made;
+  };
+  auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
+  if (Error obstacle = cutIntoProviders(*programs, system, isChannel)) {
+    std::string reason = indivisibleSystems[system.name] = toString(std::move(obstacle));
+    if (!mayStayWhole)
+      return LoweringFailure{Budget::Limit::States, reason, {}, /*isIndivisible=*/true};
+    if (std::optional<Network> only = undividedNetwork(following, system.name, limits))
+      return kept({*only, {{system.name, only->components}}});
+    return LoweringFailure::outOf(budget);
+  }
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
     channels.spellValues(program, values);
@@ -337,8 +362,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
     component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
-  DividedNetwork divided{*network, operandsOf(system, *network)};
-  return extend || !outer.empty() ? divided : dataCache[system.name] = divided;
+  return kept({*network, operandsOf(system, *network)});
 }
 
 } // namespace tenon

@@ -139,6 +139,8 @@ Expected<LoweredLts> addProbes(Network &network, MutableArrayRef<Operand> operan
   });
   if (!obstacle.empty())
     return problem(obstacle);
+  if (probed.failure().isIndivisible)
+    return problem(probed.failure().reason);
   if (!probed)
     return probed.failure();
   if (probed->components.size() != network.components.size())

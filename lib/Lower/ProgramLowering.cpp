@@ -14,6 +14,7 @@
 #include "tenon/Lower/VariableTypes.h"
 
 #include "SystemChannels.h"
+#include "SystemMemory.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -112,7 +113,7 @@ bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Mode
 
 /// The call that a step is, like `m[1].lock()`, if it takes or releases a fixed mutex.
 static std::optional<std::string> mutexCallOf(const ProgramAction &action, const Program &part) {
-  if (action.stores.size() != 1)
+  if (action.stores.size() != 1 || action.label != LabelTable::Tau)
     return std::nullopt;
   const ProgramVariable &mutex = part.variables[action.stores.front().variable];
   if (!mutex.written || !mutex.written->isMutex)
@@ -164,22 +165,10 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
       return std::nullopt;
     channels.followValues(program, *result->terms);
   }
+  if (!keepNeededHalves(*result, lowering.theDiagnostics()))
+    return std::nullopt;
   gatherVariables(*result);
   return result;
-}
-
-void tenon::gatherVariables(ProgramSystem &system) {
-  for (auto [number, program] : llvm::enumerate(system.components)) {
-    if (auto offset = static_cast<VariableId>(system.variables.size()); offset != 0 && !program.variables.empty())
-      for (ProgramTransition &transition : program.transitions)
-        transition.action.renumber(*system.terms, [&](VariableId id) { return id + offset; });
-    for (ProgramVariable &variable : std::exchange(program.variables, {})) {
-      if (!program.isShared)
-        variable.name = program.name + "." + variable.name;
-      variable.component = static_cast<uint32_t>(number);
-      system.variables.push_back(std::move(variable));
-    }
-  }
 }
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {

@@ -3,12 +3,13 @@
 #include "SharedAccesses.h"
 
 #include "DataTerms.h"
-#include "SharedUses.h"
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -20,8 +21,8 @@ namespace tenon {
 
 namespace {
 
-/// The halves of a step, without labels. Both are over the variables of the component.
-struct AccessHalves {
+/// The sides of a step, without labels. Both are over the variables of the component.
+struct AccessSides {
   ProgramAction caller, provider;
 };
 
@@ -32,19 +33,7 @@ class AccessCutter {
 public:
   AccessCutter(ArrayRef<ProgramVariable> variables, TermContext &terms) : variables(variables), terms(terms) {}
 
-  /// The shared variables that an action reads or writes.
-  std::vector<VariableId> sharedIn(const ProgramAction &action) const {
-    std::vector<VariableId> ids = action.variablesRead();
-    append_range(ids, map_range(action.stores, std::mem_fn(&ProgramAction::Store::variable)));
-    erase_if(ids, [&](VariableId id) { return !variables[id].isShared; });
-    return ids;
-  }
-
-  AccessHalves cut(const ProgramAction &action, AccessSignatures &signatures);
-  /// Of a step without shared variables, only the causes of failures that were ruled out can still mention some.
-  void keep(ProgramAction &action) {
-    erase_if(action.causes.all, [&](const FailureCauses::Cause &cause) { return !isOwn(cause); });
-  }
+  AccessSides cut(const ProgramAction &action, AccessSignatures &signatures);
 
 private:
   enum Owners : unsigned { Own = 1, Shared = 2 };
@@ -56,12 +45,8 @@ private:
   };
 
   unsigned ownersOf(Term term);
-  bool isOwn(const FailureCauses::Cause &cause) {
-    return !((ownersOf(cause.condition) | (cause.value ? ownersOf(cause.value) : 0)) & Shared);
-  }
   std::optional<DataType> typeOf(Term term) const;
   Term translated(Term term, Side &side);
-  Term divide(Term condition, std::vector<Term> &own);
   std::vector<StepInput> inputsOf(const Side &side) const;
 
   ArrayRef<ProgramVariable> variables;
@@ -153,21 +138,6 @@ Term AccessCutter::translated(Term term, Side &side) {
   return side.done[term] = result;
 }
 
-/// Adds the conjuncts without shared variables to `own`, and returns the others.
-Term AccessCutter::divide(Term condition, std::vector<Term> &own) {
-  if (!condition || !(ownersOf(condition) & Shared)) {
-    own.push_back(condition ? condition : terms.boolean(true));
-    return terms.boolean(true);
-  }
-  bool isNor = condition->op() == TermOp::Not && condition->operand(0)->op() == TermOp::Or;
-  if (!isNor && condition->op() != TermOp::And)
-    return condition;
-  std::vector<Term> rest;
-  for (Term part : (isNor ? condition->operand(0) : condition)->operands())
-    rest.push_back(divide(isNor ? terms.notOf(part) : part, own));
-  return terms.andOf(rest);
-}
-
 std::vector<StepInput> AccessCutter::inputsOf(const Side &side) const {
   std::vector<StepInput> inputs;
   for (const DataType &type : make_second_range(side.received)) {
@@ -193,40 +163,27 @@ static std::shared_ptr<const MessageType> signatureOf(const std::vector<DataType
     result->named = std::make_shared<const NamedType>(
         NamedType{"Values", std::vector<std::string>(results.size(), "value"), results});
   }
-  auto signature = std::make_shared<MessageType>(true, parameters, result);
-  signature->isAccess = true;
-  return known = signature;
+  return known = std::make_shared<MessageType>(true, parameters, result);
 }
 
-AccessHalves AccessCutter::cut(const ProgramAction &action, AccessSignatures &signatures) {
+AccessSides AccessCutter::cut(const ProgramAction &action, AccessSignatures &signatures) {
   auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
-  AccessHalves halves;
-  auto &[caller, provider] = halves;
+  AccessSides sides;
+  auto &[caller, provider] = sides;
   Side callers{Shared}, providers{Own};
-  std::vector<Term> defined, guard;
-  provider.definedAfter = unlessTrue(translated(divide(action.defined, defined), providers));
+  DividedCondition defined = divideCondition(action.defined, variables, terms);
+  provider.definedAfter = unlessTrue(translated(defined.shared, providers));
   // A step fails even where its guard does not hold, so the caller must not hold back one that can fail later.
-  provider.guardAfter = unlessTrue(
-      translated(provider.definedAfter && action.guard ? action.guard : divide(action.guard, guard), providers));
-  caller.defined = unlessTrue(terms.andOf(defined));
-  caller.guard = unlessTrue(terms.andOf(guard));
+  DividedCondition guard = provider.definedAfter && action.guard ? DividedCondition{terms.boolean(true), action.guard}
+                                                                 : divideCondition(action.guard, variables, terms);
+  provider.guardAfter = unlessTrue(translated(guard.shared, providers));
+  caller.defined = unlessTrue(defined.own);
+  caller.guard = unlessTrue(guard.own);
   for (const ProgramAction::Store &store : action.stores)
     if (variables[store.variable].isShared)
       provider.stores.push_back({store.variable, nullptr, translated(store.value, providers)});
     else
       caller.stores.push_back({store.variable, nullptr, translated(store.value, callers)});
-  for (FailureCauses::Cause cause : action.causes.all) {
-    if (isOwn(cause))
-      caller.causes.all.push_back(cause);
-    if (!provider.definedAfter || (isOwn(cause) && caller.defined))
-      continue;
-    cause.condition = translated(cause.condition, providers);
-    cause.value = cause.value ? translated(cause.value, providers) : nullptr;
-    provider.causes.all.push_back(cause);
-  }
-  // A call that stores and returns nothing counts as a write, but one that tests may only be spinning.
-  if (callers.received.empty() && provider.guardAfter && !provider.stores.empty())
-    callers.received[terms.integer(0)].kind = DataType::Kind::Range;
   for (Term result : make_first_range(callers.received))
     provider.sent.push_back(translated(result, providers));
   append_range(caller.sent, make_first_range(providers.received));
@@ -241,28 +198,23 @@ AccessHalves AccessCutter::cut(const ProgramAction &action, AccessSignatures &si
   caller.kind = ActionKind::Write;
   provider.kind = ActionKind::Read;
   caller.isCompound = provider.isCompound = true;
-  return halves;
+  return sides;
 }
 
-/// What is left of a half as a plain action, if these values pass.
-static ProgramAction asEvent(const ProgramAction &half, ArrayRef<Term> sent, ArrayRef<Term> received,
+/// What is left of a side as a plain action, if these values pass.
+static ProgramAction asEvent(const ProgramAction &side, ArrayRef<Term> sent, ArrayRef<Term> received,
                              TermContext &terms) {
   auto given = [&](Term term) { return withInputs(terms, term, received); };
   std::vector<Term> passes;
-  for (auto [term, value] : zip(half.sent, sent))
+  for (auto [term, value] : zip(side.sent, sent))
     passes.push_back(terms.equal(given(term), value));
   ProgramAction event;
   event.isCompound = true;
-  event.guard = terms.andOf({terms.andOf(passes), given(half.guard), given(half.guardAfter)});
-  if (half.defined || half.definedAfter)
-    event.defined = terms.andOf({given(half.defined), given(half.definedAfter)});
-  for (const ProgramAction::Store &store : half.stores)
+  event.guard = terms.andOf({terms.andOf(passes), given(side.guard), given(side.guardAfter)});
+  if (side.defined || side.definedAfter)
+    event.defined = terms.andOf({given(side.defined), given(side.definedAfter)});
+  for (const ProgramAction::Store &store : side.stores)
     event.stores.push_back({store.variable, nullptr, given(store.value)});
-  for (FailureCauses::Cause cause : half.causes.all) {
-    cause.condition = given(cause.condition);
-    cause.value = cause.value ? given(cause.value) : nullptr;
-    event.causes.all.push_back(cause);
-  }
   return event;
 }
 
@@ -274,11 +226,10 @@ namespace {
 
 class SharedConnector {
 public:
-  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                  DiagnosticEngine &diagnostics)
-      : programs(programs), system(system), isChannel(isChannel), diagnostics(diagnostics) {}
+  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel)
+      : programs(programs), system(system), isChannel(isChannel) {}
 
-  bool run();
+  Error run();
 
 private:
   struct Home {
@@ -288,20 +239,18 @@ private:
   /// A plain action whose steps use shared variables.
   struct Joint {
     uint32_t user = 0;
-    SMRange range;
     std::vector<LabelId> rules = {};
   };
 
-  bool connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used, AccessCutter &cutter);
-  bool addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessHalves &halves);
-  void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessHalves halves);
+  Error connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used, AccessCutter &cutter);
+  Error addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step, const AccessSides &sides);
+  void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessSides sides);
   void followJoints(uint32_t number);
   LabelId newRule(LabelId name);
 
   ProgramSystem &programs;
   const SystemModel &system;
   function_ref<bool(LabelId)> isChannel;
-  DiagnosticEngine &diagnostics;
   TermContext &terms = *programs.terms;
   LabelTable &labels = *programs.labels;
   StringMap<Home> homes;
@@ -320,82 +269,68 @@ LabelId SharedConnector::newRule(LabelId name) {
 }
 
 void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
-                              AccessHalves halves) {
-  halves.caller.label = halves.provider.label = rule;
+                              AccessSides sides) {
+  sides.caller.label = sides.provider.label = rule;
   for (uint32_t number : {user, provider})
-    (halves.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
+    (sides.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
         .push_back(rule);
-  programs.components[provider].transitions.push_back({0, std::move(halves.provider), 0, step.range, step.text});
-  step.action = std::move(halves.caller);
+  programs.components[provider].transitions.push_back({0, std::move(sides.provider), 0, step.range, step.text});
+  step.action = std::move(sides.caller);
   programs.components[user].transitions.push_back(std::move(step));
 }
 
-bool SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step,
-                                const AccessHalves &halves) {
+Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const ProgramTransition &step,
+                                 const AccessSides &sides) {
   constexpr uint64_t MaxCases = 256;
   LabelId action = step.action.label;
   std::string name = "'" + labels.plainText(action).str() + "'";
-  Joint &joint = joints.insert({action, {user, step.range}}).first->second;
-  std::vector<StepInput> fields = halves.provider.inputs;
-  append_range(fields, halves.caller.inputs);
-  if (joint.user != user || isChannel(action) || countValues(fields) > MaxCases) {
-    Diagnostic &error = diagnostics.error(
-        step.range, "in '" + system.name + "' this step cannot both use shared variables and do the action " + name);
-    if (joint.user != user)
-      error.note(joint.range, programs.components[joint.user].name + " does so, too, and they take part in " + name +
-                                  " together; prefixes give each its own action");
-    else if (isChannel(action))
-      error.note("the action belongs to a channel");
-    else
-      error.note("more than " + Twine(MaxCases) +
-                 " combinations of values pass between the shared variables and those of the component");
-    error.note("do the action in a step of its own");
-    return false;
-  }
+  Joint &joint = joints.insert({action, {user}}).first->second;
+  std::vector<StepInput> fields = sides.provider.inputs;
+  append_range(fields, sides.caller.inputs);
+  if (joint.user != user)
+    return problem("several components use shared variables in the action " + name);
+  if (countValues(fields) > MaxCases)
+    return problem("more than " + Twine(MaxCases) + " values pass to and from shared variables in the action " + name);
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
     std::vector<Term> message;
     for (const DataValue &value : values)
       message.push_back(constantOf(terms, value));
-    ArrayRef<Term> arguments = ArrayRef(message).take_front(halves.caller.sent.size()),
+    ArrayRef<Term> arguments = ArrayRef(message).take_front(sides.caller.sent.size()),
                    results = ArrayRef(message).drop_front(arguments.size());
     LabelId rule = joint.rules.emplace_back(newRule(action));
     addStep(user, provider, step, rule,
-            {asEvent(halves.caller, arguments, results, terms), asEvent(halves.provider, results, arguments, terms)});
+            {asEvent(sides.caller, arguments, results, terms), asEvent(sides.provider, results, arguments, terms)});
   });
   // A step fails even where its guard does not hold, so a failure of the user's own must not wait for the provider.
-  if (halves.caller.defined && halves.provider.guardAfter) {
+  if (sides.caller.defined && sides.provider.guardAfter) {
     ProgramAction failure;
     failure.label = action;
     failure.isCompound = true;
     failure.guard = terms.boolean(false);
-    failure.defined = halves.caller.defined;
-    failure.causes = halves.caller.causes;
+    failure.defined = sides.caller.defined;
     programs.components[user].transitions.emplace_back(step).action = std::move(failure);
   }
-  return true;
+  return Error::success();
 }
 
-bool SharedConnector::connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
-                              AccessCutter &cutter) {
+Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, ArrayRef<VariableId> used,
+                               AccessCutter &cutter) {
   ArrayRef<ProgramVariable> variables = programs.components[user].variables;
   uint32_t provider = homes.lookup(variables[used.front()].name).provider;
-  // Only an assumption about a component can use variables together that the component uses apart.
-  if (any_of(used, [&](VariableId id) {
-        return !homes.contains(variables[id].name) || homes.lookup(variables[id].name).provider != provider;
-      })) {
-    diagnostics.error(step.range,
-                      "this step uses shared variables together that no step of '" + system.name + "' does");
-    return false;
-  }
-  AccessHalves halves = cutter.cut(step.action, signatures);
-  halves.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
+  if (LabelId label = step.action.label; step.action.communicates() || (label != LabelTable::Tau && isChannel(label)))
+    return problem("a step of '" + programs.components[user].name + "' uses both shared variables and '" +
+                   labels.plainText(label) + "'");
+  if (any_of(used, [&](VariableId id) { return homes.lookup(variables[id].name).provider != provider; }))
+    return problem("a step of '" + programs.components[user].name + "' uses shared variables that are kept apart");
+  AccessSides sides = cutter.cut(step.action, signatures);
+  sides.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
   if (step.action.label != LabelTable::Tau)
-    return addEvents(user, provider, step, halves);
+    return addEvents(user, provider, step, sides);
   const SystemLeaf &leaf = system.leaves[user];
   LabelId rule = newRule(labels.intern(joinedPath(leaf.prefix, readPath(variables[used.front()].name))));
   programs.hidden.push_back(rule);
-  addStep(user, provider, step, rule, std::move(halves));
-  return true;
+  addStep(user, provider, step, rule, std::move(sides));
+  return Error::success();
 }
 
 /// The others who take part in an action do so by each of its new rules.
@@ -405,11 +340,6 @@ void SharedConnector::followJoints(uint32_t number) {
     if (joint.user == number || !is_contained(program.events, action))
       continue;
     append_range(program.events, joint.rules);
-    if (auto server = programs.servers.find(number);
-        server != programs.servers.end() && is_contained(server->second.inner, action)) {
-      append_range(server->second.inner, joint.rules);
-      llvm::sort(server->second.inner);
-    }
     for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
       program.transitions.push_back(step);
       for (LabelId rule : step.action.label == action ? ArrayRef(joint.rules) : ArrayRef<LabelId>())
@@ -418,7 +348,7 @@ void SharedConnector::followJoints(uint32_t number) {
   }
 }
 
-bool SharedConnector::run() {
+Error SharedConnector::run() {
   for (auto [number, program] : enumerate(programs.components)) {
     taken.insert(program.events.begin(), program.events.end());
     taken.insert(program.channels.begin(), program.channels.end());
@@ -429,18 +359,13 @@ bool SharedConnector::run() {
     if (program.isShared || none_of(program.variables, std::mem_fn(&ProgramVariable::isShared)))
       continue;
     AccessCutter cutter(program.variables, terms);
-    bool hasAccess = false;
-    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
-      std::vector<VariableId> used = cutter.sharedIn(step.action);
-      hasAccess |= !used.empty();
+    for (ProgramTransition &step : std::exchange(program.transitions, {})) {
+      std::vector<VariableId> used = sharedVariablesOf(step.action, program.variables);
       if (used.empty())
-        cutter.keep(program.transitions.emplace_back(step).action);
-      else if (!connect(static_cast<uint32_t>(number), step, used, cutter))
-        return false;
+        program.transitions.push_back(std::move(step));
+      else if (Error obstacle = connect(static_cast<uint32_t>(number), step, used, cutter))
+        return obstacle;
     }
-    const ComponentModel *source = system.leaves[number].component;
-    if (hasAccess || (source && usesSharedVariables(*source)))
-      programs.servers[number].needsMark = true;
     erase_if(program.variables, std::mem_fn(&ProgramVariable::isShared));
   }
   llvm::sort(programs.hidden);
@@ -455,25 +380,35 @@ bool SharedConnector::run() {
     llvm::sort(program.events);
     llvm::sort(program.channels);
   }
-  return true;
+  return Error::success();
 }
 
-bool connectShared(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                   DiagnosticEngine &diagnostics) {
-  return none_of(programs.components, std::mem_fn(&Program::isShared)) ||
-         SharedConnector(programs, system, isChannel, diagnostics).run();
+Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel) {
+  if (none_of(programs.components, std::mem_fn(&Program::isShared)))
+    return Error::success();
+  return SharedConnector(programs, system, isChannel).run();
+}
+
+/// Makes a communication take what it receives from new shared variables.
+static void receiveFromMemory(ProgramAction &action, std::vector<ProgramVariable> &variables, TermContext &terms) {
+  std::vector<Term> received;
+  for (const StepInput &input : action.inputs) {
+    received.push_back(terms.variable(static_cast<VariableId>(variables.size()), input.name->sort()));
+    variables.emplace_back(input.type()).isShared = true;
+  }
+  action = asEvent(action, {}, received, terms);
 }
 
 Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms) {
-  AccessCutter cutter(program.variables, terms);
   AccessSignatures signatures;
   for (auto [number, step] : enumerate(program.transitions)) {
-    if (cutter.sharedIn(step.action).empty()) {
-      cutter.keep(step.action);
+    step.action.halves.clear();
+    if (sharedVariablesOf(step.action, program.variables).empty())
       continue;
-    }
     LabelId action = step.action.label;
-    step.action = cutter.cut(step.action, signatures).caller;
+    if (step.action.communicates())
+      receiveFromMemory(step.action, program.variables, terms);
+    step.action = AccessCutter(program.variables, terms).cut(step.action, signatures).caller;
     step.action.label = labels.scoped(action, static_cast<uint32_t>(number) + 1);
     program.channels.push_back(step.action.label);
   }

@@ -4,9 +4,10 @@
 
 #include "AmongChannels.h"
 #include "DataTerms.h"
-#include "SharedAccesses.h"
+#include "SharedUses.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -360,6 +361,11 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
+static bool usesMemory(const ComponentModel &source, const Program &program) {
+  auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
+  return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source));
+}
+
 Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen,
                                                const ChannelValues &outer) {
   ProgramSystem result{parts.terms, lowering.theModel().labels, {}, std::move(parts.programs), {}, {}};
@@ -405,9 +411,9 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     applyRules(number, result.components[number], images[number], *result.terms);
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
-  auto isChannel = [&](LabelId label) { return known.find(known.channelOf(label)) != nullptr; };
-  if (!connectShared(result, system, isChannel, lowering.theDiagnostics()))
-    return std::nullopt;
+  for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
+    if (leaf.component && usesMemory(*leaf.component, program))
+      result.servers[number].needsMark = true;
   return result;
 }
 

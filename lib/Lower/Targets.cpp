@@ -48,6 +48,8 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
   require(action, std::exchange(action.defined, nullptr), terms);
   require(action, std::exchange(action.definedAfter, nullptr), terms);
   action.causes = {};
+  for (ProgramAction &half : action.halves)
+    blockFailuresOf(half, system);
 }
 
 void suitToMonitor(ProgramSystem &system) {
@@ -74,6 +76,8 @@ void suitToMonitor(ProgramSystem &system) {
         continue;
       Term hits = hitsTarget(transition.action, system);
       require(transition.action, hits, *system.terms);
+      if (!transition.action.halves.empty())
+        require(transition.action.halves.back(), hits, *system.terms);
       if (hits == system.terms->boolean(false))
         transition.to = transition.from;
     }

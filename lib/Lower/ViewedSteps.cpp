@@ -6,6 +6,7 @@
 #include "FairQueues.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/Lower.h"
 
 using namespace llvm;
@@ -116,6 +117,19 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
   return steps;
 }
 
+/// Whether a step counts as a write of shared variables. One that also tests or fetches some may only be spinning, so
+/// it counts only if it has changed something.
+static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<ProgramVariable> variables) {
+  if (!storesShared(action, variables))
+    return false;
+  auto fetches = [&](const ProgramAction::Store &store) {
+    return !variables[store.variable].isShared && mentionsShared(store.value, variables);
+  };
+  return hasChanged ||
+         (!mentionsShared(action.guard, variables) && !(action.guard && mentionsShared(action.defined, variables)) &&
+          none_of(action.stores, fetches));
+}
+
 ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
@@ -123,7 +137,9 @@ ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
   role.isCrash = any_of(movers, [&](auto mover) { return isCrash(mover.first, transitionAt(system, mover)); });
   if (movers.empty() || role.isCrash)
     return role;
-  bool acts = transitionAt(system, movers.front()).action.label != LabelTable::Tau, onlyReads = false;
+  const ProgramAction &first = transitionAt(system, movers.front()).action;
+  bool writes = writesMemory(first, named.changesReader, system.variables);
+  bool acts = first.label != LabelTable::Tau || writes, onlyReads = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
@@ -143,7 +159,7 @@ ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
       role.moves.reset(mover.first);
     }
   role.acts = acts ? role.moves : nobody;
-  if (onlyReads)
+  if (onlyReads && !writes)
     role.acts.reset(movers.front().first);
   return role;
 }

@@ -62,6 +62,7 @@ public:
   /// merged, or else the component itself. The result of a default check is named after it.
   std::string unitOf(const Network &network, llvm::StringRef component) const;
   /// The network of a system with finite data, whose programs `extend` may change while they have their own variables.
+  /// It has a component for each leaf, and fails if the system is indivisible.
   Lowered<Network> extendedNetwork(const SystemModel &system, llvm::function_ref<void(ProgramSystem &)> extend);
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
   Lowered<Network> defaultNetwork();
@@ -72,6 +73,9 @@ public:
   /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
   /// each.
   bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
+  /// After hasSmallParts() or network(), this says which use of shared variables keeps the system from being divided
+  /// into parts. It is empty if none does.
+  std::string whyIndivisible(llvm::StringRef system) const { return indivisibleSystems.lookup(system); }
   /// Runs lowerToGraph() on a system with finite data.
   OrFailure<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphView &view);
 
@@ -202,7 +206,8 @@ private:
   Lowered<DividedNetwork> processNetwork(const CompositeModel *composite, llvm::ArrayRef<Value> arguments,
                                          llvm::DenseSet<const CompositeModel *> whole, const ChannelValues &values);
   Lowered<DividedNetwork> dataNetwork(const SystemModel &system, ChannelValues outer = {});
-  Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits,
+  /// With `mayStayWhole`, an indivisible system becomes a network of one component.
+  Lowered<DividedNetwork> lowerApart(const SystemModel &system, const Budget &limits, bool mayStayWhole,
                                      llvm::function_ref<void(ProgramSystem &)> extend = {},
                                      const ChannelValues &outer = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
@@ -229,6 +234,7 @@ private:
   llvm::StringSet<> tasksInProgress;
   std::map<std::type_index, std::any> memos;
   llvm::StringMap<DividedNetwork> dataCache;
+  llvm::StringMap<std::string> indivisibleSystems;
   llvm::StringMap<uint64_t> largeSystems;                      ///< The greatest limit that hasSmallParts() has denied.
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   mutable llvm::StringMap<ChannelNames> channelCache;          ///< By the name of the system.

@@ -22,8 +22,9 @@ namespace tenon {
 /// Why lowering gave no value. Without a limit, the diagnostics have the errors.
 struct LoweringFailure {
   Budget::Limit limit = Budget::Limit::None;
-  std::string reason = {};   ///< The sentence for the user about the limit, as it was when the limit was reached.
-  std::string progress = {}; ///< How far it has got, if that is known.
+  std::string reason = {};    ///< The sentence for the user about the limit, as it was when the limit was reached.
+  std::string progress = {};  ///< How far it has got, if that is known.
+  bool isIndivisible = false; ///< The system has no network of parts, because of how a step uses shared variables.
 
   bool isLimit() const { return limit != Budget::Limit::None; }
   /// Whether only this form of the system is out of reach, so that the budget may still allow another.

@@ -29,7 +29,8 @@ Program lowerComponent(const ComponentModel &component, const Model &model, Term
                        const ProgramOptions &options = {});
 
 /// Makes each step of a lowered component that uses shared variables a call of the environment, which may return any
-/// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system.
+/// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system
+/// in which no partner changes these variables in the middle of a step.
 Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms);
 
 /// Lowers a composite, or a component by itself, with the labels and variables that the system knows them by. Hidden

@@ -21,7 +21,8 @@ Lowered<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering, c
 Lowered<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                  const ProgramOptions &options = {});
 
-/// Makes the variables of the programs those of the system, with qualified names. This ends joinParts().
+/// Makes the variables of the programs those of the system, with qualified names. The users of a shared variable get
+/// that of its memory. This ends joinParts().
 void gatherVariables(ProgramSystem &system);
 
 /// Whether a user means this leaf by the name: its own, that of its definition, or that of a composite around it.

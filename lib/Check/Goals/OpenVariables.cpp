@@ -65,8 +65,8 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
   for (const ProgramTransition &transition : program.transitions)
-    for (const ProgramAction::Store &store : transition.action.stores)
-      if (const ProgramVariable &variable = program.variables[store.variable]; variable.isShared)
+    for (VariableId id : transition.action.variablesWritten())
+      if (const ProgramVariable &variable = program.variables[id]; variable.isShared)
         uses[variable.name].isWritten = true;
 }
 

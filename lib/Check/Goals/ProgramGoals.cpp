@@ -26,7 +26,10 @@ struct OutgrownParts {
 /// grow, until one of the two is done.
 static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
-  if (data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions))
+  bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions);
+  if (!lowering.whyIndivisible(data.name).empty())
+    return true;
+  if (areSmall)
     return false;
   std::optional<ProgramSystem> system = lowerSystem(data, lowering);
   if (!system)

@@ -9,6 +9,7 @@
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/SteeredWalks.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Search/Walkable.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -103,7 +104,9 @@ void WalkedPrograms::update() {
   for (const FiniteStates::Offer &offer : offers) {
     auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
     if (isNew) {
-      rules.push_back({offer.action->label, to_vector<2>(make_first_range(offer.movers))});
+      auto parts = to_vector<2>(make_first_range(offer.movers));
+      append_range(parts, memoriesOf(system, offer.movers));
+      rules.push_back({offer.action->label, std::move(parts)});
       widest = std::max(widest, countValues(offer.inputs));
       count(20'000); // The step was compiled.
     }

@@ -275,6 +275,8 @@ std::string whyNoNetwork(const Task &task) {
   std::string why = data ? whyNotExplicit(*data) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
+  if (why.empty() && data)
+    why = task.lowering->whyIndivisible(data->name);
   if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
     return "a component by itself is larger than the whole system";
   return why.empty() ? "the question is not about transition systems" : why;

@@ -61,7 +61,7 @@ reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &st
   for (const DataValue &input : inputs)
     append_range(seen.inputs, input.elements);
   for (auto mover : step.movers)
-    if (mover.first < leaves && !system.components[mover.first].isShared && !transitionAt(system, mover).isBystander)
+    if (mover.first < leaves && !transitionAt(system, mover).isBystander)
       seen.leaves.push_back(mover.first);
   llvm::sort(seen.leaves);
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;

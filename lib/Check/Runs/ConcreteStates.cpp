@@ -5,6 +5,7 @@
 #include "Recorder.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 
 using namespace llvm;
 
@@ -21,8 +22,8 @@ ConcreteStates::ConcreteStates(const ProgramSystem &system, ValueSampler sampler
                                std::vector<ConcreteMove> known)
     : system(system), sampler(std::move(sampler)), first(first), known(std::move(known)),
       watched(system.variables.size()), numbers(first) {
-  for (const Program &component : system.components)
-    live.push_back(liveVariables(component, system.variables.size()));
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    live.push_back(liveVariables(system, component));
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (VariableId id : transition.action.variablesRead())

@@ -3,6 +3,7 @@
 #include "Recorder.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -73,32 +74,21 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
   return {};
 }
 
-/// What the provider of shared variables holds a step back for, unless that is the condition of the step.
-static std::optional<std::string> obstacleInShared(const ProgramAction &action, const ProgramSystem &system,
-                                                   const ConcreteState &state) {
-  for (const ProgramVariable &variable : system.variables) {
-    if (!variable.queues)
-      continue;
-    for (const ProgramTransition &half : system.components[variable.component].transitions) {
-      if (half.action.label != action.label)
-        continue;
-      Term guard =
-          action.isAccess() ? withInputs(*system.terms, half.action.guardAfter, action.sent) : half.action.guard;
-      for (auto [part, wanted] : unmetPartsOf(guard, state))
-        if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
-          return lack;
-    }
-  }
-  return std::nullopt;
+/// Whether the variables of its own component let an action begin.
+static bool isWilling(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
+  return holdsIn(state, divideCondition(action.guard, system.variables, *system.terms).own);
 }
 
 /// What keeps a transition of a program from happening, unless that is its own condition.
 static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                                              const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+  if (!isWilling(action, system, state))
+    return std::nullopt;
+  for (auto [part, wanted] : unmetPartsOf(action.guard, state))
+    if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
+      return lack;
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
     return std::nullopt;
-  if (action.isAccess())
-    return obstacleInShared(action, system, state);
   std::vector<std::string> late, ready;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
     const Program &other = system.components[i];
@@ -110,10 +100,6 @@ static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32
       continue;
     bool isReady = any_of(other.from(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
-    if (other.isShared && !isReady)
-      return obstacleInShared(action, system, state);
-    if (other.isShared)
-      continue;
     if (other.isBuffer && action.communicates() && !isReady)
       return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
                                               : "a message in " + other.name + ", which is empty";
@@ -161,13 +147,14 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
       // Of the ways through one statement, the one whose condition holds tells most.
-      if (!isNew && (!holdsIn(state, t.action.guard) || (t.action.isAccess() && !same->waitsForCondition)))
+      if (!isNew && !holdsIn(state, t.action.guard) &&
+          (!isWilling(t.action, system, state) || !same->waitsForCondition))
         continue;
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
       // Of the accesses to shared variables, only those to a mutex have a remark.
-      bool isLock = t.action.isAccess() && !t.remark.empty();
+      bool isLock = t.isAccess() && !t.remark.empty();
       setObstacle(wait, isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }

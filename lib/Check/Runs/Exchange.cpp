@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/MessageText.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Support/LabelMaps.h"
 
 using namespace llvm;
@@ -35,7 +36,6 @@ static bool isCrash(const Program &program, const ProgramTransition &transition)
 static void describeCommunication(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
                                   ArrayRef<DataValue> message, Exchange &exchange) {
   const ProgramTransition &first = transitionAt(system, step.movers.front());
-  bool changesPartner = false;
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     if (transition.action.kind == ActionKind::Write)
@@ -44,14 +44,6 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
       continue;
     exchange.to = mover.first;
     exchange.fate = transition.remark.str();
-    changesPartner = !transition.action.stores.empty();
-  }
-  if (first.action.isAccess()) {
-    exchange.kind = changesPartner ? Exchange::Kind::Write : Exchange::Kind::Read;
-    exchange.text = writtenStep(system, step);
-    exchange.result = sharedReadsOf(system, step, before);
-    exchange.isHidden = false;
-    return;
   }
   // Values that cannot be computed are shown as they are written.
   MessageText passed =
@@ -81,10 +73,18 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   if (system.monitor && step.target[monitor] == ErrorLocation && before.place[monitor] != ErrorLocation &&
       !is_contained(exchange.lanes, monitor))
     exchange.lanes.push_back(monitor);
-  const ProgramAction &action = transitionAt(system, step.movers.front()).action;
+  append_range(exchange.lanes, memoriesOf(system, step.movers));
+  const ProgramTransition &first = transitionAt(system, step.movers.front());
+  const ProgramAction &action = first.action;
   exchange.isHidden = binary_search(system.hidden, action.label);
   if (action.communicates()) {
     describeCommunication(system, step, before, message, exchange);
+  } else if (first.isAccess()) {
+    exchange.kind = storesShared(action, system.variables) ? Exchange::Kind::Write : Exchange::Kind::Read;
+    exchange.from = step.movers.front().first;
+    exchange.to = first.memories.front();
+    exchange.text = writtenStep(system, step);
+    exchange.result = sharedReadsOf(system, step, before);
   } else if (action.label == LabelTable::Tau) {
     exchange.text = writtenStep(system, step);
   } else {

@@ -5,6 +5,7 @@
 #include "Waits.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
+#include "tenon/Core/Program/SharedMemory.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -105,12 +106,14 @@ Ledger HeldValue::ledger() const {
 bool HeldValue::wasGuarded(size_t step) const {
   return any_of(run.trace[step].inPrograms.movers, [&](auto mover) {
     const ProgramAction &action = transitionAt(system, mover).action;
+    if (owner.isShared)
+      return mentionsShared(action.guard, system.variables) || mentionsShared(action.guardAfter, system.variables);
     return mover.first == variable.component && (action.guard || action.guardAfter);
   });
 }
 
-/// Whether an action of the owner would give something back now. Arguments that are variables may change before that,
-/// so then any element of an array counts.
+/// Whether an action would give something back now. The variables of a thread may change before that, so if it depends
+/// on them, any element of an array counts.
 bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) const {
   auto store = find_if(action.stores, [&](const ProgramAction::Store &one) { return one.variable == id; });
   if (store == action.stores.end() || arguments.size() < action.inputs.size() || any_of(arguments, mentionsInputs))
@@ -119,7 +122,10 @@ bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) con
   std::vector<DataValue> inputs;
   for (Term argument : arguments)
     inputs.push_back(valueIn(state, {}, argument));
-  bool isFixed = !store->index && all_of(arguments, [](Term argument) { return isConstant(argument); });
+  bool isFixed = !store->index && all_of(arguments, [](Term argument) { return isConstant(argument); }) &&
+                 all_of(variablesOf(store->value), [&](VariableId read) {
+                   return read >= FirstInput || system.variables[read].component == variable.component;
+                 });
   if (!isFixed)
     std::ranges::fill(state.values[id].elements, now);
   DataValue stored = valueIn(state, inputs, store->value);
@@ -129,6 +135,9 @@ bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) con
 
 /// Whether the code of a party has a step, anywhere, by which the owner gives something back.
 bool HeldValue::canGive(uint32_t party) const {
+  if (owner.isShared)
+    return any_of(system.components[party].transitions,
+                  [&](const ProgramTransition &t) { return gives(t.action, {}); });
   SetVector<Location> afterwards;
   auto goesOn = [&](const ProgramTransition &t) {
     if (t.to != t.from && t.to != ErrorLocation)
@@ -167,7 +176,8 @@ std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, cons
   auto testAmong = [&](ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
     for (auto mover : movers)
       if (const ProgramTransition &t = transitionAt(system, mover);
-          mover.first == variable.component && t.action.stores.empty())
+          owner.isShared ? is_contained(t.memories, variable.component) && !storesShared(t.action, system.variables)
+                         : mover.first == variable.component && t.action.stores.empty())
         return t.range.Start;
     return SMLoc();
   };

@@ -5,6 +5,7 @@
 #include "QueueTexts.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -131,7 +132,7 @@ std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
 
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;
-  bool isHidden = action.label != LabelTable::Tau && !action.isAccess() && binary_search(system.hidden, action.label);
+  bool isHidden = action.label != LabelTable::Tau && binary_search(system.hidden, action.label);
   return isHidden ? system.labels->plainText(action.label).str() : "";
 }
 
@@ -141,6 +142,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
   if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
     return {};
   std::vector<Term> used{step.guard};
+  append_range(used, step.message);
   for (const SystemStep::Update &update : step.updates)
     used.push_back(update.value);
   SetVector<std::string, std::vector<std::string>, std::set<std::string>> reads;
@@ -173,15 +175,15 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
   described.text = describeMessage(system, step, messageOf(now, step, inputs));
-  if (any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).isShared; })) {
-    std::string reads = sharedReadsOf(system, step, now);
-    std::string hidden = hiddenNameOf(system, step);
-    described.text = (hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")") +
-                     (reads.empty() ? "" : " (reads " + reads + ")");
+  if (!memoriesOf(system, step.movers).empty()) {
+    if (std::string hidden = hiddenNameOf(system, step); described.text.empty())
+      described.text = hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")";
+    if (std::string reads = sharedReadsOf(system, step, now); !reads.empty())
+      described.text += " (reads " + reads + ")";
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
-  if (transitionAt(system, step.movers.front()).action.isAccess()) {
+  if (transitionAt(system, step.movers.front()).isAccess()) { // A network has a hidden rule for it.
     described.hiddenAction.clear();
     described.name = LabelTable::Tau;
   }
@@ -189,7 +191,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const Program &program = programAt(system, mover.first);
-    if (transition.range.isValid() && !program.isShared)
+    if (transition.range.isValid())
       described.statements.push_back(
           {nameOf(mover.first),
            {transition.range},
@@ -201,6 +203,9 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
            !is_contained(variablesOf(store.value), store.variable)))
         set.insert(store.variable);
   }
+  for (const SystemStep::Update &update : step.updates) // A partner can give effect to a store that has none alone.
+    if (!system.variables[update.variable].isScratch && now.values[update.variable] != after.values[update.variable])
+      set.insert(update.variable);
   for (VariableId id : set)
     described.values.emplace_back(valuationOf(id, after)).compareWith(now.values[id]);
   describeQueues(described.values, system.variables, after.values, now.values);
@@ -298,10 +303,11 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       return is_contained(movers->second, mover.first);
     return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
   };
-  // In the programs, only one fails, and all others stay where they are.
+  // In the programs, only one fails, and all others stay where they are. The user of a memory fails in its place.
   auto arrives = [&](const ComponentOrigin *culprit, const ConcreteState &after) {
     if (culprit)
-      return culprit->leaf ? after.place[*culprit->leaf] == ErrorLocation : isViolation(system, after.place);
+      return culprit->leaf && !system.components[*culprit->leaf].isShared ? after.place[*culprit->leaf] == ErrorLocation
+                                                                          : isViolation(system, after.place);
     return all_of(targets, [&](const auto &target) { return standsFor(*target.first, target.second, after); });
   };
   if (failing.empty())
@@ -311,13 +317,18 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       const ProgramAction &action = transitionAt(system, candidate.movers.front()).action;
       if (!all_of(candidate.movers, mayMove))
         continue;
+      // The rule by which a network calls the provider of a memory is no label of the programs.
+      const ProgramTransition &first = transitionAt(system, candidate.movers.front());
+      bool isCall = first.isAccess() && recorded.network->components[componentOf.front()].origin->leaf;
+      if (isCall && (step.label != LabelTable::Tau || !is_contained(step.movers, componentOf[first.memories.front()])))
+        continue;
       bool isTaken = false;
       forEachValue(candidate.inputs, [&](ArrayRef<DataValue> inputs) {
         std::optional<ConcreteState> after = isTaken ? std::nullopt : successorOf(now, candidate, inputs);
         if (!after || !arrives(culprit, *after))
           return;
         LabelId label = valueLabel(*system.labels, action, messageOf(now, candidate, inputs), candidate.delivery);
-        isTaken = system.labels->plain(label) == wanted ||
+        isTaken = isCall || system.labels->plain(label) == wanted ||
                   (step.visibleLabel == LabelTable::Tau && system.visible(action.label) == LabelTable::Tau);
         if (isTaken)
           describe(candidate, inputs, std::move(*after), described);
@@ -364,25 +375,16 @@ std::optional<Run::Failure> Recorder::failure() const {
   if (!recorded.programs || !last)
     return std::nullopt;
   const ProgramSystem &system = *recorded.programs;
-  for (auto mover : last->step.movers) {
-    const ProgramTransition &transition = transitionAt(system, mover);
+  for (auto [position, mover] : enumerate(last->step.movers)) {
+    ProgramTransition transition = transitionAt(system, mover);
     if (mover.first == system.components.size() || now.place[mover.first] != ErrorLocation ||
         !transition.range.isValid())
       continue;
     std::vector<DataValue> message = messageOf(last->before, last->step, last->inputs);
     size_t sent = transition.action.kind == ActionKind::Write ? transition.action.sent.size() : 0;
+    transition.action = actionWithin(system, last->step, position);
     return failureOf(system, transition, last->before, ArrayRef(message).drop_front(std::min(sent, message.size())));
   }
-  return std::nullopt;
-}
-
-/// A step that fails in the provider of shared variables is the fault of the component whose statement it is.
-static std::optional<uint32_t> userOfFailedProvider(const ProgramSystem &system, const SystemStep &step) {
-  for (auto provider : step.movers)
-    if (programAt(system, provider.first).isShared && step.target[provider.first] == ErrorLocation)
-      for (auto user : step.movers)
-        if (transitionAt(system, user).range.Start == transitionAt(system, provider).range.Start)
-          return user.first;
   return std::nullopt;
 }
 
@@ -393,8 +395,8 @@ std::vector<std::string> Recorder::failingParts() const {
         states[i] == ErrorState && !providesShared(component) && (!component.origin || component.origin->leaf))
       names.push_back(component.name);
   for (size_t i = 0; !recorded.network && i < now.place.size(); ++i)
-    if (const Program &program = programAt(*recorded.programs, i); now.place[i] == ErrorLocation && !program.isShared)
-      names.push_back(program.name);
+    if (now.place[i] == ErrorLocation)
+      names.push_back(programAt(*recorded.programs, i).name);
   return names;
 }
 
@@ -416,9 +418,9 @@ Run Recorder::endedBy(Run::Ending ending) const & {
   if (ending != Run::Ending::Error)
     return run;
   run.failure = failure();
-  if (std::optional<uint32_t> user =
-          last && run.programs ? userOfFailedProvider(*run.programs, last->step) : std::nullopt)
-    run.culprit = nameOf(*user);
+  // A network may fail in the provider of a memory, but that is the fault of the component whose statement it is.
+  if (run.failure && !memoriesOf(*run.programs, last->step.movers).empty())
+    run.culprit = nameOf(find(now.place, ErrorLocation) - now.place.begin());
   else if (run.network)
     run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
   else

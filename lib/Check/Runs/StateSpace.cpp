@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -173,6 +174,10 @@ public:
 
   bool isBack(size_t provider, StateId state) override {
     auto number = static_cast<uint32_t>(find(providerBit, uint64_t(1) << provider) - providerBit.begin());
+    if (packed && system.components[number].isShared)
+      return none_of(usesOfMemory(system, number), [&](const ProgramTransition *use) {
+        return isQuiet(use->action) && isShutOut(use->action, packed->row(state - 1));
+      });
     return !packed || std::ranges::includes(offersOf(number, packed->row(state - 1)), offersOf(number, firstRow));
   }
 
@@ -225,18 +230,18 @@ private:
       if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
         providers.push_back(component.name);
       sharedProviders |= component.isShared ? providerBit.back() : 0;
-      for (LabelId label : concat<const LabelId>(component.channels, component.events))
-        if (component.isShared && hidden.contains(label))
-          accesses.insert(label);
+      for (const ProgramTransition &t : component.transitions)
+        if (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau)
+          accesses.insert(&t.action);
       // An operation that nobody calls has no transitions.
-      if (provides && !component.isShared)
+      if (provides)
         calls.insert(component.channels.begin(), component.channels.end());
     }
     for (const Program &component : system.components)
       for (const ProgramTransition &t : component.transitions)
         if (!t.action.isOperation())
           calls.erase(t.action.label);
-        else if (!t.action.isAccess() && system.seenAs.contains(t.action.label))
+        else if (system.seenAs.contains(t.action.label))
           calls.insert(system.visible(t.action.label));
     for (auto [number, component] : enumerate(system.components)) {
       bool isThread = !providerBit[number] && !component.isBuffer && component.process.empty() && threads.size() < 64;
@@ -257,8 +262,7 @@ private:
   }
 
   bool isQuiet(const ProgramAction &action) const {
-    return action.label == LabelTable::Tau || accesses.contains(action.label) ||
-           (action.isOperation() && !action.isAccess());
+    return action.label == LabelTable::Tau || accesses.contains(&action) || action.isOperation();
   }
 
   bool varies(VariableId id) const {
@@ -275,8 +279,35 @@ private:
     return changed;
   }
 
-  /// The calls that a provider takes in a row, each with its arguments and its result. What a step reads from a shared
-  /// variable is no result, because any value may be left there.
+  /// Whether the shared variables of a row stop a step that they allowed at first, for some values of its own
+  /// variables.
+  bool isShutOut(const ProgramAction &action, const std::vector<int64_t> &row) {
+    TermContext &terms = *system.terms;
+    auto [entry, isNew] = sharedConditions.try_emplace(&action);
+    SharedCondition &condition = entry->second;
+    if (isNew) {
+      Term both = terms.andOf({withInputs(terms, action.guard, {}), withInputs(terms, action.defined, {})});
+      Term shared = divideCondition(both, system.variables, terms).shared;
+      DenseMap<VariableId, Term> inputs;
+      for (VariableId id : variablesOf(shared))
+        if (const ProgramVariable &own = system.variables[id]; !own.isShared) {
+          inputs[id] = terms.variable(FirstInput + static_cast<VariableId>(condition.own.size()), own.sort);
+          condition.own.push_back({inputs[id], own.low, own.high});
+        }
+      condition.term = terms.substitute(shared, [&](VariableId id) { return inputs.lookup(id); });
+    }
+    bool isStopped = false;
+    if (countValues(condition.own) <= FewValues * FewValues)
+      forEachValue(condition.own, [&](ArrayRef<DataValue> values) {
+        RowEvaluator &evaluator = packed->evaluator();
+        evaluator.setInputs(values);
+        work += 2;
+        isStopped |= evaluator.holds(condition.term, firstRow) && !evaluator.holds(condition.term, row);
+      });
+    return isStopped;
+  }
+
+  /// The calls that a provider takes in a row, each with its arguments and its result.
   std::set<std::pair<LabelId, std::vector<Rational>>> offersOf(uint32_t provider, const std::vector<int64_t> &row) {
     std::set<std::pair<LabelId, std::vector<Rational>>> offers;
     RowEvaluator &terms = packed->evaluator();
@@ -293,7 +324,7 @@ private:
         std::vector<Rational> values;
         for (const DataValue &input : inputs)
           append_range(values, input.elements);
-        for (Term result : action.isAccess() ? ArrayRef<Term>() : ArrayRef(action.sent))
+        for (Term result : action.sent)
           append_range(values, terms.evaluate(result, row).elements);
         offers.emplace(action.label, std::move(values));
       });
@@ -306,7 +337,7 @@ private:
     Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
       edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
-    if (accesses.contains(action.label) || (!showsHidden && hidden.contains(action.label)))
+    if (accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
     edge.action = seen ? seen : action.label;
@@ -351,7 +382,7 @@ private:
       for (Term value : next.message)
         message.push_back(packed->evaluator().evaluate(value, row));
       Edge &edge = found.emplace_back(edgeOf(next.action, message, numbered(next.state)));
-      if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(next.action.label))
+      if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(&next.action))
         edge.label = edge.action = storesOf(edge, row);
     });
     return packed->hasOverflowed() ? Extent::Sampled : Extent::Whole;
@@ -393,8 +424,14 @@ private:
 
   std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
-  DenseMap<LabelId, uint64_t> sharers; ///< These threads have an action that is not quiet.
-  DenseSet<LabelId> accesses;          ///< These rules only use shared variables.
+  DenseMap<LabelId, uint64_t> sharers;      ///< These threads have an action that is not quiet.
+  DenseSet<const ProgramAction *> accesses; ///< These use shared variables, and show nothing.
+  /// What a step asks of the shared variables, with inputs in the place of its own variables.
+  struct SharedCondition {
+    Term term = nullptr;
+    std::vector<StepInput> own;
+  };
+  DenseMap<const ProgramAction *, SharedCondition> sharedConditions;
   std::optional<FiniteStates> packed;
   std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
   std::vector<int64_t> firstRow;

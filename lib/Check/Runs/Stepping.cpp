@@ -263,7 +263,7 @@ private:
                         {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
   }
 
-  /// Steps read alike if the same transitions pass the same values, and find the same in shared variables.
+  /// Steps read alike if the same transitions pass the same values, and those with shared variables read the same.
   uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
     std::vector<DataValue> message;
     for (Term value : successor.message)
@@ -271,7 +271,7 @@ private:
     Numbers key{static_cast<int64_t>(step.delivery), step.target.back() == ErrorLocation};
     for (auto mover : step.movers) {
       key.append({mover.first, mover.second});
-      if (!programAt(system, mover.first).isShared)
+      if (transitionAt(system, mover).memories.empty())
         continue;
       const ProgramAction &access = transitionAt(system, mover).action;
       auto [read, isNew] = variablesReadBy.try_emplace(&access);

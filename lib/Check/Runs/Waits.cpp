@@ -2,6 +2,7 @@
 
 #include "Waits.h"
 
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/StateNames.h"
 
@@ -23,6 +24,8 @@ static SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivalsIn(const Run &run, 
     if (const ProgramTransition &taken = transitionAt(*run.programs, mover);
         mover.first < run.programs->components.size() && !taken.isBystander)
       arrivals.emplace_back(mover.first, taken.to);
+  for (uint32_t memory : memoriesOf(*run.programs, step.inPrograms.movers))
+    arrivals.emplace_back(memory, 0);
   return arrivals;
 }
 

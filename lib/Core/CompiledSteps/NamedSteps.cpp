@@ -13,7 +13,8 @@ namespace tenon {
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesReader = false;
   for (VariableId id : make_first_range(step.updates))
-    if (step.source.movers.size() > 1 && table.system.variables[id].component == step.source.movers[1].first)
+    if (const ProgramVariable &variable = table.system.variables[id];
+        variable.isShared || (step.source.movers.size() > 1 && variable.component == step.source.movers[1].first))
       for (const BitField &field : table.layout.cellsOf(id))
         changesReader |= field.get(state) != field.get(after);
   auto address = reinterpret_cast<uintptr_t>(&step);

@@ -26,9 +26,12 @@ static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<
     return terms.boolean(true);
   SmallVector<Term, 4> cases;
   const StaticStep::Part &caller = call.front().parts.front();
+  const ProgramTransition &transition = transitionAt(system, call.front().step.movers.front());
+  SmallVector<Term, 4> arguments =
+      transition.memories.empty() ? to_vector<4>(transition.action.sent) : transition.action.terms();
   for (const StaticStep::Bounds &bounds : slots.boundsAt(caller.component, caller.from)) {
     auto isArgument = [&](Term sent) { return is_contained(variablesOf(sent), bounds.variable); };
-    if (none_of(transitionAt(system, call.front().step.movers.front()).action.sent, isArgument))
+    if (none_of(arguments, isArgument))
       continue;
     for (int64_t value = bounds.values.low; value <= bounds.values.high; ++value) {
       Term number = terms.integer(value);
@@ -52,8 +55,13 @@ static Term privateWhen(const ProgramSystem &system, StepSlots &slots, ArrayRef<
 
 PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, ArrayRef<StaticStep> steps) {
   auto isPlainCall = [&](const StaticStep &step) {
-    return step.reader && step.parts.size() == 2 && system.components[*step.reader].locations.size() == 1 &&
-           transitionAt(system, step.step.movers.front()).action.isOperation();
+    const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
+    auto onlyServes = [&](const StaticStep::Part &part) {
+      const Program &program = programAt(system, part.component);
+      return program.isShared || (part.component == step.reader && program.locations.size() == 1);
+    };
+    return (transition.isAccess() || (step.reader && transition.action.isOperation())) &&
+           all_of(drop_begin(step.parts), onlyServes);
   };
   PrivateCalls calls;
   std::optional<uint32_t> caller;

@@ -5,6 +5,7 @@
 #include "tenon/Core/Program/StepParts.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/SharedMemory.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MathExtras.h"
@@ -31,7 +32,7 @@ StepSlots::StepSlots(const ProgramSystem &source)
 static bool isConstantOrCounter(const Program &program, Term variable) {
   bool isSet = false, isCounted = false;
   for (const ProgramTransition &transition : program.transitions)
-    for (const ProgramAction::Store &store : transition.action.stores) {
+    for (const ProgramAction::Store &store : transition.action.general().stores) {
       if (store.variable != variable->variable())
         continue;
       std::vector<Term> used = variableTermsOf(store.value);
@@ -56,6 +57,9 @@ void StepSlots::findBounds(VariableId id) {
   if (variable.sort.kind != SortKind::Int || !domain || domain->size() > MaxValues ||
       program.initial == ErrorLocation || !isConstantOrCounter(program, self))
     return;
+  for (const ProgramTransition *use : usesOfMemory(system, variable.component))
+    if (is_contained(use->action.variablesWritten(), id))
+      return;
   std::vector<BitVector> values(program.locations.size(), BitVector(domain->size()));
   std::vector<std::pair<Location, Term>> pending;
   auto reach = [&](Location location, Term value) {
@@ -85,7 +89,7 @@ void StepSlots::findBounds(VariableId id) {
       return entry->second ? terms.substitute(term, [&](VariableId v) { return v == id ? value : nullptr; }) : term;
     };
     for (const ProgramTransition &transition : program.from(location)) {
-      const ProgramAction &action = transition.action;
+      const ProgramAction &action = transition.action.general();
       auto store = find_if(action.stores, [&](const ProgramAction::Store &s) { return s.variable == id; });
       if (!action.guard || valueOf(action.guard) != terms.boolean(false))
         reach(transition.to, store == action.stores.end() ? value : valueOf(store->value));
@@ -201,16 +205,20 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
   Place place = initialPlace(system);
   for (uint64_t combination = 0;; ++combination) {
     uint64_t rest = combination;
-    SmallVector<StaticStep::Bounds, 2> bounds;
     for (const Choice &choice : choices) {
       place[choice.component] = choice.locations[rest % choice.locations.size()];
       rest /= choice.locations.size();
-      append_range(bounds, boundsAt(choice.component, place[choice.component]));
     }
     if (rest != 0)
       return;
     std::vector<SystemStep> steps = stepsLedBy(system, place, choices.front().component, transition, reader);
     for (auto [variant, step] : enumerate(steps)) {
+      auto parts = to_vector<4>(map_range(choices, std::mem_fn(&Choice::component)));
+      for (uint32_t memory : memoriesOf(system, step.movers))
+        parts.insert(find(parts, system.components.size()), memory);
+      SmallVector<StaticStep::Bounds, 2> bounds;
+      for (uint32_t part : parts)
+        append_range(bounds, boundsAt(part, place[part]));
       if (!bounds.empty() && !isConstant(step.guard)) {
         narrow(bounds, true);
         step.guard = simplifiedByRanges(step.guard, narrowed, *system.terms);
@@ -222,8 +230,7 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
       added.variant = variant;
       added.access = accessOf(added.step, bounds);
       added.fails = is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
-      for (const Choice &choice : choices) {
-        uint32_t part = choice.component;
+      for (uint32_t part : parts) {
         added.parts.push_back({part, place[part], added.step.target[part]});
         added.access.reads.set(part);
         added.access.writes[part] = !added.fails && place[part] != added.step.target[part];

@@ -7,10 +7,13 @@
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 
 #include "llvm/ADT/SCCIterator.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+
+#include <map>
 
 #include <map>
 
@@ -59,6 +62,8 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
       markVariables(term, own.front());
     for (Term term : action.sent)
       markVariables(term, own.front());
+    for (VariableId id : action.halves.empty() ? std::vector<VariableId>() : action.variablesRead())
+      own.front().set(id);
     for (auto [store, read] : zip(action.stores, drop_begin(own))) {
       markVariables(store.value, variables[store.variable].low && !action.isCompound ? own.front() : read);
       markVariables(store.index, read);
@@ -81,6 +86,34 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
       needed[transition.from] |= before;
     }
   return needed;
+}
+
+/// The shared variables that are watched, or are read for more than to compute shared ones that are not needed.
+static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
+  BitVector shared(watched.size());
+  for (auto [id, variable] : enumerate(system.variables))
+    shared[id] = variable.isShared;
+  std::map<VariableId, BitVector> sources;
+  BitVector read(watched.size());
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions) {
+      if (transition.memories.empty() && !program.isShared)
+        continue;
+      ProgramAction rest = transition.action;
+      for (const ProgramAction::Store &store : rest.stores)
+        if (shared[store.variable])
+          markVariables(store.value, sources.try_emplace(store.variable, watched.size()).first->second);
+      erase_if(rest.stores, [&](const ProgramAction::Store &store) { return shared.test(store.variable); });
+      for (VariableId id : rest.variablesRead())
+        read.set(id);
+    }
+  do {
+    watched |= read;
+    for (const auto &[id, variables] : sources)
+      if (watched[id])
+        read |= variables;
+  } while (read.test(watched));
+  return watched &= shared;
 }
 
 //===----------------------------------------------------------------------===//
@@ -123,7 +156,7 @@ private:
   const ProgramSystem &system;
   StepPasses passes;
   TermContext &terms = *system.terms;
-  BitVector watched;
+  BitVector watched, alwaysNeeded;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
   std::vector<std::vector<SafeStep>> safe;    ///< By component.
   std::shared_ptr<StepReductions> reductions; ///< It is null if the steps are not listed.
@@ -139,6 +172,9 @@ Planner::Planner(const ProgramSystem &source, StepPasses wanted)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (Term term : transition.action.terms())
         markVariables(term, watched);
+  if (passes.resetDead && passes.dropUnused)
+    alwaysNeeded = neededShared(system, watched);
+  alwaysNeeded |= watched;
   plan.ends.resize(system.components.size());
 }
 
@@ -148,17 +184,19 @@ void Planner::keepVariables(uint32_t component) {
   for (auto [id, variable] : enumerate(system.variables))
     own[id] = variable.component == component;
   std::vector<BitVector> live =
-      passes.resetDead && own.any() ? liveVariables(program, own.size()) : std::vector(program.locations.size(), own);
+      passes.resetDead && own.any() ? liveVariables(system, component) : std::vector(program.locations.size(), own);
   for (BitVector &variables : live)
-    variables |= watched;
+    (variables |= watched) &= own;
   if (passes.resetDead && passes.dropUnused && own.any()) {
-    std::vector<BitVector> needed = neededVariables(program, system.variables, watched);
+    std::vector<BitVector> needed = neededVariables(program, system.variables, alwaysNeeded);
+    for (BitVector &variables : needed)
+      variables &= own;
     plan.reduces |= needed != live;
     live = std::move(needed);
   }
   std::vector<StepPlan::AtLocation> &locations = plan.components.emplace_back();
   for (BitVector &variables : live)
-    locations.push_back({std::move(variables &= own)});
+    locations.push_back({std::move(variables)});
 }
 
 /// A monitor's verdict counts only where all components accept, so it would see each of their steps.
@@ -211,9 +249,14 @@ bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t bu
 }
 
 std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t position) const {
-  const ProgramAction &action = system.components[component].transitions[position].action;
+  const ProgramTransition &transition = system.components[component].transitions[position];
+  const ProgramAction &action = transition.action;
+  if (!transition.memories.empty() && !calls.contains({component, position}))
+    return std::nullopt;
   SafeStep step{component, position};
-  for (const ProgramAction::Store &store : action.stores) {
+  for (const ProgramAction::Store &store : action.general().stores) {
+    if (system.variables[store.variable].component != component) // The private call accounts for it.
+      continue;
     if (watched[store.variable])
       return std::nullopt;
     step.directions.emplace_back(store.variable, directionOf(store));
@@ -266,7 +309,7 @@ void Planner::excludeAcyclic() {
 
 /// Nor can it recur if it moves a bounded number in a direction from which no recurring step brings it back. An
 /// endless run stays in one loop of each component, so the other loops do not count. Others change only the variables
-/// of buffers and providers, which have one location.
+/// of buffers, providers and memories, which have one location.
 bool Planner::excludeMonotonic() {
   DenseMap<std::pair<VariableId, size_t>, int> common;
   auto keyOf = [&](const SafeStep &step, VariableId id) {
@@ -305,7 +348,16 @@ bool Planner::cutCycles() {
   return cut(spins) || cut(isCall) || cut(sends) || cut(goesBack);
 }
 
-/// The other transitions of a location must be disabled by their own guards, which nobody else can change.
+/// A condition under which an action waits, and which nobody else can change.
+static Term waitsByItself(const ProgramAction &action, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  if (!action.guard || mentionsShared(action.defined, system.variables))
+    return terms.boolean(false);
+  return terms.andOf({action.defined ? action.defined : terms.boolean(true),
+                      terms.notOf(divideCondition(action.guard, system.variables, terms).own)});
+}
+
+/// The other transitions of a location must be disabled by their own guards.
 void Planner::addConditions(uint32_t component) {
   const Program &program = system.components[component];
   for (ArrayRef<SafeStep> rest = safe[component]; !rest.empty();) {
@@ -314,11 +366,7 @@ void Planner::addConditions(uint32_t component) {
     SmallVector<Term, 4> conditions;
     SmallVector<uint32_t, 2> buffers;
     for (const ProgramTransition &transition : program.from(location)) {
-      const ProgramAction &action = transition.action;
-      Term waits =
-          !action.guard
-              ? terms.boolean(false)
-              : terms.andOf({action.defined ? action.defined : terms.boolean(true), terms.notOf(action.guard)});
+      Term waits = waitsByItself(transition.action.general(), system);
       if (rest.empty() || &transitionOf(rest.front()) != &transition) {
         if (auto call = calls.find({component, &transition - program.transitions.data()}); call != calls.end())
           waits = terms.orOf({waits, terms.andOf({call->second.condition, terms.notOf(call->second.enabled)})});

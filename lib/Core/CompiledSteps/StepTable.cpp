@@ -210,7 +210,8 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_
 }
 
 uint32_t StepTable::ruleOf(const StaticStep &step) const {
-  const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
+  auto leads = [&](auto mover) { return mover.first == step.parts.front().component; };
+  const ProgramTransition &transition = transitionAt(system, *find_if(step.step.movers, leads));
   return *find_if(stations[stationNumber(step.parts.front().component, transition.from)].rules, [&](uint32_t rule) {
     return rules[rule].transition == &transition && rules[rule].reader == step.reader;
   });

@@ -1,2 +1,2 @@
 tenon_add_library(Program OPTIMIZE 2 DEPENDS Support Types Lts Formats
-  COLD Clean DecisiveReads JointMonitor LinearForm Passes Power Printer TermPrinter TraceFormula)
+  COLD Clean DecisiveReads JointMonitor LinearForm OrderedSteps PartnerOrders Passes Power Printer SharedMemory TermPrinter TraceFormula)

@@ -89,6 +89,7 @@ private:
   }
 
   TermBounds ofVariable(VariableId id) const {
+    id = declaredVariable(id);
     return id < variables.size() ? TermBounds{variables[id].low, variables[id].high} : TermBounds();
   }
 
@@ -225,10 +226,11 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
       if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
         *condition = nullptr;
     }
-    if (action.guard == terms.boolean(false) && !action.defined)
+    bool isClosed = action.general().guard == terms.boolean(false);
+    if (isClosed && !action.general().defined)
       continue;
     // A step that can only fail must not keep its target, or the END behind it, in the program.
-    if (action.guard == terms.boolean(false) && transition.to != ErrorLocation)
+    if (isClosed && transition.to != ErrorLocation)
       transition.to = transition.from;
     bool isRepeated = false;
     for (size_t i = kept.size(); i-- > 0 && kept[i].from == transition.from && !isRepeated;)

@@ -135,6 +135,8 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
 llvm::SmallVector<Term, 4> ProgramAction::terms() const {
   llvm::SmallVector<Term, 4> all;
   forEachTerm(*this, [&](Term term) { all.push_back(term); });
+  for (const ProgramAction &half : halves)
+    llvm::append_range(all, half.terms());
   return all;
 }
 
@@ -142,25 +144,54 @@ std::vector<VariableId> ProgramAction::variablesRead() const {
   std::vector<VariableId> ids;
   for (Term term : terms())
     llvm::copy_if(variablesOf(term), std::back_inserter(ids), [](VariableId id) { return id < FirstInput; });
+  llvm::transform(ids, ids.begin(), declaredVariable);
   return ids;
 }
 
-void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
-  auto rename = [&](Term &term) {
-    llvm::SmallDenseMap<VariableId, Term, 8> renamed;
-    for (Term variable : variableTermsOf(term))
-      if (variable->variable() < FirstInput)
-        renamed[variable->variable()] = context.variable(newId(variable->variable()), variable->sort());
-    term = context.substitute(term, [&](VariableId id) { return renamed.lookup(id); });
-  };
-  forEachTerm(*this, rename);
+std::vector<VariableId> ProgramAction::variablesWritten() const {
+  std::vector<VariableId> ids;
+  for (const ProgramAction &part : halves.empty() ? llvm::ArrayRef(*this) : llvm::ArrayRef(halves))
+    for (const Store &store : part.stores)
+      ids.push_back(store.variable);
+  return ids;
+}
+
+void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
+  forEachTerm(*this, [&](Term &term) { term = replacement(term); });
   for (FailureCauses::Cause &cause : causes.all) {
-    rename(cause.condition);
+    cause.condition = replacement(cause.condition);
     if (cause.value)
-      rename(cause.value);
+      cause.value = replacement(cause.value);
   }
+  for (ProgramAction &half : halves)
+    half.rewrite(replacement);
+}
+
+void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
+  llvm::SmallDenseMap<Term, Term, 16> done; // The terms of a step have most of their parts in common.
+  auto renamed = [&](Term term) {
+    if (VariableId id = term->variable(); term->op() == TermOp::Variable && id < FirstInput)
+      return context.variable(newId(declaredVariable(id)) + (isResumed(id) ? FirstResumed : 0), term->sort());
+    llvm::SmallVector<Term, 4> operands;
+    for (Term operand : term->operands())
+      operands.push_back(done.lookup(operand));
+    return term->operands() == llvm::ArrayRef<Term>(operands) ? term : context.make(term->op(), operands, term->sort());
+  };
+  rewrite([&](Term root) {
+    for (llvm::SmallVector<std::pair<Term, size_t>, 16> path{{root, 0}}; !path.empty();) {
+      Term term = path.back().first;
+      if (size_t next = path.back().second++; next == term->operands().size())
+        done.try_emplace(path.pop_back_val().first, renamed(term));
+      else if (!done.contains(term->operand(next)))
+        path.emplace_back(term->operand(next), 0);
+    }
+    return done.lookup(root);
+  });
   for (Store &store : stores)
     store.variable = newId(store.variable);
+  for (ProgramAction &half : halves)
+    for (Store &store : half.stores)
+      store.variable = newId(store.variable);
 }
 
 std::string tenon::printValue(const DataValue &value, const NamedType *enumeration) {
@@ -187,8 +218,6 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
     return nameOf(store.variable) + (store.index ? "[" + print(store.index) + "]" : "");
   };
   std::string label = labels.text(action.label).str();
-  if (action.isAccess())
-    return text.empty() ? "atomic" : text.str();
   if (action.isOperation())
     return label + "(" + text.str() + ")";
   if (action.isCompound && action.label == LabelTable::Tau)

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 
+#include "OrderedSteps.h"
+
 #include "tenon/Core/Program/StepParts.h"
 
 #include "tenon/Core/Program/Clean.h"
@@ -73,6 +75,9 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
     }
+  // The end of others does not end one that waits for a shared variable, so it awaits a label that nobody has.
+  if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isAccess)))
+    profile.awaited.push_back(LabelTable::Tau);
   return profile;
 }
 
@@ -318,6 +323,8 @@ private:
     if (action.kind == ActionKind::Write)
       return write(part);
     SystemStep step = stepOf(part);
+    if (action.label != LabelTable::Tau && needsOrder(action.label, step))
+      return addOrdered(action.label, step);
     finish(step, part, {});
     if (action.label != LabelTable::Tau)
       return addJoint(action.label, step);
@@ -356,6 +363,8 @@ private:
     SystemStep step = stepOf(first);
     if (writer && reader)
       move(step, *reader);
+    if (needsOrder(action.label, step))
+      return addOrdered(action.label, step);
     if (writer) {
       Term awaited = reader ? isReady(reader->transition->action) : truth;
       mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
@@ -411,9 +420,13 @@ private:
         }
       joint = std::move(next);
     }
-    LabelId seen = system.visible(label);
     for (SystemStep &complete : joint)
-      addWatched(seen, std::move(complete));
+      addWatched(system.visible(label), std::move(complete));
+    addFailures(label);
+  }
+
+  void addFailures(LabelId label) {
+    LabelId seen = system.visible(label);
     for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
       for (uint32_t i = 0; i < system.components.size(); ++i)
         if (follows(i, label, failure))
@@ -421,6 +434,36 @@ private:
       if (isWatched(seen) && system.monitor->partial)
         failure.guard = both(failure.guard, anyJoins(monitorTransitions(), seen, failure));
       add(std::move(failure));
+    }
+  }
+
+  /// Whether a mover so far, or an event that could follow them, has halves.
+  bool needsOrder(LabelId label, const SystemStep &step) const {
+    auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      if (has(system.components[i].events, label) && llvm::any_of(system.components[i].from(place[i]), hasHalves))
+        return true;
+    return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
+  }
+
+  /// Adds the steps of the movers so far, for each way in which the others can follow and for each order.
+  void addOrdered(LabelId label, const SystemStep &step) {
+    for (uint32_t i = 0; i < system.components.size(); ++i) {
+      if (!follows(i, label, step))
+        continue;
+      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+        if (isEvent(transition, label)) {
+          SystemStep longer = step;
+          move(longer, {i, &transition});
+          addOrdered(label, longer);
+        }
+      return;
+    }
+    for (const StepMovers &order : ordersOf(system, step.movers)) {
+      std::vector<SystemStep> outcomes = stepsInOrder(system, place, order);
+      failures.assign(outcomes.begin() + 1, outcomes.end());
+      addWatched(system.visible(label), std::move(outcomes.front()));
+      addFailures(label);
     }
   }
 
@@ -466,7 +509,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
   const Program &program = isMonitor ? system.monitor->program : system.components[component];
   const ProgramTransition &transition = program.transitions[position];
   ProgramAction action = transition.action;
-  if (has(system.hidden, action.label) && !action.isAccess())
+  if (has(system.hidden, action.label))
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
@@ -515,7 +558,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
   auto [values, result] = messageTextOf(action, message);
   std::string text = system.labels->plainText(action.label).str();

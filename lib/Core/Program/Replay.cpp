@@ -152,6 +152,8 @@ private:
                    actionOf(parts[1]).label != label))
       return "one writes and one reads on this channel";
     size_t count = isPair ? 2 : 1;
+    if (hasHalves(parts.take_front(count)))
+      return runInOrder(parts, first.communicates() ? count : 0, move.inputs);
     Reason reason = first.communicates() ? communicate(parts.take_front(count), move.inputs) : perform(parts.front());
     return reason.empty() ? follow(parts, count) : reason;
   }
@@ -184,17 +186,22 @@ private:
         return "the constraint does not hold";
     }
     next.place[mover.first] = transitionOf(mover).to;
-    for (const ProgramAction::Store &store : action.stores) {
-      DataValue value = valueOf(store.value, inputs), &target = next.values[store.variable];
-      if (!fits(system.variables[store.variable], store.index != nullptr, value))
+    for (const ProgramAction::Store &one : action.stores)
+      if (!store(one, valueOf(one.value, inputs), next.values[one.variable]))
         return fail(mover);
-      if (!store.index)
-        target = std::move(value);
-      else if (llvm::DynamicAPInt index = valueOf(store.index).scalar().numerator;
-               index >= 0 && index < static_cast<int64_t>(target.elements.size()))
-        target.elements[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
-    }
     return {};
+  }
+
+  /// Returns false if the value does not fit.
+  bool store(const ProgramAction::Store &where, DataValue value, DataValue &target) const {
+    if (!fits(system.variables[where.variable], where.index != nullptr, value))
+      return false;
+    if (!where.index)
+      target = std::move(value);
+    else if (llvm::DynamicAPInt index = valueOf(where.index).scalar().numerator;
+             index >= 0 && index < static_cast<int64_t>(target.elements.size()))
+      target.elements[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
+    return true;
   }
 
   /// Definition 6, for a writer and a reader, or one of them and the environment.
@@ -257,13 +264,121 @@ private:
            (number == monitorNumber() && llvm::is_contained(program.channels, labelFor(number)));
   }
 
+  //===--------------------------------------------------------------------===//
+  // Partners that use the same shared variables
+  //===--------------------------------------------------------------------===//
+
+  struct Turn {
+    Mover mover;
+    std::vector<DataValue> atStart = {};
+    bool hasFailed = false;
+  };
+
+  bool hasHalves(llvm::ArrayRef<Mover> leaders) const {
+    for (uint32_t number = 0; number < monitorNumber(); ++number)
+      for (const ProgramTransition &t : programOf(number).from(state.place[number]))
+        if (!t.action.halves.empty() && t.action.kind == ActionKind::Event && t.action.label == label)
+          return true;
+    return llvm::any_of(leaders, [&](const Mover &mover) { return !actionOf(mover).halves.empty(); });
+  }
+
+  DataValue valueFor(const Turn &turn, Term term) const {
+    const ProgramAction &action = actionOf(turn.mover);
+    size_t firstReceived = action.kind == ActionKind::Write ? action.sent.size() : 0;
+    return evaluate(term, [&](VariableId id) {
+      return id >= FirstInput ? message[firstReceived + (id - FirstInput)]
+             : isResumed(id)  ? next.values[declaredVariable(id)]
+                              : turn.atStart[id];
+    });
+  }
+
+  void dropOut(Turn &turn) {
+    turn.hasFailed = true;
+    culprit = culprit.value_or(turn.mover);
+  }
+
+  bool passes(Turn &turn, Term defined, Term guard) {
+    auto isFalse = [&](Term condition) { return condition && valueFor(turn, condition).scalar().numerator == 0; };
+    if (!turn.hasFailed && isFalse(defined))
+      dropOut(turn);
+    waits |= !turn.hasFailed && isFalse(guard);
+    return !turn.hasFailed && !waits;
+  }
+
+  void storeAll(Turn &turn, const ProgramAction &half) {
+    std::vector<DataValue> after = next.values;
+    for (const ProgramAction::Store &one : half.stores)
+      if (!store(one, valueFor(turn, one.value), after[one.variable]))
+        return dropOut(turn);
+    next.values = std::move(after);
+  }
+
+  void runFirstHalf(Turn &turn) {
+    const ProgramAction &action = actionOf(turn.mover), &half = action.halves.empty() ? action : action.halves.front();
+    turn.atStart = next.values;
+    if (passes(turn, half.defined, half.guard) && !action.halves.empty())
+      storeAll(turn, half);
+  }
+
+  void runSecondHalf(Turn &turn) {
+    const ProgramAction &action = actionOf(turn.mover), &half = action.general();
+    if (passes(turn, half.defined, half.guard) &&
+        (!action.communicates() || (isWhole && passes(turn, half.definedAfter, half.guardAfter))))
+      storeAll(turn, half);
+  }
+
+  /// Runs all first halves, with an operation as a whole, and then all second halves.
+  void runHalves(llvm::ArrayRef<Mover> partners, llvm::ArrayRef<DataValue> inputs) {
+    std::vector<Turn> unfinished;
+    for (const Mover &mover : partners) {
+      Turn turn{mover};
+      const ProgramAction &action = actionOf(mover);
+      bool writes = action.kind == ActionKind::Write, isCalled = !writes && action.isOperation();
+      if (!writes)
+        llvm::append_range(message, std::exchange(inputs, {}));
+      runFirstHalf(turn);
+      if (isCalled)
+        runSecondHalf(turn);
+      isWhole &= !turn.hasFailed || (!writes && action.sent.empty());
+      for (Term value : isWhole ? llvm::ArrayRef(action.sent) : llvm::ArrayRef<Term>())
+        message.push_back(valueFor(turn, value));
+      llvm::append_range(message, std::exchange(inputs, {}));
+      if (!isCalled)
+        unfinished.push_back(std::move(turn));
+      next.place[mover.first] = transitionOf(mover).to;
+    }
+    for (Turn &turn : unfinished)
+      runSecondHalf(turn);
+  }
+
+  /// The first `count` parts communicate. All partners are movers, also if one of them fails.
+  Reason runInOrder(llvm::ArrayRef<Mover> parts, size_t count, llvm::ArrayRef<DataValue> inputs) {
+    llvm::ArrayRef<Mover> partners = parts.take_while([&](const Mover &m) { return m.first != monitorNumber(); });
+    for (uint32_t number = 0; number < monitorNumber(); ++number)
+      if (hasEvent(number) && !llvm::is_contained(llvm::make_first_range(partners), number))
+        return programOf(number).name + " has to take part";
+    for (const Mover &mover : partners.drop_front(count))
+      if (actionOf(mover).kind != ActionKind::Event || actionOf(mover).label != label)
+        return programOf(mover.first).name + " waits for something else";
+    runHalves(partners, inputs);
+    for (const Mover &mover : partners.drop_front(count))
+      waits |= isWhole ? !holds(actionOf(mover).guardAfter, message) : !actionOf(mover).takesUndefined;
+    if (waits)
+      return "the constraint does not hold";
+    if (culprit)
+      fail(*culprit);
+    return follow(parts, partners.size());
+  }
+
   const ProgramSystem &system;
   ConcreteState next;
   const ConcreteState &state;
   LabelId label = LabelTable::Tau;
   std::vector<DataValue> message;
-  bool isWhole = true; ///< All of the message could be computed.
-  bool failed = false; ///< By leaving a range or being undefined, not by a transition into ERROR.
+  bool isWhole = true;          ///< All of the message could be computed.
+  bool failed = false;          ///< By leaving a range or being undefined, not by a transition into ERROR.
+  std::optional<Mover> culprit; ///< The first partner that has failed in one of its halves.
+  bool waits = false;           ///< Some partner has to wait in one of its halves.
 };
 
 } // namespace

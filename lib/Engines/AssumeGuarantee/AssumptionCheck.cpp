@@ -102,16 +102,30 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
   return terms.implies(terms.andOf(known), terms.andOf(claims));
 }
 
+/// Whether two components use shared variables in steps with the same label.
+static bool doPartnersUseMemory(const ProgramSystem &system) {
+  DenseMap<LabelId, const Program *> users;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &t : program.transitions)
+      if (!t.memories.empty() && !t.isAccess() && users.try_emplace(t.action.label, &program).first->second != &program)
+        return true;
+  return false;
+}
+
 std::optional<TransitionRow> findRowNotImplied(const Program &part, const Program &assumption,
                                                const ProgramSystem &system, const Budget &budget) {
   SmtContext context(*system.terms);
   DenseMap<Term, bool> answers;
+  bool partnersUseMemory = doPartnersUseMemory(system);
   return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
     if (!their)
       return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
     if (own == *their)
       return true;
     if (own.label != their->label || (own.label != LabelTable::Tau && own.kind != their->kind))
+      return false;
+    // Steps that mean the same by themselves can differ for a partner that comes between their halves.
+    if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()))
       return false;
     auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system));
     if (isNew)

@@ -279,8 +279,6 @@ private:
       return {};
     }
     trial.components = std::move(joined->components);
-    trial.hidden = joined->hidden; // The steps that use shared variables have rules of their own.
-    trial.seenAs = joined->seenAs;
     suitToMonitor(trial);
     ProgramCheckOptions how;
     how.jobs = options.jobs;

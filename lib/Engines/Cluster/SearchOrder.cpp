@@ -72,7 +72,7 @@ struct OrderWriter {
   }
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
-        action.message != nullptr, action.isOperation(), action.isAccess());
+        action.message != nullptr, action.isOperation());
     for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
       putTerm(term);
     put(action.sent.size());
@@ -89,6 +89,9 @@ struct OrderWriter {
       putTerm(store.index);
       putTerm(store.value);
     }
+    put(action.halves.size());
+    for (const ProgramAction &half : action.halves)
+      putAction(half, context);
   }
   void putProgram(const Program &program, TermContext &context) {
     put(program.initial, program.isLibrary, program.isBuffer, program.isShared);
@@ -101,6 +104,7 @@ struct OrderWriter {
     put(program.transitions.size());
     for (const ProgramTransition &transition : program.transitions) {
       put(transition.from, transition.to, transition.isBystander);
+      putList(transition.memories);
       putAction(transition.action, context);
     }
   }
@@ -181,7 +185,6 @@ struct OrderReader {
       *flag = getFlag();
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
-    message->isAccess = getFlag();
     action.message = hasMessage ? message : nullptr;
     for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
       *term = getTerm();
@@ -196,6 +199,9 @@ struct OrderReader {
     action.stores.resize(get());
     for (ProgramAction::Store &store : action.stores)
       store = {static_cast<VariableId>(get()), getTerm(), getTerm()};
+    action.halves.resize(get());
+    for (ProgramAction &half : action.halves)
+      getAction(half);
   }
   void getProgram(Program &program) {
     program.initial = get();
@@ -213,6 +219,7 @@ struct OrderReader {
       transition.from = get();
       transition.to = get();
       transition.isBystander = getFlag();
+      llvm::append_range(transition.memories, getList());
       getAction(transition.action);
     }
   }

@@ -161,7 +161,10 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
   if (const SystemModel *data = model.findSystem(system)) {
     if (std::string why = whyNotExplicit(*data); !why.empty())
       return createStringError(why);
-    return withRuleNames(*data, lowering.extendedNetwork(*data, [](ProgramSystem &) {}), lowering);
+    Lowered<Network> parts = lowering.extendedNetwork(*data, [](ProgramSystem &) {});
+    if (parts.failure().isIndivisible)
+      return createStringError(parts.failure().reason);
+    return withRuleNames(*data, std::move(parts), lowering);
   }
   Lowered<Network> network = lowering.networkNamed(system);
   std::optional<SystemModel> leaves =
@@ -229,6 +232,8 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
       closed = openToEnvironment(programs, ChannelNames(*system, model));
       addInterference(programs, changed);
     });
+    if (network.failure().isIndivisible)
+      return createStringError(network.failure().reason);
     if (closed)
       return createStringError("a process of '" + definition + "' follows the channel '" + model.labels->text(*closed) +
                                "', on which several of its components wait for the environment");

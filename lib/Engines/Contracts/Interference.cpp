@@ -68,13 +68,21 @@ static void addStore(const ProgramAction::Store &store, ChangedVariable &changed
   }
 }
 
+/// Those of the first half count too, because a partner sees them.
+static std::vector<ProgramAction::Store> storesOf(const ProgramAction &action) {
+  std::vector<ProgramAction::Store> stores = action.stores;
+  if (!action.halves.empty())
+    append_range(stores, action.halves.front().stores);
+  return stores;
+}
+
 static void addChanges(const ComponentModel &component, const Model &model,
                        MutableArrayRef<ChangedVariable> variables) {
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
   for (const ProgramTransition &step : program.transitions)
-    for (const ProgramAction::Store &store : step.action.stores) {
+    for (const ProgramAction::Store &store : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];
       bool onlyDelays = variable.written && variable.written->isMutex &&
                         (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, store, terms));

@@ -3,6 +3,7 @@
 #include "tenon/Engines/Provers/ProgramCertificate.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/TraceFormula.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -64,8 +65,8 @@ private:
 
 StateChecker::StateChecker(const ProgramSystem &source, ReachabilityGoal asked, const Budget &limits)
     : system(source), goal(asked), budget(limits), watched(source.variables.size()), now{initialPlace(source), {}} {
-  for (const Program &component : system.components)
-    live.push_back(liveVariables(component, system.variables.size()));
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    live.push_back(liveVariables(system, component));
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (VariableId id : transition.action.variablesRead())

@@ -9,6 +9,7 @@
 #include "tenon/Check/Runs/StateSpace.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
@@ -25,20 +26,36 @@ namespace tenon {
 // Races
 //===----------------------------------------------------------------------===//
 
+/// The shared variables that a step reads, and those from which its partner works out a result.
+static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, const ConcreteMove &move) {
+  std::vector<VariableId> read;
+  for (auto mover : move.movers)
+    if (const ProgramAction &action = transitionAt(system, mover).action; mover.first < system.components.size())
+      copy_if(action.variablesRead(), std::back_inserter(read), [&](VariableId id) {
+        return system.variables[id].isShared || (mover != move.movers.front() && !action.sent.empty());
+      });
+  return read;
+}
+
 /// The last two steps of a component between which another one has changed what the first of them had looked at, in a
 /// provider or among the shared variables. The second one changes something there, or fails.
 static std::optional<std::string> describeRace(const Run &run) {
   constexpr size_t MaxSteps = 200; // The time is cubic in them.
   ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(MaxSteps);
-  auto isCall = [&](const Run::Step &step) {
+  auto hasPartner = [&](const Run::Step &step) {
     return step.inPrograms.movers.size() > 1 && step.inPrograms.movers[1].first < run.programs->components.size();
+  };
+  auto isCall = [&](const Run::Step &step) {
+    return hasPartner(step) || !memoriesOf(*run.programs, step.inPrograms.movers).empty();
   };
   auto sets = [&](const Run::Step &step, VariableId id) {
     return std::ranges::count(step.values, run.programs->variables[id].name, &Valuation::variable) != 0;
   };
   auto changesPartner = [&](const Run::Step &step) {
     return any_of(seq<VariableId>(run.programs->variables.size()), [&](VariableId id) {
-      return run.programs->variables[id].component == step.inPrograms.movers[1].first && sets(step, id);
+      const ProgramVariable &variable = run.programs->variables[id];
+      return (variable.isShared || (hasPartner(step) && variable.component == step.inPrograms.movers[1].first)) &&
+             sets(step, id);
     });
   };
   auto isSameMover = [](const Run::Step &a, const Run::Step &b) { return a.movers.front() == b.movers.front(); };
@@ -50,14 +67,10 @@ static std::optional<std::string> describeRace(const Run &run) {
         continue;
       if (changesPartner(trace[first]))
         break;
-      auto partner = trace[first].inPrograms.movers[1];
-      const ProgramAction &look = transitionAt(*run.programs, partner).action;
-      if (look.sent.empty() && !programAt(*run.programs, partner.first).isShared)
-        continue; // The call has told its caller nothing.
-      std::vector<VariableId> read = look.variablesRead();
+      std::vector<VariableId> read = variablesLookedAt(*run.programs, trace[first].inPrograms);
       for (const Run::Step &other : trace.slice(first, second - first))
         if (isCall(other) && !isSameMover(other, trace[first]) &&
-            any_of(read, [&](VariableId id) { return id < FirstInput && sets(other, id); }))
+            any_of(read, [&](VariableId id) { return sets(other, id); }))
           return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].shown(),
                          trace[second].shown(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
                          other.shown());
@@ -219,7 +232,7 @@ private:
       const ProgramVariable &variable = programs->variables[id];
       const Program &owner = programs->components[variable.component];
       if (!variable.initial && owner.initial != ErrorLocation &&
-          liveVariables(owner, programs->variables.size())[owner.initial][id])
+          liveVariables(*programs, variable.component)[owner.initial][id])
         open.push_back(value);
     }
     std::string values = join(describeValues(open, /*withInner=*/false), ", ");
@@ -257,11 +270,10 @@ private:
     std::vector<std::string> words;
     for (const Run::Step &step : ArrayRef(run.trace).slice(begin, end - begin)) {
       bool hasData = run.programs && !step.inPrograms.movers.empty();
-      const ProgramAction *action =
-          hasData ? &transitionAt(*run.programs, step.inPrograms.movers.front()).action : nullptr;
-      if (action && action->isAccess())
+      const ProgramTransition *taken = hasData ? &transitionAt(*run.programs, step.inPrograms.movers.front()) : nullptr;
+      if (taken && taken->isAccess())
         words.push_back(formatv("`{0}` by {1}", wordsOf(step), counterexample.shown(step.movers.front())));
-      else if (action ? action->label != LabelTable::Tau : wordsOf(step) != "tau" && !step.isInitialChoice)
+      else if (taken ? taken->action.label != LabelTable::Tau : wordsOf(step) != "tau" && !step.isInitialChoice)
         words.push_back(wordsOf(step));
     }
     if (size_t count = words.size(); count > Head + Tail + 1) {

@@ -129,7 +129,7 @@ bool GameArena::findProbes() {
         if (isDeciding)
           deciding.insert(&step);
         station.decides |= isDeciding;
-        station.isPrivate &= step.action.label == LabelTable::Tau && !isDeciding &&
+        station.isPrivate &= step.action.label == LabelTable::Tau && !step.isAccess() && !isDeciding &&
                              none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
         if (isProbe(step.action.label))
           station.probe.emplace_back(decisionIn(system.labels->path(step.action.label)), step.to);
@@ -272,7 +272,8 @@ void GameArena::take(const Partial &from, const FiniteStates::Offer &offer, Arra
   }
   LabelId label = offer.action->label;
   if (offer.movers.front().first < system.components.size() &&
-      (from.mover == Nobody || label != LabelTable::Tau || offer.fails))
+      (from.mover == Nobody || label != LabelTable::Tau || offer.fails ||
+       transitionAt(system, offer.movers.front()).isAccess()))
     next.move.kind = kinds
                          .try_emplace(label == LabelTable::Tau ? offer.movers.front() : std::pair(Nobody - 2, label),
                                       kinds.size() + 1)

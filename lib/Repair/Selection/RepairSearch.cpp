@@ -403,21 +403,13 @@ private:
   // Looks
   //===--------------------------------------------------------------------===//
 
-  /// Such a step is shown as its statement, which may begin with an action that only a later step does.
-  static bool hasNoAction(const Run &run, const Run::Step &step) {
-    if (!run.programs || step.inPrograms.movers.empty())
-      return false;
-    const ProgramAction &action = transitionAt(*run.programs, step.inPrograms.movers.front()).action;
-    return action.label == LabelTable::Tau || (action.isAccess() && binary_search(run.programs->hidden, action.label));
-  }
-
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
     BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
     for (const Run::Step &step : run.trace) {
       LabelId label = step.name;
       if (!run.network && !run.programs) // A mere word has only the texts of its labels.
         settings.sema.labels->lookup(step.action, label);
-      if (label != LabelTable::Tau && !hasNoAction(run, step))
+      if (label != LabelTable::Tau)
         bad.steps.push_back(label);
     }
     return bad;

@@ -5,6 +5,7 @@
 #include "Regret.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -21,7 +22,7 @@ bool overlooksStores(StringRef system, Lowering &version, const StateSpace &othe
   for (auto [id, variable] : enumerate(programs->variables)) {
     const Program &owner = programs->components[variable.component];
     if (owner.isShared && is_contained(changed, variable.name) &&
-        !liveVariables(owner, programs->variables.size())[owner.initial].test(id))
+        !liveVariables(*programs, variable.component)[owner.initial].test(id))
       return true;
   }
   return false;

@@ -112,8 +112,8 @@ std::string RefusalFinder::valuesRead(const StepRule &rule) const {
 void RefusalFinder::noteFailure(Nearness how, const FlatStep &step) {
   for (auto mover : step.original.movers)
     if (step.original.target[mover.first] == ErrorLocation)
-      note(how, programs.components[mover.first].isShared ? step.rule->leader() : mover.first,
-           transitionAt(programs, mover).range, [&] { return "goes to ERROR" + valuesRead(*step.rule); });
+      note(how, mover.first, transitionAt(programs, mover).range,
+           [&] { return "goes to ERROR" + valuesRead(*step.rule); });
 }
 
 /// The last step before a state that may have stored into the slot, or else its last step of all.
@@ -146,7 +146,7 @@ void RefusalFinder::blameGuard(const StepRule &rule) {
   };
   std::pair culprit(rule.leader(), rule.transition);
   for (uint32_t partner : drop_begin(rule.partners)) {
-    if (programs.components[partner].isShared || !holds(*culprit.second))
+    if (!holds(*culprit.second))
       continue;
     ArrayRef<ProgramTransition> own = programs.components[partner].from((*row)[partner]);
     const auto *same =

@@ -2,6 +2,7 @@
 
 #include "Rules.h"
 
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -149,6 +150,13 @@ void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransitio
   access.reads.set(component);
   if (transition.from != transition.to)
     access.writes.set(component);
+  if (!action.halves.empty()) { // Its partners may decide which elements it uses.
+    for (VariableId id : action.variablesRead())
+      access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
+    for (VariableId id : action.variablesWritten())
+      access.writes.set(slots.slotOf(id), slots.slotOf(id + 1));
+    return;
+  }
   SystemStep part;
   for (const ProgramAction::Store &store : action.stores) {
     Term whole = terms.variable(store.variable, system.variables[store.variable].sort);
@@ -191,11 +199,11 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
     else if (transition.to != ErrorLocation && transition.to != transition.from)
       own.at[transition.to].quietlyFrom.push_back(transition.from);
   speaks = leadingTo(component, std::move(speaks));
-  std::vector<BitVector> live = liveVariables(program, system.variables.size());
+  std::vector<BitVector> live = liveVariables(system, component);
   std::vector<Location> changed;
   for (auto [location, at] : enumerate(own.at)) {
     at.isRetired = !speaks[location];
-    at.hasEnded = program.from(location).empty();
+    at.hasEnded = !program.isShared && program.from(location).empty();
     for (VariableId id = own.first; id < own.end; ++id)
       at.live.push_back(live[location][id]);
     for (uint32_t rule : at.led)

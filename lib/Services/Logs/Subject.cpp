@@ -79,7 +79,7 @@ static std::string useOfReals(const ProgramSystem &system) {
       return "'" + variable.name + "' is a real";
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
-      if (const ProgramAction &action = transition.action; !action.isAccess() && passesReals(action))
+      if (const ProgramAction &action = transition.action; passesReals(action))
         return "'" + system.labels->plainText(action.label).str() + "' passes a real";
   for (const ProgramVariable &variable : system.variables)
     if (hasReals(variable.sort))

@@ -60,12 +60,7 @@ void writeAlphabet(json::OStream &json, ArrayRef<LabelId> labels, const LabelTab
 }
 
 std::vector<LabelId> alphabetOf(const Program &program) {
-  DenseSet<LabelId> accesses;
-  for (const ProgramTransition &transition : program.transitions)
-    if (transition.action.isAccess())
-      accesses.insert(transition.action.label);
   std::vector<LabelId> all = program.channels;
-  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
   append_range(all, program.events);
   return all;
 }

@@ -45,19 +45,17 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     lane["elements"] = std::move(elements);
 }
 
-static json::Value usesOf(const Program &user, const Program &provider, const ProgramSystem &system) {
+static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
-    if (!system.variables[id].isScratch)
+    if (system.variables[id].component == memory)
       names.insert(utf8(system.variables[id].name));
   };
-  for (const ProgramTransition &access : provider.transitions) {
-    if (!binary_search(user.channels, access.action.label))
-      continue;
+  for (const ProgramTransition &access : user.transitions) {
     for (VariableId id : access.action.variablesRead())
       note(id, reads);
-    for (const ProgramAction::Store &store : access.action.stores)
-      note(store.variable, writes);
+    for (VariableId id : access.action.variablesWritten())
+      note(id, writes);
   }
   for (const std::string &name : writes)
     reads.erase(name);
@@ -80,12 +78,13 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   if (program.isLibrary)
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {
+    auto isOwn = [&](LabelId channel) { return binary_search(program.channels, channel); };
+    auto isUse = [&](const ProgramTransition &step) { return is_contained(step.memories, number); };
     for (auto [other, partner] : enumerate(system.components))
-      if (other != number &&
-          any_of(partner.channels, [&](LabelId channel) { return binary_search(program.channels, channel); })) {
+      if (other != number && (any_of(partner.channels, isOwn) || any_of(partner.transitions, isUse))) {
         partners.push_back(other);
         if (program.isShared)
-          uses.push_back(usesOf(partner, program, system));
+          uses.push_back(usesOf(partner, number, system));
       }
     if (program.isShared)
       lane["uses"] = std::move(uses);

@@ -182,7 +182,7 @@ void Systems::writeNetwork(const Network &network, json::OStream &json) {
 static void writeAlphabet(const Program &program, const LabelTable &labels, json::OStream &json) {
   std::set<LabelId> reads, writes;
   for (const ProgramTransition &transition : program.transitions)
-    if (transition.action.communicates() && !transition.action.isAccess())
+    if (transition.action.communicates())
       (transition.action.kind == ActionKind::Read ? reads : writes).insert(transition.action.label);
   writeAlphabet(json, alphabetOf(program), labels);
   if (!reads.empty())
@@ -208,11 +208,8 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         });
       });
   });
-  std::vector<LabelId> hidden = system.hidden;
-  for (const Program &provider : system.components)
-    erase_if(hidden, [&](LabelId label) { return provider.isShared && binary_search(provider.channels, label); });
-  if (!hidden.empty())
-    writeLabels(json, "hidden", hidden, *system.labels);
+  if (!system.hidden.empty())
+    writeLabels(json, "hidden", system.hidden, *system.labels);
 }
 
 /// The properties that the file's goals ask of the system.

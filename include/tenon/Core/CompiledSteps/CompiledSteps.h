@@ -25,7 +25,7 @@ struct NamedStep {
   const SystemStep *step = nullptr; ///< It has no movers if it leads to an initial state.
   std::vector<DataValue> message;
   bool isEager = false;       ///< The steps of the other components were left out.
-  bool changesReader = false; ///< It gives a new value to a variable of its second mover.
+  bool changesReader = false; ///< It gives a new value to a variable of its second mover, or to a shared one.
 };
 
 /// The zero vector is no state of the system. Its successors are the initial states.

@@ -38,7 +38,7 @@ struct StaticStep {
 
   /// Its guard is simplified with `bounds`. Of its target, only the locations of the parts mean anything.
   SystemStep step;
-  /// The components whose locations matter, the leader first. The monitor counts as the last component.
+  /// The components whose locations matter, the leader first, and the memories that it uses. The monitor comes last.
   llvm::SmallVector<Part, 2> parts;
   std::optional<uint32_t> reader; ///< The component that the leader writes to or calls.
   llvm::SmallVector<Bounds, 2> bounds;

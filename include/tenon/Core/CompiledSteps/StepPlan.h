@@ -29,7 +29,7 @@ struct StepPasses {
   bool dropUnused = false;   ///< With resetDead, it is also forgotten if it is read only to compute forgotten ones.
   bool mergeLocal = false;   ///< Steps without a partner are safe.
   bool orderBuffers = false; ///< So are those of the only reader of a queue with items, and the only writer with room.
-  /// With mergeLocal, so are calls that conflict with no step of anybody else (StepAccess::conflictsWith()).
+  /// With mergeLocal, so are calls and uses of shared variables that conflict with no step of anybody else.
   bool mergePrivate = false;
   /// Where nobody is eager, only a persistent set of steps is taken, if a sample of states shows that this pays.
   bool persistentSets = false;

@@ -31,7 +31,7 @@ struct ProgramVariable {
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   std::shared_ptr<const NamedType> enumeration; ///< Its values have names, or are the flags of sets.
-  /// It is declared `shared`. A component by itself has these behind its own; in a system only their providers do.
+  /// It is declared `shared`. A component by itself has these behind its own; in a system a memory owns them.
   bool isShared = false;
   bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
   std::shared_ptr<const DataType> queues; ///< The first variable of a shared channel has the type of all of them.
@@ -49,6 +49,15 @@ enum class ActionKind : uint8_t {
 
 /// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
 constexpr VariableId FirstInput = VariableId(1) << 29;
+/// In the second half of a step, the variable FirstResumed + v is what the partners have left in the shared variable v.
+constexpr VariableId FirstResumed = FirstInput - (VariableId(1) << 24);
+constexpr bool isResumed(VariableId id) {
+  return id >= FirstResumed && id < FirstInput;
+}
+/// The variable that is meant, in whichever half of a step.
+constexpr VariableId declaredVariable(VariableId id) {
+  return isResumed(id) ? id - FirstResumed : id;
+}
 
 /// A value that a step receives.
 struct StepInput {
@@ -113,6 +122,11 @@ struct ProgramAction {
   FailureCauses causes = {};
   /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
   std::optional<StepInput> storable = {};
+  /// The members above hold if no partner gets at the shared variables that the step uses. If one may, the step has two
+  /// halves. The first has the conditions and the stores to shared variables up to the communication or event. The
+  /// second is the whole action without these stores, and its later reads are from FirstResumed on. An operation has no
+  /// halves, because it runs in one piece.
+  std::vector<ProgramAction> halves = {};
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -123,12 +137,16 @@ struct ProgramAction {
 
   bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
   bool isOperation() const { return message && message->isOperation; }
-  /// Whether it is one side of a step that uses shared variables.
-  bool isAccess() const { return message && message->isAccess; }
+  /// The form whose conditions, and whose stores to the component's own variables, hold beside any partner.
+  const ProgramAction &general() const { return halves.empty() ? *this : halves.back(); }
   /// All terms that are not null.
   llvm::SmallVector<Term, 4> terms() const;
   /// The variables that these mention, without the inputs.
   std::vector<VariableId> variablesRead() const;
+  /// The variables that it stores to, also if only its partners can see that.
+  std::vector<VariableId> variablesWritten() const;
+  /// Replaces each term that is not null, also in the causes and the halves.
+  void rewrite(llvm::function_ref<Term(Term)> replacement);
   /// Makes it speak of other variables of the same sorts.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
 
@@ -155,6 +173,11 @@ struct ProgramTransition {
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
   bool isUnfair = false;       ///< It belongs to an `unfair` statement.
   bool isRestart = false;      ///< It is the step of `or restart`.
+  /// Within a system, these components own the shared variables that it uses. They are sorted.
+  llvm::SmallVector<uint32_t, 1> memories = {};
+
+  /// Whether it uses shared variables, and has no communication or event.
+  bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };
 
 struct ProgramLocation {
@@ -177,7 +200,7 @@ struct Program {
   bool isLibrary = false;        ///< It is a component of the built-in library.
   bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< If it was made of an LTS, this is the name of that.
-  bool isShared = false;         ///< It provides shared variables. It has one idle location, and never moves by itself.
+  bool isShared = false;         ///< It is a memory: it has one idle location, and the others use its variables.
   std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.

@@ -31,6 +31,11 @@ enum class ConstraintReading {
 /// that reads, at a time. A channel that one component has alone belongs to the environment. An event happens when all
 /// components that have it in their alphabets can do it; one named like a channel happens with every communication on
 /// that channel, and only with those. Each label thus stands for one rule of synchronization.
+///
+/// Steps read and write shared variables directly. Where partners use the same ones, all run their first halves, and
+/// then all their second halves, in the order of the movers. An operation runs whole in the place of a first half. The
+/// writer comes before the reader, and those with an event follow in any order. A partner that fails drops out, and the
+/// step then goes to ERROR unless one of the others has to wait.
 struct ProgramSystem {
   std::shared_ptr<TermContext> terms;
   std::shared_ptr<LabelTable> labels;

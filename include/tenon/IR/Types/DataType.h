@@ -78,7 +78,6 @@ struct WrittenVariable {
 /// passes as a row of single values: those of the parameters, then those of the result.
 struct MessageType {
   bool isOperation = false;
-  bool isAccess = false; ///< The operation stands for a step that uses shared variables. Nobody has written it.
   std::vector<DataType> parameters; ///< A channel has one.
   std::optional<DataType> result;
   std::vector<DataType> scalars;

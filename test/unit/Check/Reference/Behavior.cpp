@@ -208,17 +208,6 @@ private:
     return sight;
   }
 
-  /// A step on shared variables is a call, whose types the translation has worked out. The engines pass only values of
-  /// these types.
-  bool fitsItsTypes(const SystemStep &step, const ConcreteState &state, ArrayRef<DataValue> inputs) const {
-    const MessageType *types = transitionAt(programs, step.movers.front()).action.message.get();
-    return !types || !types->isAccess || all_of(zip(types->scalars, step.message), [&](const auto &part) {
-      const auto &[type, term] = part;
-      DynamicAPInt value = valueOf(term, state, inputs).scalar().numerator;
-      return !type.hasBounds() || (value >= type.low && value <= type.high);
-    });
-  }
-
   Sight look(uint32_t number) override {
     const ConcreteState &state = states[number];
     const Steps &steps = stepsAt(state.place);
@@ -228,7 +217,7 @@ private:
     Sight sight = describe(state);
     for (const SystemStep &step : steps.all)
       forEachOf(step.inputs, [&](ArrayRef<DataValue> inputs) {
-        if (!holds(step.guard, state, inputs) || !fitsItsTypes(step, state, inputs))
+        if (!holds(step.guard, state, inputs))
           return;
         reference::SeenStep seen = seenStepOf(programs, step, state, inputs);
         if (seen.fails) {

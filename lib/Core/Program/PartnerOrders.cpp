@@ -1,0 +1,125 @@
+//===- PartnerOrders.cpp - The orders of partners that differ -------------===//
+
+#include "OrderedSteps.h"
+
+#include "tenon/Core/Program/SharedMemory.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+namespace tenon {
+namespace {
+
+/// What the halves of an action do with shared variables.
+class Footprint {
+public:
+  Footprint(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables) : halves(action.halves) {
+    for (ProgramAction &half : halves) {
+      llvm::erase_if(half.stores, [&](const ProgramAction::Store &store) {
+        return !variables[store.variable].isShared && !mentionsShared(store.value, variables);
+      });
+      for (Term condition : {half.guard, half.defined})
+        if (condition)
+          read(condition);
+      for (const ProgramAction::Store &store : half.stores)
+        write(store, &half == &halves.front() ? store.variable : FirstResumed + store.variable);
+    }
+  }
+
+  bool commutesWith(const Footprint &other) const {
+    return halves == other.halves ||
+           (!overlap(writes, other.reads) && !overlap(writes, other.writes) && !overlap(reads, other.writes));
+  }
+
+private:
+  /// Each is a variable with a constant index, or with null for all of it.
+  using Elements = std::set<std::pair<VariableId, Term>>;
+
+  static bool overlap(const Elements &some, const Elements &others) {
+    for (auto [variable, index] : some)
+      for (auto [otherVariable, otherIndex] : others)
+        if (variable == otherVariable && (!index || !otherIndex || index == otherIndex))
+          return true;
+    return false;
+  }
+
+  void read(Term term) {
+    auto note = [&](Term part, Term index) {
+      if (part->op() == TermOp::Variable)
+        reads.emplace(declaredVariable(part->variable()), index);
+    };
+    note(term, nullptr);
+    for (Term part : subtermsOf(term))
+      for (Term operand : part->operands())
+        note(operand, part->op() == TermOp::Select && isConstant(part->operand(1)) ? part->operand(1) : nullptr);
+  }
+
+  /// The variable `old` has the value that the store replaces.
+  void write(const ProgramAction::Store &store, VariableId old) {
+    Term rest = store.value;
+    for (; rest->op() == TermOp::Store && isConstant(rest->operand(1)); rest = rest->operand(0)) {
+      writes.emplace(store.variable, rest->operand(1));
+      read(rest->operand(2));
+    }
+    if (rest->op() == TermOp::Variable && rest->variable() == old)
+      return;
+    writes.emplace(store.variable, nullptr);
+    read(rest);
+  }
+
+  std::vector<ProgramAction> halves;
+  Elements reads, writes;
+};
+
+class OrderFinder {
+public:
+  OrderFinder(const ProgramSystem &system, const StepMovers &movers) {
+    std::vector<Footprint> footprints;
+    for (auto mover : movers) {
+      const ProgramAction &action = transitionAt(system, mover).action;
+      (action.communicates() ? order : events).push_back(mover);
+      if (!action.communicates())
+        footprints.emplace_back(action, system.variables);
+    }
+    for (const Footprint &one : footprints) {
+      llvm::BitVector &row = conflicts.emplace_back();
+      for (const Footprint &other : footprints)
+        row.push_back(!one.commutesWith(other));
+    }
+  }
+
+  std::vector<StepMovers> run() {
+    extend(llvm::BitVector(events.size(), true), llvm::BitVector(events.size()));
+    return std::move(found);
+  }
+
+private:
+  /// Those that are `asleep` would only repeat an earlier order if they came next (Godefroid's sleep sets).
+  void extend(const llvm::BitVector &rest, llvm::BitVector asleep) {
+    if (rest.none())
+      found.push_back(order);
+    for (unsigned next : rest.set_bits()) {
+      if (!asleep[next]) {
+        order.push_back(events[next]);
+        extend(llvm::BitVector(rest).reset(next), llvm::BitVector(asleep).reset(conflicts[next]));
+        order.pop_back();
+        asleep.set(next);
+      }
+      if (!conflicts[next].anyCommon(rest)) // Nobody would wake it.
+        return;
+    }
+  }
+
+  StepMovers order, events;
+  std::vector<llvm::BitVector> conflicts;
+  std::vector<StepMovers> found;
+};
+
+} // namespace
+
+std::vector<StepMovers> ordersOf(const ProgramSystem &system, const StepMovers &movers) {
+  return OrderFinder(system, movers).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,105 @@
+//===- SystemMemory.cpp - The variables of a whole system -----------------===//
+
+#include "SystemMemory.h"
+
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Lower/SystemParts.h"
+
+#include "llvm/ADT/StringMap.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool hasSharedVariables(const Program &program) {
+  return !program.isShared && any_of(program.variables, std::mem_fn(&ProgramVariable::isShared));
+}
+
+/// For the name of each shared variable that is used, this says whether it is written.
+using SharedNames = std::map<StringRef, bool>;
+
+static void addSharedNames(const ProgramAction &action, const Program &user, SharedNames &names) {
+  std::vector<VariableId> written = action.variablesWritten();
+  for (VariableId id : sharedVariablesOf(action, user.variables))
+    names[user.variables[id].name] |= is_contained(written, id);
+}
+
+/// What the steps with one label use, by their component and their kind.
+using UsersOfLabel = std::map<std::pair<const Program *, ActionKind>, SharedNames>;
+
+static bool isContested(const ProgramAction &action, const Program &user, const UsersOfLabel &users) {
+  SharedNames own;
+  if (!users.empty())
+    addSharedNames(action, user, own);
+  for (const auto &[partner, theirs] : users) {
+    if (partner.first == &user || (partner.second == action.kind && action.communicates()))
+      continue;
+    for (auto [name, isWritten] : own)
+      if (auto same = theirs.find(name); same != theirs.end() && (isWritten || same->second))
+        return true;
+  }
+  return false;
+}
+
+bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
+  auto sharing = make_filter_range(system.components, hasSharedVariables);
+  DenseMap<LabelId, unsigned> counts;
+  for (const Program &program : sharing)
+    for (LabelId label : concat<const LabelId>(program.channels, program.events))
+      ++counts[label];
+  std::map<LabelId, UsersOfLabel> users;
+  for (const Program &program : sharing)
+    for (const ProgramTransition &step : program.transitions)
+      if (counts.lookup(step.action.label) > 1)
+        addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
+  for (Program &program : sharing)
+    for (ProgramTransition &step : program.transitions) {
+      ProgramAction &action = step.action;
+      if (!isContested(action, program, users[action.label])) {
+        action.halves.clear();
+      } else if (action.halves.empty() && !(action.kind == ActionKind::Read && action.isOperation())) {
+        diagnostics
+            .error(step.range, "a partner in '" + system.labels->plainText(action.label) +
+                                   "' uses the shared variables that bound the loops or the actions of this step")
+            .note("decide these by a variable of the component, which no partner can change within the step");
+        return false;
+      }
+    }
+  return true;
+}
+
+void gatherVariables(ProgramSystem &system) {
+  StringMap<VariableId> shared;
+  std::vector<VariableId> offsets;
+  for (auto [number, program] : enumerate(system.components)) {
+    offsets.push_back(static_cast<VariableId>(system.variables.size()));
+    for (ProgramVariable variable : program.variables) {
+      if (program.isShared)
+        shared[variable.name] = static_cast<VariableId>(system.variables.size());
+      else if (variable.isShared)
+        continue;
+      else
+        variable.name = program.name + "." + variable.name;
+      variable.component = static_cast<uint32_t>(number);
+      system.variables.push_back(std::move(variable));
+    }
+  }
+  for (auto [program, offset] : zip(system.components, offsets)) {
+    bool isUser = hasSharedVariables(program);
+    std::vector<VariableId> ids;
+    for (const ProgramVariable &variable : std::exchange(program.variables, {}))
+      ids.push_back(variable.isShared ? shared.at(variable.name) : offset + static_cast<VariableId>(ids.size()));
+    if (!isUser && (offset == 0 || ids.empty()))
+      continue;
+    for (ProgramTransition &step : program.transitions) {
+      step.action.renumber(*system.terms, [&](VariableId id) { return ids[id]; });
+      for (VariableId id : isUser ? sharedVariablesOf(step.action, system.variables) : std::vector<VariableId>())
+        if (uint32_t memory = system.variables[id].component; !is_contained(step.memories, memory))
+          step.memories.insert(lower_bound(step.memories, memory), memory);
+    }
+  }
+}
+
+} // namespace tenon
