@@ -3,6 +3,7 @@
 #include "AtomicSteps.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/SharedMemory.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -22,7 +23,8 @@ public:
         terms(terms), problem(problem),
         expressions(terms, variables, [this](const VariableRef &variable) { return idOf(variable.variable); }) {}
 
-  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces) {
+  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces, bool withHalves) {
+    makesHalves = withHalves;
     Ways ways(1);
     ways.front().now.failure = ways.front().before.failure = never;
     needsPartner = any_of(pieces, [](const StepPath::Piece &piece) { return meetsPartner(*piece.edge->action); });
@@ -32,7 +34,7 @@ public:
     std::vector<AtomicStep> all;
     for (Way &way : ways)
       if (!problem)
-        checkShared(all.emplace_back(finished(way)));
+        completeHalves(all.emplace_back(finished(way)).action);
     return all;
   }
 
@@ -58,7 +60,6 @@ private:
   VariableId idOf(uint32_t number) {
     if (number < FirstShared || number >= FirstTemporary)
       return number < FirstShared ? number : stateVariables + number - FirstTemporary;
-    sharedUses.try_emplace(ownVariables + number - FirstShared, running);
     return ownVariables + number - FirstShared;
   }
   Term simplified(Term term) const { return ranges.simplified(term); }
@@ -244,8 +245,20 @@ private:
 
   void suggestSharing(const DataAction &action) {
     if (isBuffered(action))
-      problem->note(
-          "a step can use any number of buffers, with shared variables, if they are declared `shared channel`");
+      problem->note("a step can use any number of buffers if they are declared `shared channel`");
+  }
+
+  /// Ends the first half. From here on, the shared variables have what the partners leave in them.
+  void pause(Way &way) {
+    ProgramAction &first = way.step.action.halves.emplace_back();
+    first.isCompound = true;
+    first.guard = terms.andOf(way.now.guard);
+    first.defined = terms.notOf(way.now.failure);
+    for (VariableId id = ownVariables; id < stateVariables; ++id) {
+      if (Term value = current(way, id); value != terms.variable(id, value->sort()))
+        first.stores.push_back({id, nullptr, value});
+      way.values[id] = terms.variable(FirstResumed + id, variables[id].sort);
+    }
   }
 
   void meet(Way &way, const DataAction &source, ActionKind kind, LabelId label) {
@@ -261,6 +274,8 @@ private:
     way.step.action.kind = kind;
     way.step.action.label = label;
     way.choice = ++choices;
+    if (makesHalves && !(kind == ActionKind::Read && way.step.action.isOperation()))
+      pause(way);
     if (kind != ActionKind::Event)
       way.before = std::exchange(way.now, {{}, never});
   }
@@ -525,8 +540,9 @@ private:
     ProgramAction &action = way.step.action;
     auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
     action.isCompound = true;
+    VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
     for (auto [id, value] : way.values)
-      if (id < stateVariables && value != terms.variable(id, variables[id].sort))
+      if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))
         action.stores.push_back({id, nullptr, value});
     Term guard = terms.andOf(way.now.guard);
     if (!action.communicates()) {
@@ -545,20 +561,29 @@ private:
     return std::move(way.step);
   }
 
-  /// The use of shared variables becomes a call, and a step has only one.
-  void checkShared(const AtomicStep &step) {
-    std::vector<VariableId> used =
-        step.action.communicates() && !sharedUses.empty() ? step.action.variablesRead() : std::vector<VariableId>();
-    append_range(used, map_range(step.action.stores, std::mem_fn(&ProgramAction::Store::variable)));
-    auto shared = find_if(used, [&](VariableId id) { return id >= ownVariables; });
-    if (!step.action.communicates() || shared == used.end())
+  /// An action that has paused becomes its own second half. Its members then say what it does if nobody comes between.
+  void completeHalves(ProgramAction &action) {
+    if (action.halves.empty())
       return;
-    refuse(step.communication->range, Twine("a step that uses a shared variable cannot also ") +
-                                          (step.action.isOperation() ? "call an operation" : "communicate"))
-        .note(sharedUses.lookup(*shared), "it uses '" + variables[*shared].name +
-                                              "' here, within the same `atomic` or `when`, or as the set of a `choose`")
-        .note("make them two steps, and keep the value in a variable of the component between them");
-    suggestSharing(*step.communication);
+    std::vector<ProgramAction> halves = std::exchange(action.halves, {});
+    halves.push_back(action);
+    std::map<VariableId, Term> stored;
+    for (const ProgramAction::Store &store : halves.front().stores)
+      stored[store.variable] = store.value;
+    Way alone;
+    for (VariableId id = ownVariables; id < stateVariables; ++id)
+      alone.values[FirstResumed + id] = stored.contains(id) ? stored[id] : terms.variable(id, variables[id].sort);
+    for (const StepInput &input : action.inputs)
+      alone.values[input.name->variable()] = input.name;
+    DenseMap<Term, Term> done;
+    action.rewrite([&](Term term) { return substituted(term, alone, done); });
+    for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
+      stored[store.variable] = store.value;
+    for (auto [id, value] : stored)
+      if (value != terms.variable(id, variables[id].sort))
+        action.stores.push_back({id, nullptr, value});
+    if (any_of(halves, [&](const ProgramAction &half) { return !sharedVariablesOf(half, variables).empty(); }))
+      action.halves = std::move(halves);
   }
 
   const Model &model;
@@ -571,11 +596,11 @@ private:
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   DenseMap<std::pair<Term, Term>, Term> elements;
-  DenseMap<VariableId, SMRange> sharedUses; ///< The first statement that uses each shared variable.
-  SMRange running;                          ///< The innermost statement that is being run.
+  SMRange running; ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
-  bool cutsLoops = false;    ///< As in DataAction.
+  bool makesHalves = false;
+  bool cutsLoops = false; ///< As in DataAction.
 };
 
 } // namespace
@@ -589,7 +614,13 @@ FailureCauses::Cause causeOf(const Statement &assertion) {
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem) {
-  return AtomicRunner(model, component, variables, terms, problem).steps(pieces);
+  // A step may have bounded loops and one label only because of what it has stored in shared variables. It then gets no
+  // halves, and is still good in a system whose partners leave these alone.
+  if (std::optional<Diagnostic> obstacle; !component.shared.empty() && !problem)
+    if (auto all = AtomicRunner(model, component, variables, terms, obstacle).steps(pieces, /*withHalves=*/true);
+        !obstacle)
+      return all;
+  return AtomicRunner(model, component, variables, terms, problem).steps(pieces, /*withHalves=*/false);
 }
 
 } // namespace tenon

@@ -76,10 +76,7 @@ std::optional<ComponentElaborator::Symbol> ComponentElaborator::findVariable(con
   bool isMisused = declared.isMutex && name.range.Start != lockName;
   if (isMisused)
     refuseMutex(name.name, name.range, "a component cannot read or assign it");
-  else if (isOffering)
-    diagnostics.error(name.range, "the body of an operation cannot use the shared variable '" + name.name + "'")
-        .note("make it a variable of this component, or write a function with an `atomic` block instead");
-  if (isMisused || isOffering || declared.variables.empty())
+  if (isMisused || declared.variables.empty())
     return Symbol{name.name, declared.range, 0, nullptr, {}, false, /*isBroken=*/true};
   auto position = static_cast<uint32_t>(
       find_if(component.shared, [&](const VariableModel &known) { return declaredNameOf(known) == name.name; }) -

@@ -230,6 +230,7 @@ void ComponentElaborator::offer(const ast::FunctionStatement &operation) {
   analyzer.model->hasIdle = true;
   component.reads.push_back(*number);
   SaveAndRestore atomic(isAtomic, true), offering(isOffering, true);
+  sharedInStep.reset();
   Block region(*this);
   DataAction take, reply;
   take.kind = DataAction::Kind::Read;
