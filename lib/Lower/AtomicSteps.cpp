@@ -252,6 +252,7 @@ private:
   void pause(Way &way) {
     ProgramAction &first = way.step.action.halves.emplace_back();
     first.isCompound = true;
+    first.choices = way.step.action.choices;
     first.guard = terms.andOf(way.now.guard);
     first.defined = terms.notOf(way.now.failure);
     for (VariableId id = ownVariables; id < stateVariables; ++id) {

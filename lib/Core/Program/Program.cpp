@@ -130,6 +130,10 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
   llvm::for_each(action.sent, visit);
   for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
     unlessNull(*term);
+  for (auto &choice : action.choices) {
+    visit(choice.low);
+    visit(choice.high);
+  }
 }
 
 llvm::SmallVector<Term, 4> ProgramAction::terms() const {

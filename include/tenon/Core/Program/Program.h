@@ -91,6 +91,19 @@ struct FailureCauses {
   friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
 };
 
+/// An index whose value a step chooses.
+struct StepChoice {
+  Term index = nullptr;
+  Term low = nullptr, high = nullptr; ///< They may mention variables and earlier choices, but no inputs.
+  std::string name = {};              ///< A trace does not show the choice if it is empty.
+  /// The index is the position among the values of this type. If it is null, the index is the number itself.
+  std::shared_ptr<const DataType> type = {};
+
+  friend bool operator==(const StepChoice &a, const StepChoice &b) {
+    return a.index == b.index && a.low == b.low && a.high == b.high;
+  }
+};
+
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
 /// values are substituted into the later parts of the step, so every term is over the variables before the step, and
 /// from the communication on also over the inputs. A condition that is null holds.
@@ -122,10 +135,12 @@ struct ProgramAction {
   FailureCauses causes = {};
   /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
   std::optional<StepInput> storable = {};
+  /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
+  std::vector<StepChoice> choices = {};
   /// The members above hold if no partner gets at the shared variables that the step uses. If one may, the step has two
   /// halves. The first has the conditions and the stores to shared variables up to the communication or event. The
   /// second is the whole action without these stores, and its later reads are from FirstResumed on. An operation has no
-  /// halves, because it runs in one piece.
+  /// halves, because it runs in one piece. Each half has the choices that are made up to its end.
   std::vector<ProgramAction> halves = {};
 
   // The actions of the paper. `type` is the channel's.
@@ -145,7 +160,7 @@ struct ProgramAction {
   std::vector<VariableId> variablesRead() const;
   /// The variables that it stores to, also if only its partners can see that.
   std::vector<VariableId> variablesWritten() const;
-  /// Replaces each term that is not null, also in the causes and the halves.
+  /// Replaces each term, also in the causes, the halves and the bounds of the choices.
   void rewrite(llvm::function_ref<Term(Term)> replacement);
   /// Makes it speak of other variables of the same sorts.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
@@ -173,6 +188,9 @@ struct ProgramTransition {
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
   bool isUnfair = false;       ///< It belongs to an `unfair` statement.
   bool isRestart = false;      ///< It is the step of `or restart`.
+  /// Where choices have been written out (Expansion.h), this is the position that the transition had before.
+  std::optional<uint32_t> origin = {};
+  std::vector<int64_t> chosen = {}; ///< It is the copy for these values of the choices.
   /// Within a system, these components own the shared variables that it uses. They are sorted.
   llvm::SmallVector<uint32_t, 1> memories = {};
 
