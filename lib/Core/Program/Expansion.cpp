@@ -76,7 +76,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   constexpr Work WorkOfCopy = 4000;
   if (action.choices.empty()) {
     expandTerms(action, /*isCopy=*/true);
-    if (!isImpossible(action))
+    if (!isImpossible(action.general()))
       list.push_back(copyOf(transition, chosen, std::move(action)));
     return;
   }
@@ -84,7 +84,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   SmallDomain values = valuesOf(choice.index, choice.low, choice.high, copiesLeft);
   for (int64_t value = values.low; value <= values.high && goesOn(WorkOfCopy); ++value) {
     chosen.push_back(value);
-    if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest))
+    if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest.general()))
       addCopies(transition, std::move(rest), list);
     chosen.pop_back();
   }
