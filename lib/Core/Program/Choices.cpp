@@ -20,6 +20,9 @@ ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &ter
   StepChoice choice = std::move(action.choices.front());
   action.choices.erase(action.choices.begin());
   action.rewrite([&](Term term) { return terms.instantiate(term, choice.index, value); });
+  for (ProgramAction &half : action.halves)
+    if (!half.choices.empty())
+      half = withFirstChoice(std::move(half), value, terms);
   const auto &[least, most] = choice.index->range();
   Term isInside = terms.andOf({terms.lessEqual(choice.low, value), terms.lessEqual(value, choice.high),
                                terms.lessEqual(least ? terms.number(Sort::integer(), *least) : value, value),
