@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -16,18 +17,38 @@ namespace {
 
 class AtomicRunner {
 public:
-  AtomicRunner(const Model &model, const ComponentModel &component, ArrayRef<ProgramVariable> variables,
-               TermContext &terms, std::optional<Diagnostic> &problem)
-      : model(model), ownVariables(static_cast<VariableId>(component.variables.size())),
-        stateVariables(ownVariables + static_cast<VariableId>(component.shared.size())), variables(variables),
-        terms(terms), problem(problem),
-        expressions(terms, variables, [this](const VariableRef &variable) { return idOf(variable.variable); }) {}
+  /// The variables are the own ones, the shared ones and the temporaries, in this order.
+  struct Frame {
+    ArrayRef<ProgramVariable> variables;
+    VariableId firstShared, firstTemporary;
+    VariableIds idOf;
+    ArrayRef<ChannelModel> channels = {};
+  };
 
-  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces, bool withHalves) {
+  AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
+      : channels(frame.channels), ownVariables(frame.firstShared), stateVariables(frame.firstTemporary),
+        variables(frame.variables), terms(terms), problem(problem), expressions(terms, variables, frame.idOf) {}
+
+  DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
+    Way start;
+    start.now.failure = never;
+    Ways ways = run(*computation.body, std::move(start));
+    if (problem)
+      return {terms.number(sortOf(computation.type), {}), never};
+    assert(ways.size() == 1 && "the function neither waits nor chooses");
+    Term value = valueOf(computation.operand(0), ways.front());
+    causes = ways.front().step.action.causes;
+    return {value, terms.notOf(ways.front().now.failure)};
+  }
+
+  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
     makesHalves = withHalves;
+    picksConstants = withConstants;
     Ways ways(1);
     ways.front().now.failure = ways.front().before.failure = never;
-    needsPartner = any_of(pieces, [](const StepPath::Piece &piece) { return meetsPartner(*piece.edge->action); });
+    needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
+      return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::meetsPartner));
+    });
     for (const StepPath::Piece &piece : pieces)
       for (Way &way : std::exchange(ways, {}))
         llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
@@ -39,7 +60,7 @@ public:
   }
 
 private:
-  using Kind = Statement::Kind;
+  using Kind = ir::Stmt::Kind;
   using Cause = FailureCauses::Cause;
 
   /// The conditions on one side of the communication.
@@ -57,11 +78,6 @@ private:
   };
   using Ways = std::vector<Way>;
 
-  VariableId idOf(uint32_t number) {
-    if (number < FirstShared || number >= FirstTemporary)
-      return number < FirstShared ? number : stateVariables + number - FirstTemporary;
-    return ownVariables + number - FirstShared;
-  }
   Term simplified(Term term) const { return ranges.simplified(term); }
   Diagnostic &refuse(SMRange where, const Twine &message) {
     return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
@@ -97,7 +113,7 @@ private:
 
   Term substituted(Term term, const Way &way, DenseMap<Term, Term> &done) {
     if (term->operands().empty())
-      return isConstant(term) ? term : current(way, term->variable());
+      return term->op() != TermOp::Variable ? term : current(way, term->variable());
     if (Term known = done.lookup(term))
       return known;
     SmallVector<Term, 4> operands;
@@ -110,8 +126,10 @@ private:
                                                      : terms.make(term->op(), operands, term->sort());
   }
 
-  Term valueOf(const DataExpr &expression, Way &way) {
+  Term valueOf(const ir::Expr &expression, Way &way) {
     DefinedTerm lowered = expressions.lower(expression);
+    if (!problem)
+      problem = expressions.problem;
     DenseMap<Term, Term> done;
     for (Cause cause : expressions.namedFailures(expression)) {
       cause.condition =
@@ -130,12 +148,21 @@ private:
     return scalars.empty() ? std::vector{value} : scalars;
   }
 
-  std::vector<Term> scalarsOf(const DataExpr &expression, Way &way) {
-    if (expression.op != DataOp::Aggregate)
-      return scalarsOf(valueOf(expression, way));
+  static ArrayRef<ir::ExprRef> partsOf(const ir::ExprRef &e) {
+    return e->op == ir::Op::Tuple ? ArrayRef(e->operands) : ArrayRef(e);
+  }
+
+  std::vector<Term> valuesOf(const ir::ExprRef &row, Way &way) {
+    std::vector<Term> values;
+    for (const ir::ExprRef &part : partsOf(row))
+      values.push_back(valueOf(*part, way));
+    return values;
+  }
+
+  std::vector<Term> scalarsOf(const ir::ExprRef &row, Way &way) {
     std::vector<Term> scalars;
-    for (const DataExprRef &operand : expression.operands)
-      scalars.push_back(valueOf(*operand, way));
+    for (Term value : valuesOf(row, way))
+      append_range(scalars, scalarsOf(value));
     return scalars;
   }
 
@@ -182,7 +209,7 @@ private:
 
   /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
   /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
-  Term evaluateBranch(const DataExpr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
+  Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
     earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
     return simplified(valueOf(condition, way));
   }
@@ -192,32 +219,60 @@ private:
       way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
   }
 
-  void require(Way &way, const DataExpr &condition, bool isNegated, bool isBranch) {
+  void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
     Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
     Term outcome = isNegated ? terms.notOf(value) : value;
     keepFailure(way, earlierFailure, outcome);
     assume(way, outcome);
   }
 
-  /// All indices are computed before anything is stored.
-  void store(Way &way, const DataTarget &target, ArrayRef<Term> scalars) {
-    SmallVector<std::pair<VariableId, Term>, 4> places;
-    for (const DataTarget &part : target.parts.empty() ? ArrayRef(target) : ArrayRef(target.parts)) {
-      VariableId id = idOf(part.variable);
-      if (part.type.isArray()) {
-        way.values[id] = terms.fill(scalars.front(), part.type.size);
-        for (uint32_t i = 0; i < part.type.size; ++i)
-          places.emplace_back(id, terms.integer(i));
-      } else if (Term index = places.emplace_back(id, part.index ? valueOf(*part.index, way) : nullptr).second) {
-        check(way, expressions.isInside(index, variables[id].sort));
-      }
+  Term arrayOf(ArrayRef<Term> scalars) {
+    Term array = terms.fill(scalars.front(), scalars.size());
+    for (auto [i, scalar] : enumerate(scalars))
+      if (scalar != scalars.front())
+        array = terms.store(array, terms.integer(static_cast<int64_t>(i)), scalar);
+    return array;
+  }
+
+  /// The value that a whole array gets. A short one is made of its elements, and a long one is checked by a loop.
+  Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
+    constexpr int64_t Short = 64;
+    if (auto length = static_cast<int64_t>(type.sort.length); length > Short) {
+      if (!checks || !type.low)
+        return array;
+      Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), DynamicAPInt(length - 1)),
+           element = terms.select(array, at);
+      Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
+      checkRange(way, type,
+                 terms.bind(TermOp::First, at, terms.integer(0), terms.integer(length - 1), isOutside, element,
+                            terms.number(Sort::integer(), *type.low)));
+      return array;
     }
-    for (auto [place, scalar] : zip(places, scalars)) {
+    std::vector<Term> scalars = scalarsOf(array);
+    for (Term scalar : checks ? ArrayRef(scalars) : ArrayRef<Term>())
+      checkRange(way, type, scalar);
+    return arrayOf(scalars);
+  }
+
+  /// Each part of the target gets one value. All indices are computed before anything is stored.
+  void store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks = true) {
+    SmallVector<std::pair<VariableId, Term>, 4> places;
+    for (const ir::ExprRef &part : partsOf(target)) {
+      VariableId id = expressions.idOf(*rootOf(*part));
+      Term index = part->op == ir::Op::Element ? valueOf(part->operand(1), way) : nullptr;
+      if (index && checks && part->mayFail)
+        check(way, expressions.isInside(index, variables[id].sort));
+      places.emplace_back(id, index);
+    }
+    for (auto [place, given] : zip_equal(places, values)) {
       auto [id, index] = place;
       Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
-      Term value = scalar->sort() == sort ? scalar : terms.make(TermOp::IntToReal, scalar, sort),
-           old = current(way, id);
-      checkRange(way, variables[id], value);
+      Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
+      if (sort.kind == SortKind::Array)
+        value = storedArray(way, variables[id], value, checks);
+      else if (checks)
+        checkRange(way, variables[id], value);
+      Term old = index ? current(way, id) : nullptr;
       way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
     }
   }
@@ -226,24 +281,12 @@ private:
   // Actions
   //===--------------------------------------------------------------------===//
 
-  static bool meetsPartner(const DataAction &action) {
-    using Action = DataAction::Kind;
-    return action.body
-               ? meetsPartner(*action.body)
-               : !action.labels.empty() || is_contained({Action::Read, Action::Write, Action::Call}, action.kind);
+  bool isBuffered(const ir::Stmt &action) const {
+    return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
+           channels[action.channel].buffer;
   }
 
-  static bool meetsPartner(const Statement &statement) {
-    return meetsPartner(statement.action) ||
-           any_of(statement.children, [](const StatementRef &child) { return meetsPartner(*child); });
-  }
-
-  bool isBuffered(const DataAction &action) const {
-    return (action.kind == DataAction::Kind::Read || action.kind == DataAction::Kind::Write) &&
-           model.channels[action.channel].buffer;
-  }
-
-  void suggestSharing(const DataAction &action) {
+  void suggestSharing(const ir::Stmt &action) {
     if (isBuffered(action))
       problem->note("a step can use any number of buffers if they are declared `shared channel`");
   }
@@ -262,7 +305,7 @@ private:
     }
   }
 
-  void meet(Way &way, const DataAction &source, ActionKind kind, LabelId label) {
+  void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
     if (way.step.communication) {
       refuse(source.range,
              "a `when` or `atomic` step can have only one communication, call or action on each way through it")
@@ -281,15 +324,15 @@ private:
       way.before = std::exchange(way.now, {{}, never});
   }
 
-  void communicate(Way &way, const DataAction &source) {
-    const ChannelModel &channel = model.channels[source.channel];
+  void communicate(Way &way, const ir::Stmt &source) {
+    const ChannelModel &channel = channels[source.channel];
     ProgramAction &action = way.step.action;
     action.message = channel.message;
-    bool reads = source.kind == DataAction::Kind::Read;
+    bool reads = source.kind == ir::Stmt::Kind::Receive;
     ArrayRef<DataType> types = channel.message ? ArrayRef(channel.message->scalars) : ArrayRef(channel.type);
     size_t arguments = channel.message ? channel.message->argumentScalars : 1;
     if (!reads) {
-      action.sent = channel.message ? scalarsOf(*source.value, way) : std::vector{valueOf(*source.value, way)};
+      action.sent = channel.message ? scalarsOf(source.value(), way) : valuesOf(source.value(), way);
       for (auto [value, type] : zip(action.sent, types))
         for (Term scalar : scalarsOf(value))
           checkRange(way, variableOf({}, type), scalar);
@@ -298,48 +341,88 @@ private:
     std::vector<Term> received;
     for (const DataType &type : reads ? types.take_front(arguments) : types.drop_front(arguments)) {
       StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
-      if (!channel.isOperation() && !channel.type.named) {
-        input.narrowTo(variableOf({}, source.target.type));
+      if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
+        input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
         action.storable = input;
       }
       input.narrowTo(variableOf({}, type));
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
-    if (!received.empty())
-      store(way, source.target, received);
+    if (source.target)
+      store(way, source.target, source.target->type.isArray() ? std::vector{arrayOf(received)} : received);
   }
 
-  Ways run(const DataAction &action, Way way) {
-    SaveAndRestore within(running, action.range.isValid() ? action.range : running);
-    switch (action.kind) {
-    case DataAction::Kind::Atomic: {
-      SaveAndRestore cuts(cutsLoops, cutsLoops || action.cutsLoops);
-      return run(*action.body, std::move(way));
+  /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
+  Ways pick(const ir::Stmt &source, Way way) {
+    const ir::Expr &span = *source.value();
+    Term low = valueOf(span.operand(0), way), high = valueOf(span.operand(1), way);
+    StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
+    auto isEarly = [&](Term bound) {
+      return all_of(variablesOf(bound), [&](VariableId id) { return id < stateVariables; });
+    };
+    std::optional<DynamicAPInt> least, most;
+    if (span.bounds) {
+      choice.low = terms.number(Sort::integer(), least.emplace(span.bounds->low));
+      choice.high = terms.number(Sort::integer(), most.emplace(span.bounds->high));
+    } else if (!isEarly(low) || !isEarly(high)) {
+      refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
     }
-    case DataAction::Kind::Sequence:
-      llvm_unreachable("it is several steps");
-    case DataAction::Kind::Label: {
-      Ways ways;
-      for (LabelId label : action.labels)
-        meet(ways.emplace_back(way), action, ActionKind::Event, label);
+    choice.index = terms.index(FirstOwnIndex + ++choices, least, most);
+    Ways ways;
+    auto take = [&](Term value) {
+      Way &one = ways.emplace_back(way);
+      one.choice = ++choices;
+      one.step.action.choices.push_back(choice);
+      store(one, source.target, value, /*checks=*/false);
+      assume(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
+      assume(one, valueOf(span.operand(2), one));
+    };
+    if (!picksConstants || !least || !most)
+      take(choice.index);
+    else
+      for (DynamicAPInt value = *least; value <= *most && spend(source); ++value)
+        take(choice.low = choice.high = terms.number(Sort::integer(), value));
+    return withoutBlocked(std::move(ways));
+  }
+
+  Ways runSimple(const ir::Stmt &s, Way way) {
+    Ways ways;
+    switch (s.kind) {
+    case Kind::Action:
+      for (LabelId label : s.labels)
+        meet(ways.emplace_back(way), s, ActionKind::Event, label);
       return ways;
+    case Kind::Receive:
+    case Kind::Send:
+    case Kind::Invoke:
+      communicate(way, s);
+      break;
+    case Kind::Reply:
+      way.step.action.sent = scalarsOf(s.value(), way);
+      break;
+    case Kind::Assign:
+    case Kind::Store:
+      store(way, s.target, valuesOf(s.value(), way), s.kind == Kind::Assign);
+      break;
+    case Kind::Evaluate:
+      valueOf(*s.value(), way);
+      break;
+    case Kind::Assume:
+    case Kind::Branch:
+      require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
+      break;
+    case Kind::Assert:
+      check(way, valueOf(*s.value(), way), causeOf(s));
+      break;
+    case Kind::Fail:
+      check(way, never);
+      break;
+    default:
+      assert(is_contained({Kind::Break, Kind::Continue, Kind::Return}, s.kind) && "the others are several steps");
+      way.step.exit = s.kind;
     }
-    case DataAction::Kind::Read:
-    case DataAction::Kind::Write:
-    case DataAction::Kind::Call:
-      communicate(way, action);
-      break;
-    case DataAction::Kind::Reply:
-      way.step.action.sent = scalarsOf(*action.value, way);
-      break;
-    case DataAction::Kind::Assign:
-      store(way, action.target, scalarsOf(*action.value, way));
-      break;
-    case DataAction::Kind::Constraint:
-      require(way, *action.value, /*isNegated=*/false, action.isBranch);
-      break;
-    }
-    return {std::move(way)};
+    ways.push_back(std::move(way));
+    return ways;
   }
 
   //===--------------------------------------------------------------------===//
@@ -388,7 +471,7 @@ private:
   }
 
   /// Runs a statement on those ways that have not left.
-  Ways advance(const Statement &statement, Ways ways) {
+  Ways advance(const ir::Stmt &statement, Ways ways) {
     Ways result;
     for (Way &way : ways)
       if (way.step.exit == Kind::Block)
@@ -400,7 +483,7 @@ private:
 
   /// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
   /// still within its range, unless the way has failed. The bounds of that value can be much wider.
-  bool isRuledOut(const DataExpr &condition, const Way &way) {
+  bool isRuledOut(const ir::Expr &condition, const Way &way) {
     Way known;
     Term value = expressions.lower(condition).value;
     for (VariableId id : variablesOf(value)) {
@@ -412,13 +495,12 @@ private:
   }
 
   /// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
-  Ways branch(const Statement &statement, Ways ways, Ways &others) {
+  Ways branch(const ir::Stmt &statement, Ways ways, Ways &others) {
     Ways taken;
-    for (Way &way : statement.action.body ? advance(*statement.action.body, std::move(ways)) : std::move(ways)) {
-      Term earlierFailure = never;
-      Term condition = statement.condition ? evaluateBranch(*statement.condition, way, earlierFailure, needsPartner)
-                                           : terms.boolean(true);
-      if (statement.kind == Kind::Loop && !isConstant(condition) && isRuledOut(*statement.condition, way))
+    const ir::Stmt &test = statement.child(0);
+    for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
+      Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
+      if (statement.isLoop() && !isConstant(condition) && isRuledOut(*test.value(), way))
         condition = never;
       if (!isConstant(condition)) {
         others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
@@ -431,13 +513,15 @@ private:
     return taken;
   }
 
-  Ways runLoop(const Statement &loop, Ways ways) {
+  Ways runLoop(const ir::Stmt &loop, Ways ways) {
     constexpr unsigned MaxRounds = 256;
     Ways left;
-    if (loop.testFirst)
+    if (loop.kind == Kind::While)
       ways = branch(loop, std::move(ways), left);
     std::vector<std::map<VariableId, Term>> values;
-    for (unsigned round = 0; !ways.empty() && !problem; ++round) {
+    // A round after which no way has left makes the terms no more conditional, and does not count.
+    for (size_t round = 0, exits = 0; !ways.empty() && !problem;
+         round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
       // After a round that has changed nothing, all later ones would be the same.
       auto now = map_range(ways, std::mem_fn(&Way::values));
       bool isEndless = round == MaxRounds || equal(values, now);
@@ -447,22 +531,26 @@ private:
       if (isEndless)
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
-      for (Way &way : joined(advance(*loop.children.front(), std::exchange(ways, {})), Kind::Continue))
+      for (Way &way : joined(advance(loop.child(1), std::exchange(ways, {})), Kind::Continue))
         (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
       // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
-      for (Way &way : loop.hasStep ? advance(*loop.children.back(), std::exchange(ways, {})) : std::exchange(ways, {}))
+      for (Way &way : advance(loop.child(2), std::exchange(ways, {})))
         (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
       ways = branch(loop, std::move(ways), left);
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);
   }
 
-  Ways runSelect(const Statement &select, Way way) {
+  Ways runSelect(const ir::Stmt &select, Way way) {
     Ways ways;
-    for (const StatementRef &child : select.children) {
+    for (const ir::StmtRef &child : select.children) {
       way.choice = ++choices;
       llvm::move(run(*child, way), std::back_inserter(ways));
     }
+    return withoutBlocked(std::move(ways));
+  }
+
+  Ways withoutBlocked(Ways ways) const {
     erase_if(ways, [&](const Way &one) {
       return (is_contained(one.before.guard, never) && one.before.failure == never) ||
              (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
@@ -470,61 +558,74 @@ private:
     return ways;
   }
 
-  Ways run(const Statement &statement, Way way) {
+  /// Counts a statement, and returns whether the step can go on.
+  bool spend(const ir::Stmt &statement) {
     constexpr unsigned MaxStatements = 100'000;
     if (++statements > MaxStatements && !problem)
       refuse(statement.range,
              "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
-    if (problem)
+    return !problem;
+  }
+
+  Ways runLocked(const ir::Stmt &locked, Way way) {
+    Ways ways;
+    for (Way &one : run(locked.child(0), std::move(way))) {
+      Kind exit = std::exchange(one.step.exit, Kind::Block);
+      for (Way &released : run(locked.child(1), std::move(one)))
+        ways.emplace_back(std::move(released)).step.exit = exit;
+    }
+    return ways;
+  }
+
+  static Ways only(Way way) {
+    Ways ways;
+    ways.push_back(std::move(way));
+    return ways;
+  }
+
+  Ways run(const ir::Stmt &statement, Way way) {
+    if (statement.kind == Kind::Block ? problem.has_value() : !spend(statement))
       return {};
     SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
     switch (statement.kind) {
-    case Kind::Action:
-      return run(statement.action, std::move(way));
     case Kind::Block:
+    case Kind::Atomic:
+    case Kind::Retest:
     case Kind::Prelude:
-    case Kind::Call: {
-      Ways ways{std::move(way)};
-      for (const StatementRef &child : statement.children)
+    case Kind::Instance:
+    case Kind::Arguments:
+    case Kind::Body: {
+      SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
+      Ways ways = only(std::move(way));
+      for (const ir::StmtRef &child : statement.children)
         ways = advance(*child, std::move(ways));
-      return joined(std::move(ways), statement.kind == Kind::Call ? Kind::Return : Kind::Block);
+      return joined(std::move(ways), statement.kind == Kind::Body ? Kind::Return : Kind::Block);
     }
     case Kind::If: {
-      Ways others, ways = advance(*statement.children.front(), branch(statement, {std::move(way)}, others));
-      append_range(ways, statement.children.size() > 1 ? advance(*statement.children.back(), others) : others);
+      Ways others, ways = advance(statement.child(1), branch(statement, only(std::move(way)), others));
+      llvm::move(advance(statement.child(2), std::move(others)), std::back_inserter(ways));
       return joined(std::move(ways));
     }
-    case Kind::Loop:
-      return runLoop(statement, {std::move(way)});
+    case Kind::While:
+    case Kind::DoWhile:
+      return runLoop(statement, only(std::move(way)));
     case Kind::Select:
+    case Kind::Confined:
       return runSelect(statement, std::move(way));
-    case Kind::Assert:
-      check(way, valueOf(*statement.condition, way), causeOf(statement));
-      break;
-    case Kind::Break:
-    case Kind::Continue:
-    case Kind::Return:
-      way.step.exit = statement.kind;
-      break;
-    case Kind::Accept:
-    case Kind::Idle:
-      llvm_unreachable("Sema refuses marks within a step");
-    case Kind::Access:
-    case Kind::Assume:
-    case Kind::Test:
-    case Kind::All:
-    case Kind::Any:
-    case Kind::Not:
-      llvm_unreachable("these are several steps");
+    case Kind::Pick:
+      return pick(statement, std::move(way));
+    case Kind::Locked:
+      return runLocked(statement, std::move(way));
+    default:
+      return runSimple(statement, std::move(way));
     }
-    return {std::move(way)};
   }
 
   Ways follow(const StepPath::Piece &piece, Way way) {
     using Wanted = StepPath::Piece::Ways;
     const ControlEdge &edge = *piece.edge;
-    running = edge.test && !edge.action->body ? edge.test->range : edge.action->range;
-    Ways ways = edge.test && !edge.action->body ? Ways{std::move(way)} : run(*edge.action, std::move(way));
+    running = edge.range();
+    Ways ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
     if (piece.ways != Wanted::All)
       erase_if(ways,
                [&](const Way &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
@@ -532,7 +633,7 @@ private:
       if (piece.ways == Wanted::Returning)
         one.step.exit = Kind::Block;
       if (edge.test)
-        require(one, *edge.test->condition, edge.isNegated, edge.isBranch);
+        require(one, *edge.test->value(), edge.isNegated, edge.isBranch);
     }
     return ways;
   }
@@ -587,7 +688,10 @@ private:
       action.halves = std::move(halves);
   }
 
-  const Model &model;
+  /// The layout numbers the indices of binders from 0.
+  static constexpr uint32_t FirstOwnIndex = 1 << 30;
+
+  ArrayRef<ChannelModel> channels;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
@@ -601,27 +705,67 @@ private:
   unsigned choices = 0, statements = 0;
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
   bool makesHalves = false;
-  bool cutsLoops = false; ///< As in DataAction.
+  bool cutsLoops = false;      ///< Within a Retest.
+  bool picksConstants = false; ///< Each value of a choice is a way of its own.
 };
 
 } // namespace
 
-FailureCauses::Cause causeOf(const Statement &assertion) {
-  // Sema makes an assertion of an index that picks no action. Nobody has written that one.
-  bool isWritten = assertion.condition->range.Start != assertion.range.Start;
-  return {isWritten ? FailureCauses::Kind::Assertion : FailureCauses::Kind::Undefined, nullptr, assertion.range};
+FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
+  return {FailureCauses::Kind::Assertion, nullptr, assertion.range};
+}
+
+DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes) {
+  std::vector<ProgramVariable> variables = outer.variables;
+  auto first = static_cast<VariableId>(variables.size());
+  DenseMap<const ir::Variable *, VariableId> own;
+  auto add = [&](const ir::Expr &place) {
+    if (const ir::Variable *root = rootOf(place); own.try_emplace(root, variables.size()).second)
+      variables.push_back(variableOf(root->name, root->type));
+  };
+  add(computation.operand(0));
+  walk(*computation.body, {[&](const ir::Stmt &s) {
+    if (s.target)
+      for_each(make_pointee_range(s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target)),
+               add);
+  }});
+  auto idOf = [&](const ir::Variable &variable) {
+    return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
+  };
+  return AtomicRunner({variables, first, first, idOf}, outer.terms, outer.problem).compute(computation, causes);
 }
 
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem) {
-  // A step may have bounded loops and one label only because of what it has stored in shared variables. It then gets no
-  // halves, and is still good in a system whose partners leave these alone.
-  if (std::optional<Diagnostic> obstacle; !component.shared.empty() && !problem)
-    if (auto all = AtomicRunner(model, component, variables, terms, obstacle).steps(pieces, /*withHalves=*/true);
-        !obstacle)
-      return all;
-  return AtomicRunner(model, component, variables, terms, problem).steps(pieces, /*withHalves=*/false);
+  auto own = static_cast<VariableId>(component.variables.size()),
+       state = own + static_cast<VariableId>(component.shared.size());
+  auto idOf = [=](const ir::Variable &variable) {
+    uint32_t number = variable.number;
+    return number < FirstShared      ? number
+           : number < FirstTemporary ? own + number - FirstShared
+                                     : state + number - FirstTemporary;
+  };
+  bool picks = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action &&
+           contains(*piece.edge->action, [](const ir::Stmt &s) { return s.kind == ir::Stmt::Kind::Pick; });
+  });
+  // A step may have bounded loops and one label only for each single value of a choice, which is then written out. Or
+  // it has them only because of what it has stored in shared variables. It then gets no halves, and is still good in a
+  // system whose partners leave these alone.
+  std::optional<Diagnostic> obstacle = problem;
+  for (bool withHalves : {true, false})
+    for (bool withConstants : {false, true}) {
+      if (problem || (withHalves && own == state) || (withConstants && !picks))
+        continue;
+      obstacle.reset();
+      auto all = AtomicRunner({variables, own, state, idOf, model.channels}, terms, obstacle)
+                     .steps(pieces, withHalves, withConstants);
+      if (!obstacle)
+        return all;
+    }
+  problem = obstacle;
+  return {};
 }
 
 } // namespace tenon

@@ -18,12 +18,15 @@ namespace tenon {
 /// One transition of those that an `atomic` block stands for.
 struct AtomicStep {
   ProgramAction action;
-  Statement::Kind exit = Statement::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
-  const DataAction *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
+  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
+  const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
 };
 
 /// How an `assert` fails, without the condition.
-FailureCauses::Cause causeOf(const Statement &assertion);
+FailureCauses::Cause causeOf(const ir::Stmt &assertion);
+
+/// The value of an ir::Op::Do among the variables of `outer`, which also gets the problem if there is one.
+DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes);
 
 /// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
 /// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared

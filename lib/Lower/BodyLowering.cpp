@@ -2,7 +2,7 @@
 
 #include "ControlGraph.h"
 
-#include "tenon/Front/Sema/LockedBlock.h"
+#include "tenon/IR/Code/Build.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
@@ -24,12 +24,13 @@ public:
     }
     graph.initial = restPoint();
     graph.end = breakTo = continueTo = returnTo = restPoint();
-    link(lower(component.body, graph.initial), Edge::Pass, *graph.end);
+    link(lower(component.code->body, graph.initial), Edge::Pass, *graph.end);
     return std::move(graph);
   }
 
 private:
   using Edge = ControlEdge::Kind;
+  using Kind = ir::Stmt::Kind;
   /// Where a test goes on, and whether its step ends there.
   struct Outcome {
     Point to;
@@ -66,7 +67,7 @@ private:
       data.range = range;
   }
 
-  ControlEdge work(const DataAction &action, Outcome outcome) {
+  ControlEdge work(const ir::Stmt &action, Outcome outcome) {
     ControlEdge edge{Edge::Work, outcome.to, &action};
     edge.breakTo = breakTo;
     edge.continueTo = continueTo;
@@ -76,14 +77,15 @@ private:
     edge.isIdle = isMarked || isCovered;
     edge.isUnfair = isUnfair;
     edge.order = works++;
+    edge.chosen = chosen;
     return edge;
   }
 
-  void addTest(Point from, const Statement &test, std::optional<Outcome> yes, std::optional<Outcome> no) {
+  void addTest(Point from, const ir::Stmt &test, std::optional<Outcome> yes, std::optional<Outcome> no) {
     for (const std::optional<Outcome> *outcome : {&yes, &no})
       if (*outcome) {
-        ControlEdge &edge = graph.points[from].edges.emplace_back(work(test.action, **outcome));
-        edge.test = &test;
+        ControlEdge &edge = graph.points[from].edges.emplace_back(work(test, **outcome));
+        edge.test = std::exchange(edge.action, nullptr);
         edge.isNegated = outcome == &no;
         const std::optional<Outcome> &other = edge.isNegated ? yes : no;
         edge.isBranch = other && !other->failsAssume;
@@ -99,24 +101,24 @@ private:
   //===--------------------------------------------------------------------===//
 
   void lowerAutomaton() {
-    graph.initial = component.states.empty() ? ErrorPoint : 0;
-    for (const ComponentState &state : component.states) {
+    graph.initial = component.code->states.empty() ? ErrorPoint : 0;
+    for (const ir::State &state : component.code->states) {
       isAccepting = state.accepting;
       Point point = restPoint();
       graph.points[point].state = &state;
       suggestName(point, state.name == "STOP" ? "Stop" : state.isEnd ? "End" : state.name, state.range);
     }
-    for (auto [number, state] : llvm::enumerate(component.states))
-      for (const ComponentTransition &transition : state.transitions) {
+    for (auto [number, state] : llvm::enumerate(component.code->states))
+      for (const ir::State::Transition &transition : state.transitions) {
         // The places between the steps of an action are marked as the state that it leaves.
         isAccepting = state.accepting;
         isCovered = state.isIdle;
         auto from = static_cast<Point>(number);
         Point to = transition.target == ErrorTarget ? ErrorPoint : transition.target;
-        if (transition.action.kind == DataAction::Kind::Sequence)
-          link(lower(transition.action.body, follow(from, Edge::Choice)), Edge::Finish, to);
+        if (!isWork(*transition.action))
+          link(lower(transition.action, follow(from, Edge::Choice)), Edge::Finish, to);
         else
-          graph.points[from].edges.push_back(work(transition.action, {to, true}));
+          graph.points[from].edges.push_back(work(*transition.action, {to, true}));
       }
   }
 
@@ -124,63 +126,72 @@ private:
   // Statements
   //===--------------------------------------------------------------------===//
 
-  Point lower(const StatementRef &given, Point at) {
-    const Statement &statement = *given;
+  static bool isWork(const ir::Stmt &s) {
+    return onlyStores(s) || s.meetsPartner() || s.isAtomic() || s.kind == Kind::Assume;
+  }
+
+  Point lower(const ir::StmtRef &given, Point at) {
+    const ir::Stmt &statement = *given;
     switch (statement.kind) {
-    case Statement::Kind::Block:
-      if (statement.isUnfair)
-        return lowerUnfair(statement, at);
-      if (std::optional<LockedBlock> locked = LockedBlock::of(statement))
-        return lowerLocked(*locked, at);
-      return statement.passesVariables ? lowerArguments(statement, at) : lowerBlock(statement, at);
-    case Statement::Kind::Prelude: {
+    case Kind::Block:
+      return lowerBlock(statement, at);
+    case Kind::Unfair:
+      return lowerUnfair(statement, at);
+    case Kind::Locked:
+      return lowerLocked(statement, at);
+    case Kind::Arguments:
+      return lowerArguments(statement, at);
+    case Kind::Instance: {
+      llvm::SaveAndRestore outer(chosen, chosen.empty() ? statement.text : chosen + ", " + statement.text);
+      return lowerBlock(statement, at);
+    }
+    case Kind::Prelude: {
       llvm::SaveAndRestore within(isInPrelude, true);
       return lowerBlock(statement, at);
     }
-    case Statement::Kind::Action:
-      return lowerAction(statement, at);
-    case Statement::Kind::Assert:
+    case Kind::Assert:
       return lowerAssert(statement, at);
-    case Statement::Kind::Accept:
+    case Kind::Accept:
       return follow(at, component.isAutomaton ? Edge::Pass : Edge::Accept);
-    case Statement::Kind::Access:
+    case Kind::Access:
       return follow(at, Edge::Access);
-    case Statement::Kind::Idle:
+    case Kind::Idle:
       return lowerIdle(statement, at);
-    case Statement::Kind::If:
+    case Kind::If:
       return isInPrelude && staysWithinStep(statement) ? lowerAsOneAction(given, at) : lowerIf(statement, at);
-    case Statement::Kind::Loop:
+    case Kind::While:
+    case Kind::DoWhile:
       return lowerLoop(statement, at);
-    case Statement::Kind::Select:
+    case Kind::Select:
+    case Kind::Confined:
       return lowerSelect(statement, at);
-    case Statement::Kind::Break:
+    case Kind::Break:
       return jump(at, breakTo);
-    case Statement::Kind::Continue:
+    case Kind::Continue:
       return jump(at, continueTo);
-    case Statement::Kind::Return:
+    case Kind::Return:
       if (returnsIntoExpression) // The step goes on with the expression, wherever that is.
         graph.points[at].confinement = {0, ErrorPoint};
       return jump(at, returnTo);
-    case Statement::Kind::Call:
+    case Kind::Body:
       return lowerCall(statement, at);
-    case Statement::Kind::Assume:
-      return statement.children.size() == 2 ? lowerRounds(statement, at) : lowerAssume(statement, at);
-    case Statement::Kind::Test:
-    case Statement::Kind::All:
-    case Statement::Kind::Any:
-    case Statement::Kind::Not:
-      break;
+    case Kind::Await:
+      return lowerAssume(statement, at);
+    case Kind::Rounds:
+      return lowerRounds(statement, at);
+    default:
+      assert(isWork(statement) && "all other statements stand within one step, or in a test");
+      return lowerAction(statement, at);
     }
-    llvm_unreachable("the parts of a condition are lowered by branch()");
   }
 
-  Point lowerBlock(const Statement &statement, Point at) {
-    for (const StatementRef &child : statement.children)
+  Point lowerBlock(const ir::Stmt &statement, Point at) {
+    for (const ir::StmtRef &child : statement.children)
       at = lower(child, at);
     return at;
   }
 
-  Point lowerUnfair(const Statement &statement, Point at) {
+  Point lowerUnfair(const ir::Stmt &statement, Point at) {
     llvm::SaveAndRestore within(isUnfair, true);
     Point first = follow(at, Edge::Gate), after = lowerBlock(statement, first);
     confineFrom(first);
@@ -204,18 +215,18 @@ private:
     return returnsIntoExpression ? newPoint() : restPoint();
   }
 
-  Point lowerAction(const Statement &statement, Point at) {
-    if (statement.action.kind == DataAction::Kind::Constraint)
+  Point lowerAction(const ir::Stmt &statement, Point at) {
+    if (statement.kind == Kind::Assume)
       suggestName(at, "Assume", statement.range);
-    if (!isInPrelude || statement.action.kind != DataAction::Kind::Assign)
+    if (!isInPrelude || !onlyStores(statement))
       suggestName(at, "", statement.range);
     Point next = pointAfterWork();
-    graph.points[at].edges.push_back(work(statement.action, {next, !isInPrelude}));
+    graph.points[at].edges.push_back(work(statement, {next, !isInPrelude}));
     useMark();
     return next;
   }
 
-  Point lowerAssert(const Statement &statement, Point at) {
+  Point lowerAssert(const ir::Stmt &statement, Point at) {
     Point next = restPoint();
     suggestName(at, "Assert", statement.range);
     addTest(at, statement, Outcome{next, true}, Outcome{ErrorPoint, true});
@@ -224,7 +235,7 @@ private:
   }
 
   /// The mark belongs to the edges with which the statement begins, and not to a point, which others may share.
-  Point lowerIdle(const Statement &statement, Point at) {
+  Point lowerIdle(const ir::Stmt &statement, Point at) {
     bool wasMarked = std::exchange(isMarked, true);
     at = lowerBlock(statement, at);
     isMarked &= wasMarked;
@@ -236,38 +247,37 @@ private:
   //===--------------------------------------------------------------------===//
 
   /// Adds the edges that test a condition, and go on at `yes` or `no`. Without such an outcome, they wait instead.
-  void branch(const Statement &test, Point at, std::optional<Outcome> yes, std::optional<Outcome> no) {
-    if (test.kind == Statement::Kind::Not)
+  void branch(const ir::Stmt &test, Point at, std::optional<Outcome> yes, std::optional<Outcome> no) {
+    if (test.kind == Kind::Not)
       return branch(*test.children.front(), at, no, yes);
-    if (test.kind == Statement::Kind::All || test.kind == Statement::Kind::Any) {
-      for (const StatementRef &part : llvm::ArrayRef(test.children).drop_back()) {
+    if (test.kind == Kind::All || test.kind == Kind::Any) {
+      for (const ir::StmtRef &part : llvm::ArrayRef(test.children).drop_back()) {
         Outcome next{newPoint(), false};
-        bool needsAll = test.kind == Statement::Kind::All;
+        bool needsAll = test.kind == Kind::All;
         branch(*part, std::exchange(at, next.to), needsAll ? next : yes, needsAll ? no : next);
       }
       return branch(*test.children.back(), at, yes, no);
     }
-    if (test.before)
-      at = lower(test.before, at);
+    at = lowerBlock(test, at);
     suggestName(at, "If", test.range);
     addTest(at, test, yes, no);
   }
 
-  void addCondition(const Statement &statement, llvm::StringRef name, Point at, Point yes, std::optional<Point> no) {
+  void addCondition(const ir::Stmt &statement, llvm::StringRef name, Point at, Point yes, std::optional<Point> no) {
     suggestName(at, name, statement.range);
-    branch(statement.test ? *statement.test : statement, at, Outcome{yes, !isInPrelude},
+    branch(statement.child(0), at, Outcome{yes, !isInPrelude},
            no ? std::optional(Outcome{*no, !isInPrelude}) : std::nullopt);
     useMark();
   }
 
-  Point lowerAssume(const Statement &statement, Point at) {
+  Point lowerAssume(const ir::Stmt &statement, Point at) {
     Point next = restPoint();
     suggestName(at, "Assume", statement.range);
     auto first = static_cast<Point>(graph.points.size());
     addCondition(statement, "Assume", follow(at, Edge::Gate), next, std::nullopt);
-    if (statement.children.empty())
+    if (statement.children.size() == 1)
       return next;
-    ControlEdge retest = work(statement.children.front()->action, {next, true});
+    ControlEdge retest = work(statement.child(1), {next, true});
     for (ControlPoint &point : llvm::drop_begin(graph.points, first))
       if (!point.retest)
         point.retest = retest;
@@ -275,69 +285,68 @@ private:
   }
 
   /// An `assume` that starts over. An `idle` in front of it also covers the pause between its rounds.
-  Point lowerRounds(const Statement &statement, Point at) {
+  Point lowerRounds(const ir::Stmt &statement, Point at) {
     Point next = restPoint(), pause = restPoint();
     for (Point point : {at, pause})
       suggestName(point, "Assume", statement.range);
-    branch(statement.test ? *statement.test : statement, lower(statement.children[0], follow(at, Edge::Gate)),
-           Outcome{next, true}, Outcome{pause, true, at});
-    link(lower(statement.children[1], pause), Edge::Pass, at);
+    branch(statement.child(0), lower(statement.children[1], follow(at, Edge::Gate)), Outcome{next, true},
+           Outcome{pause, true, at});
+    link(lower(statement.children[2], pause), Edge::Pass, at);
     useMark();
     return next;
   }
 
-  static bool staysWithinStep(const Statement &statement) {
-    return statement.kind != Statement::Kind::Access && statement.kind != Statement::Kind::Call && !statement.test &&
+  static bool staysWithinStep(const ir::Stmt &statement) {
+    if (statement.isAtomic() || statement.kind == Kind::Test)
+      return statement.isAtomic() || statement.children.empty();
+    return !llvm::is_contained({Kind::Access, Kind::Body, Kind::All, Kind::Any}, statement.kind) &&
            llvm::all_of(llvm::make_pointee_range(statement.children), staysWithinStep);
   }
 
   /// An atomic action joins its ways again, whereas the paths of a step would double with each `if`.
-  Point lowerAsOneAction(const StatementRef &statement, Point at) {
-    DataAction &action = graph.actions.emplace_back();
-    action.kind = DataAction::Kind::Atomic;
-    action.body = statement;
+  Point lowerAsOneAction(const ir::StmtRef &statement, Point at) {
+    const ir::Stmt &action = *graph.actions.emplace_back(ir::atomic({}, {statement}));
     Point next = newPoint();
     graph.points[at].edges.push_back(work(action, {next, false}));
     return next;
   }
 
-  Point lowerIf(const Statement &statement, Point at) {
+  Point lowerIf(const ir::Stmt &statement, Point at) {
     Point then = pointAfterWork(), otherwise = pointAfterWork();
     addCondition(statement, "If", at, then, otherwise);
-    then = lower(statement.children[0], then);
-    if (statement.children.size() > 1)
-      otherwise = lower(statement.children[1], otherwise);
+    then = lower(statement.children[1], then);
+    otherwise = lower(statement.children[2], otherwise);
     return link(then, Edge::Pass, follow(otherwise, Edge::Pass));
   }
 
-  Point lowerSelect(const Statement &statement, Point at) {
+  Point lowerSelect(const ir::Stmt &statement, Point at) {
     suggestName(at, "Select", statement.range);
     Point after = newPoint();
-    for (bool wasMarked = isMarked; const StatementRef &branch : statement.children) {
+    for (bool wasMarked = isMarked; const ir::StmtRef &branch : statement.children) {
       isMarked = wasMarked;
       link(lower(branch, follow(at, Edge::Choice)), Edge::Pass, after);
     }
-    if (!statement.callee.empty())
+    if (statement.kind == Kind::Confined)
       confineFrom(after + 1);
     useMark();
     return after;
   }
 
-  Point lowerLoop(const Statement &statement, Point head) {
+  Point lowerLoop(const ir::Stmt &statement, Point head) {
     Point after = restPoint(), next = newPoint(), body = head;
-    if (statement.testFirst && statement.condition) {
+    bool testsFirst = statement.kind == Kind::While, isEndless = statement.child(0).isDecided(true);
+    if (testsFirst && !isEndless) {
       body = restPoint();
       addCondition(statement, "While", head, body, after);
     }
     {
       llvm::SaveAndRestore outerBreak(breakTo, after), outerContinue(continueTo, next);
-      link(lower(statement.children[0], body), Edge::Pass, next);
+      link(lower(statement.children[1], body), Edge::Pass, next);
     }
-    if (statement.hasStep)
-      next = lower(statement.children[1], next);
-    if (statement.testFirst || !statement.condition)
+    next = lower(statement.children[2], next);
+    if (testsFirst || isEndless)
       link(next, Edge::Pass, head);
-    else if (!statement.test && !statement.action.body && statement.condition->isConstant())
+    else if (statement.child(0).isDecided(false))
       link(next, Edge::Pass, after);
     else
       addCondition(statement, "While", next, head, after);
@@ -350,32 +359,31 @@ private:
   //===--------------------------------------------------------------------===//
 
   /// Whether a jump of this kind leads out of a statement.
-  static bool isLeftBy(const Statement &statement, Statement::Kind jump) {
-    if (statement.kind == Statement::Kind::Call ||
-        (statement.kind == Statement::Kind::Loop && jump != Statement::Kind::Return))
+  static bool isLeftBy(const ir::Stmt &statement, Kind jump) {
+    if (statement.kind == Kind::Body || (statement.isLoop() && jump != Kind::Return))
       return false;
-    return statement.kind == jump || (statement.action.body && isLeftBy(*statement.action.body, jump)) ||
-           llvm::any_of(statement.children, [&](const StatementRef &child) { return isLeftBy(*child, jump); });
+    return statement.kind == jump ||
+           llvm::any_of(statement.children, [&](const ir::StmtRef &child) { return isLeftBy(*child, jump); });
   }
 
   /// The point at which a jump to `target` has to go on, so that it releases the lock on its way.
-  Point detour(const LockedBlock &locked, Statement::Kind jump, Point target) {
-    if (!isLeftBy(*locked.body, jump))
+  Point detour(const ir::Stmt &locked, Kind jump, Point target) {
+    if (!isLeftBy(*locked.children[0], jump))
       return target;
-    Point start = restPoint(), released = lower(locked.release, start);
-    if (jump == Statement::Kind::Return && locked.handOver)
-      lower(locked.handOver, released);
+    Point start = restPoint(), released = lower(locked.children[1], start);
+    if (jump == Kind::Return && locked.children.size() > 2)
+      lower(locked.children[2], released);
     else
       link(released, Edge::Pass, target);
     return start;
   }
 
-  Point lowerLocked(const LockedBlock &locked, Point at) {
-    llvm::SaveAndRestore outerBreak(breakTo, detour(locked, Statement::Kind::Break, breakTo));
-    llvm::SaveAndRestore outerContinue(continueTo, detour(locked, Statement::Kind::Continue, continueTo));
-    llvm::SaveAndRestore outerReturn(returnTo, detour(locked, Statement::Kind::Return, returnTo));
+  Point lowerLocked(const ir::Stmt &locked, Point at) {
+    llvm::SaveAndRestore outerBreak(breakTo, detour(locked, Kind::Break, breakTo));
+    llvm::SaveAndRestore outerContinue(continueTo, detour(locked, Kind::Continue, continueTo));
+    llvm::SaveAndRestore outerReturn(returnTo, detour(locked, Kind::Return, returnTo));
     llvm::SaveAndRestore outerUse(returnsIntoExpression, false);
-    return lower(locked.release, lower(locked.body, at));
+    return lower(locked.children[1], lower(locked.children[0], at));
   }
 
   //===--------------------------------------------------------------------===//
@@ -394,18 +402,19 @@ private:
   }
 
   /// The arguments belong to the next step, also where they stand for their parameters and the function has no step.
-  Point lowerArguments(const Statement &statement, Point at) {
+  Point lowerArguments(const ir::Stmt &statement, Point at) {
     Point end = lowerBlock(statement, follow(at, Edge::Pass));
     if (passesFreely(at, end))
       graph.points[at].edges.front().kind = Edge::Gate;
     return end;
   }
 
-  Point lowerCall(const Statement &statement, Point at) {
+  Point lowerCall(const ir::Stmt &statement, Point at) {
     bool isInExpression = isInPrelude, wasMarked = isMarked;
     Point after = isInExpression ? newPoint() : restPoint();
     {
       llvm::SaveAndRestore outerReturn(returnTo, after);
+      llvm::SaveAndRestore outerValues(chosen, std::string());
       llvm::SaveAndRestore outerUse(returnsIntoExpression, isInExpression);
       llvm::SaveAndRestore covers(isCovered, isCovered || (isMarked && statement.takesIdle));
       llvm::SaveAndRestore within(isInPrelude, statement.onlyComputes);
@@ -424,6 +433,7 @@ private:
   ControlGraph graph;
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   uint32_t works = 0;
+  std::string chosen;
   bool isAccepting;
   bool isUnfair = false;
   bool isInPrelude = false;           ///< No statement ends a step.

@@ -20,8 +20,9 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
-    if (declared.declared && declared.declared->named && declared.declared->named->isQueue)
-      variable.queues = std::make_shared<const DataType>(*declared.declared);
+    variable.item = declared.item;
+    if (declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
+      variable.queues = declared.declared;
     if (!declared.written.root.empty())
       variable.written = std::make_shared<const WrittenVariable>(declared.written);
     variable.isScratch = declared.isScratch;
@@ -47,7 +48,7 @@ public:
                    std::optional<Diagnostic> &problem)
       : component(source), model(model), problem(problem), program(declare(source, model, terms)),
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
-        finder(graph, [this](const DataAction &action) { return transitions.waysOut(action); }) {}
+        finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
   Program build();
 
@@ -147,19 +148,19 @@ Program ComponentBuilder::build() {
 /// component waits.
 void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
-  for (const DataAction &operation : component.operations) {
-    ControlEdge edge{ControlEdge::Kind::Work, 0, &operation};
+  for (const ir::StmtRef &operation : component.code->operations) {
+    ControlEdge edge{ControlEdge::Kind::Work, 0, operation.get()};
     llvm::append_range(offers, transitions.of({{{&edge}}, std::nullopt}));
   }
   if (component.restart) {
-    ControlEdge edge{ControlEdge::Kind::Work, 0, &*component.restart};
+    ControlEdge edge{ControlEdge::Kind::Work, 0, component.code->restart.get()};
     restarts = transitions.of({{{&edge}}, std::nullopt});
   }
   bool crashes = component.crash && !component.restart;
   auto crashed = static_cast<Location>(program.locations.size());
   for (Location at = 0; at < crashed; ++at) {
     ProgramLocation &location = program.locations[at];
-    const ComponentState *state = graph.points[all[at].point].state;
+    const ir::State *state = graph.points[all[at].point].state;
     bool isOver = component.operations.empty() && (location.end ? !component.restart : state && state->isStop);
     if (location.end && !isOver)
       location = {"Idle", location.accepting, /*end=*/false, location.range, /*idle=*/true};

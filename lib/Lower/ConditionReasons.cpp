@@ -17,7 +17,7 @@ std::optional<ConditionReason> reasonOfCondition(const ObserverModel *observer, 
   TermContext terms;
   auto idOf = variablesOfLeaves(*system);
   auto holds = [&](Term term) { return isTrue(evaluate(term, [&](VariableId id) { return values[id]; }).scalar()); };
-  std::optional<DecisivePart> part = decisivePartOf(*observer, where, *system, [&](const DataExprRef &condition) {
+  std::optional<DecisivePart> part = decisivePartOf(*observer, where, *system, [&](const ir::ExprRef &condition) {
     DefinedTerm lowered = DataTerms(terms, variables, idOf).lower(*condition);
     return holds(lowered.defined) ? std::optional(holds(lowered.value)) : std::nullopt;
   });

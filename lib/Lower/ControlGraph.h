@@ -9,6 +9,7 @@
 #define TENON_LIB_LOWER_CONTROLGRAPH_H
 
 #include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/IR/Code/Unit.h"
 
 #include <deque>
 
@@ -17,6 +18,11 @@ namespace tenon {
 /// The number of a ControlPoint.
 using Point = uint32_t;
 constexpr Point ErrorPoint = ~Point(0);
+
+/// Whether a statement only keeps or checks a value.
+inline bool onlyStores(const ir::Stmt &s) {
+  return s.kind == ir::Stmt::Kind::Assign || s.kind == ir::Stmt::Kind::Store || s.kind == ir::Stmt::Kind::Evaluate;
+}
 
 struct ControlEdge {
   enum class Kind {
@@ -34,8 +40,9 @@ struct ControlEdge {
   Point to = 0;
 
   // The other members are for Work.
-  const DataAction *action = nullptr;
-  const Statement *test = nullptr; ///< Its condition is tested after the action, which may be without a body then.
+  const ir::Stmt *action = nullptr;
+  const ir::Stmt *test = nullptr; ///< A Test or an Assert stands in place of the action.
+  std::string chosen = {};        ///< The values of the copies of `choose` around it, as in `i = 1`.
   bool isNegated = false;
   bool isBranch = false; ///< The test goes on with its other outcome, too.
   /// The test finds the `assume` false that begins at this point. The step that has come by there waits instead.
@@ -48,11 +55,13 @@ struct ControlEdge {
 
   bool isUnfair = false; ///< It leads into an `unfair` statement, or stands in one. A Gate and a Choice have this, too.
 
-  Point targetOf(Statement::Kind exit) const {
-    return exit == Statement::Kind::Return     ? returnTo
-           : exit == Statement::Kind::Break    ? breakTo
-           : exit == Statement::Kind::Continue ? continueTo
-                                               : to;
+  bool isAtomic() const { return action && action->isAtomic(); }
+  llvm::SMRange range() const { return test ? test->range : action->range; }
+  Point targetOf(ir::Stmt::Kind exit) const {
+    return exit == ir::Stmt::Kind::Return     ? returnTo
+           : exit == ir::Stmt::Kind::Break    ? breakTo
+           : exit == ir::Stmt::Kind::Continue ? continueTo
+                                              : to;
   }
 };
 
@@ -64,7 +73,7 @@ struct ControlPoint {
   bool endsUnfair = false; ///< It follows an `unfair` statement that stands in no other.
   llvm::SMRange range = {};
   bool isAccepting = false;
-  const ComponentState *state = nullptr; ///< The state of the automaton form that it is.
+  const ir::State *state = nullptr; ///< The state of the automaton form that it is.
   /// In the middle of an `assume`, this step tests the whole condition.
   std::optional<ControlEdge> retest = {};
 };
@@ -72,9 +81,9 @@ struct ControlPoint {
 struct ControlGraph {
   std::vector<ControlPoint> points;
   Point initial = 0;
-  std::optional<Point> end;       ///< The end of the C-like form.
-  std::vector<Point> restPoints;  ///< A step can begin at each of these, even if no run gets there.
-  std::deque<DataAction> actions; ///< Those that edges refer to, and that the component does not have.
+  std::optional<Point> end;         ///< The end of the C-like form.
+  std::vector<Point> restPoints;    ///< A step can begin at each of these, even if no run gets there.
+  std::vector<ir::StmtRef> actions; ///< Those that edges refer to, and that the component does not have.
 };
 
 /// The graph of a component in either form, which refers to it. The time is linear in its statements.

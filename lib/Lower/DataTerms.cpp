@@ -2,6 +2,11 @@
 
 #include "DataTerms.h"
 
+#include "AtomicSteps.h"
+
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Walk.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -11,12 +16,29 @@ ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
   ProgramVariable variable;
   variable.name = std::move(name);
   variable.sort = sortOf(type);
-  variable.enumeration = type.named;
-  if (type.hasBounds()) {
-    variable.low = Rational(type.low);
-    variable.high = Rational(type.high);
+  variable.item = type.innermost();
+  if (variable.item.hasBounds()) {
+    variable.low = Rational(variable.item.low());
+    variable.high = Rational(variable.item.high());
   }
   return variable;
+}
+
+bool tenon::checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostics) {
+  if (!condition.effects.has(ir::Effects::Loops))
+    return true;
+  std::vector<ProgramVariable> variables;
+  llvm::DenseMap<const ir::Variable *, VariableId> ids;
+  walk(condition, {.expression = [&](const ir::Expr &e) {
+         if (e.variable && ids.try_emplace(e.variable.get(), variables.size()).second)
+           variables.push_back(variableOf({}, e.variable->type));
+       }});
+  TermContext terms;
+  DataTerms expressions(terms, variables, [&](const ir::Variable &variable) { return ids.lookup(&variable); });
+  expressions.lower(condition);
+  if (expressions.problem)
+    diagnostics.add(*expressions.problem);
+  return !expressions.problem;
 }
 
 /// An operator's range goes from its first operand to its last, and theirs leave out the parentheses around them.
@@ -44,33 +66,56 @@ std::string tenon::sourceText(llvm::SMRange range) {
   return withBalancedParentheses(llvm::join(words, " "));
 }
 
-DefinedTerm DataTerms::lower(const DataExpr &expression) {
-  auto known = done.find(&expression);
-  if (known != done.end())
+DefinedTerm DataTerms::lower(const ir::Expr &e) {
+  if (auto known = done.find(&e); known != done.end())
     return known->second;
-  DefinedTerm result;
-  switch (expression.op) {
-  case DataOp::Constant:
-    result = {terms.number(sortOf(expression.type), expression.constant), terms.boolean(true)};
-    break;
-  case DataOp::Variable:
-  case DataOp::Element:
-    result = lowerVariable(expression);
-    break;
-  case DataOp::And:
-  case DataOp::Or:
-  case DataOp::Conditional:
-    result = lowerLazily(expression);
-    break;
-  default:
-    result = lowerOperator(expression);
-    break;
-  }
-  done[&expression] = result;
+  DefinedTerm result = compute(e);
+  if (!e.mayFail)
+    result.defined = terms.boolean(true);
+  done[&e] = result;
   return result;
 }
 
-std::vector<FailureCauses::Cause> DataTerms::namedFailures(const DataExpr &expression) {
+DefinedTerm DataTerms::compute(const ir::Expr &e) {
+  if (e.constant)
+    return {constantOf(terms, {sortOf(e.type), *e.constant})};
+  if (isBinder(e.op))
+    return lowerBinder(e);
+  switch (e.op) {
+  case ir::Op::Variable:
+    return {termOf(*e.variable)};
+  case ir::Op::And:
+  case ir::Op::Or:
+  case ir::Op::Conditional:
+    return lowerLazily(e);
+  case ir::Op::Fail:
+    return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
+  case ir::Op::Do: {
+    FailureCauses causes;
+    DefinedTerm result = computedTerm(e, *this, causes);
+    for (const FailureCauses::Cause &cause : causes.all) {
+      llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
+                            : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"
+                                                                           : cause.detail;
+      result.defined =
+          terms.orOf({result.defined, terms.andOf({unlessIgnored(why, terms.boolean(false)), cause.condition})});
+    }
+    return result;
+  }
+  default:
+    return lowerOperator(e);
+  }
+}
+
+Term DataTerms::unlessIgnored(llvm::StringRef failure, Term defined) {
+  if (failure.empty())
+    return defined;
+  if (!llvm::is_contained(failures, failure))
+    failures.push_back(failure);
+  return failure == ignoredFailure ? terms.boolean(true) : defined;
+}
+
+std::vector<FailureCauses::Cause> DataTerms::namedFailures(const ir::Expr &expression) {
   std::vector<FailureCauses::Cause> causes;
   Term defined = lower(expression).defined;
   if (defined == terms.boolean(true))
@@ -91,21 +136,53 @@ Term DataTerms::isInside(Term index, const Sort &array) {
   return terms.andOf({terms.lessEqual(terms.integer(0), index), terms.less(index, length)});
 }
 
-DefinedTerm DataTerms::lowerVariable(const DataExpr &expression) {
-  VariableId id = idOf(expression.variable);
-  Term variable = terms.variable(id, variables[id].sort);
-  if (expression.op == DataOp::Variable)
-    return {variable, terms.boolean(true)};
-  DefinedTerm index = lower(expression.operand(0));
-  return {terms.select(variable, index.value), terms.andOf({index.defined, isInside(index.value, variable->sort())})};
+Term DataTerms::termOf(const ir::Variable &variable) {
+  DataType type = variable.type;
+  if (variable.storage != ir::Storage::Bound)
+    return terms.variable(idOf(variable), sortOf(type));
+  return type.hasBounds() ? terms.index(variable.number, type.low(), type.high())
+                          : terms.index(variable.number, std::nullopt, std::nullopt);
 }
 
-DefinedTerm DataTerms::lowerLazily(const DataExpr &expression) {
+DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
+  const ir::Expr &span = e.operand(0);
+  DefinedTerm low = lower(span.operand(0)), high = lower(span.operand(1)), counts = lower(span.operand(2)),
+              body = lower(e.operand(1));
+  Term index = termOf(*e.variable), always = terms.boolean(true);
+  auto over = [&](TermOp op, Term filter, Term value, Term otherwise = nullptr) {
+    return terms.bind(op, index, low.value, high.value, filter, value, otherwise);
+  };
+  if (e.op == ir::Op::Tabulate) // The layout tests by itself whether the array fails.
+    return {terms.tabulate(index, e.type.size(), body.value), always};
+  Term value = nullptr, stops = terms.boolean(false);
+  if (e.op >= ir::Op::Sum) {
+    value = over(e.op == ir::Op::Sum   ? TermOp::Sum
+                 : e.op == ir::Op::Min ? TermOp::Minimum
+                                       : TermOp::Maximum,
+                 counts.value, body.value);
+  } else {
+    stops = e.op == ir::Op::Exists ? body.value : terms.notOf(body.value);
+    value = over(TermOp::Exists, counts.value, stops);
+    value = e.op == ir::Op::Exists ? value : terms.notOf(value);
+  }
+  Term fails = terms.notOf(body.defined);
+  Term isBodyDefined =
+      body.defined == always ? always
+      : e.op >= ir::Op::Sum
+          ? terms.notOf(over(TermOp::Exists, counts.value, fails))
+          : over(TermOp::First, terms.andOf({counts.value, terms.orOf({fails, stops})}), body.defined, always);
+  // The low bound fails if a set does. Only the filter of a minimum or maximum evaluates more than that.
+  Term isFilterDefined =
+      e.op > ir::Op::Sum ? terms.notOf(over(TermOp::Exists, always, terms.notOf(counts.defined))) : always;
+  return {value, terms.andOf({low.defined, high.defined, isFilterDefined, isBodyDefined})};
+}
+
+DefinedTerm DataTerms::lowerLazily(const ir::Expr &expression) {
   DefinedTerm first = lower(expression.operand(0)), second = lower(expression.operand(1));
   auto after = [&](Term condition, Term defined) { return terms.orOf({terms.notOf(condition), defined}); };
-  if (expression.op == DataOp::And)
+  if (expression.op == ir::Op::And)
     return {terms.andOf({first.value, second.value}), terms.andOf({first.defined, after(first.value, second.defined)})};
-  if (expression.op == DataOp::Or)
+  if (expression.op == ir::Op::Or)
     return {terms.orOf({first.value, second.value}),
             terms.andOf({first.defined, after(terms.notOf(first.value), second.defined)})};
   DefinedTerm third = lower(expression.operand(2));
@@ -114,48 +191,81 @@ DefinedTerm DataTerms::lowerLazily(const DataExpr &expression) {
       terms.andOf({first.defined, after(first.value, second.defined), after(terms.notOf(first.value), third.defined)})};
 }
 
-DefinedTerm DataTerms::lowerOperator(const DataExpr &expression) {
+DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
   llvm::SmallVector<Term, 2> values, conditions;
-  for (const DataExprRef &operand : expression.operands) {
+  for (const ir::ExprRef &operand : expression.operands) {
     DefinedTerm lowered = lower(*operand);
     values.push_back(lowered.value);
     conditions.push_back(lowered.defined);
   }
-  bool isNamed = !expression.failure.empty();
-  if (isNamed && !llvm::is_contained(failures, expression.failure))
-    failures.push_back(expression.failure);
-  if (isNamed ? expression.failure != ignoredFailure
-              : expression.op == DataOp::Divide || expression.op == DataOp::Remainder)
+  if (expression.op == ir::Op::Element)
+    conditions.push_back(isInside(values[1], values[0]->sort()));
+  else if (expression.op == ir::Op::Divide || expression.op == ir::Op::Remainder)
     conditions.push_back(terms.notEqual(values[1], terms.number(values[1]->sort(), {})));
+  else if (failsByItself(expression)) // It is a shift or a power.
+    conditions.push_back(terms.lessEqual(terms.integer(0), values[1]));
   return {apply(expression, values), terms.andOf(conditions)};
 }
 
-Term DataTerms::apply(const DataExpr &expression, llvm::ArrayRef<Term> operands) {
+/// A constant count makes a shift or a power what all engines can take.
+Term DataTerms::applyCount(const ir::Expr &e, Term base, Term count) {
+  constexpr int64_t MaxFactors = 64;
+  const Sort &sort = base->sort();
+  llvm::DynamicAPInt known = isConstant(count) ? count->constant().numerator : llvm::DynamicAPInt(-1);
+  if (e.op == ir::Op::Power && known >= 0 && known <= MaxFactors) {
+    Term product = known == 0 ? terms.number(sort, llvm::DynamicAPInt(1)) : base;
+    for (int64_t i = 1; known > i; ++i)
+      product = terms.multiply(product, base);
+    return product;
+  }
+  if (e.op != ir::Op::Power && known >= 0 && sort.kind == SortKind::Bits)
+    count = terms.number(sort, std::min(known, e.type.high()));
+  else if (e.op == ir::Op::ShiftLeft && known >= 0 && known <= ir::MaxConstantExponent)
+    return terms.multiply(base, terms.number(sort, powerOfTwo(static_cast<int64_t>(known))));
+  return terms.make(*termOpOf(e.op), {base, count}, sort);
+}
+
+Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands) {
   Term a = operands[0], b = operands.back();
   Sort sort = sortOf(expression.type);
   switch (expression.op) {
-  case DataOp::Aggregate: {
+  case ir::Op::Aggregate: {
     Term array = terms.fill(a, operands.size());
     for (size_t i = 1; i < operands.size(); ++i)
       if (operands[i] != a)
         array = terms.store(array, terms.integer(static_cast<int64_t>(i)), operands[i]);
     return array;
   }
-  case DataOp::NotEqual:
+  case ir::Op::Fill:
+    return terms.fill(a, sort.length);
+  case ir::Op::Element:
+    return terms.select(a, b);
+  case ir::Op::Then:
+  case ir::Op::ToEnum:
+    return b;
+  case ir::Op::ToInt:
+    return a->sort().kind == SortKind::Bool   ? terms.ifThenElse(a, terms.integer(1), terms.integer(0))
+           : a->sort().kind == SortKind::Bits ? terms.make(TermOp::BitsToInt, a, sort)
+                                              : a;
+  case ir::Op::ShiftLeft:
+  case ir::Op::ShiftRight:
+  case ir::Op::Power:
+    return applyCount(expression, a, b);
+  case ir::Op::NotEqual:
     return terms.notEqual(a, b);
-  case DataOp::Greater:
+  case ir::Op::Greater:
     return terms.less(b, a);
-  case DataOp::GreaterEqual:
+  case ir::Op::GreaterEqual:
     return terms.lessEqual(b, a);
-  case DataOp::Subtract:
+  case ir::Op::Subtract:
     return terms.subtract(a, b);
-  case DataOp::BitOr:
-  case DataOp::BitAnd:
-  case DataOp::BitXor:
+  case ir::Op::BitOr:
+  case ir::Op::BitAnd:
+  case ir::Op::BitXor:
     if (sort.kind == SortKind::Bool)
-      return expression.op == DataOp::BitXor
+      return expression.op == ir::Op::BitXor
                  ? terms.notEqual(a, b)
-                 : terms.make(expression.op == DataOp::BitOr ? TermOp::Or : TermOp::And, operands, sort);
+                 : terms.make(expression.op == ir::Op::BitOr ? TermOp::Or : TermOp::And, operands, sort);
     [[fallthrough]];
   default:
     return terms.make(*termOpOf(expression.op), operands, sort);

@@ -1,10 +1,11 @@
-//===- DataTerms.h - Expressions over data to terms -------------*- C++ -*-===//
+//===- DataTerms.h - Expressions over columns to terms --------------------===//
 
 #ifndef TENON_LIB_LOWER_DATATERMS_H
 #define TENON_LIB_LOWER_DATATERMS_H
 
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/IR/Code/Stmt.h"
 #include "tenon/Lower/VariableTypes.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -20,36 +21,44 @@ struct DefinedTerm {
   Term defined = nullptr; ///< The constant `true` where it always is.
 };
 
-/// Turns expressions into terms. Shared nodes are done once.
+using VariableIds = std::function<VariableId(const ir::Variable &)>;
+
+/// Turns expressions that have been laid out into terms. Shared nodes are done once.
 class DataTerms {
 public:
   /// `variables` has the sorts and outlives this.
-  DataTerms(TermContext &context, llvm::ArrayRef<ProgramVariable> variableTable,
-            std::function<VariableId(const VariableRef &)> variableId)
-      : terms(context), variables(variableTable), idOf(std::move(variableId)) {}
+  DataTerms(TermContext &terms, llvm::ArrayRef<ProgramVariable> variables, VariableIds idOf)
+      : terms(terms), variables(variables), idOf(std::move(idOf)) {}
 
-  DefinedTerm lower(const DataExpr &expression);
-  /// For each DataExpr::failure that an expression may meet, the condition under which it meets only that one.
-  std::vector<FailureCauses::Cause> namedFailures(const DataExpr &expression);
+  DefinedTerm lower(const ir::Expr &e);
+  /// For each failure with a text that an expression may meet, the condition under which it meets only that one.
+  std::vector<FailureCauses::Cause> namedFailures(const ir::Expr &e);
   /// That an index is inside of an array.
   Term isInside(Term index, const Sort &array);
 
-private:
-  DefinedTerm lowerVariable(const DataExpr &expression);
-  DefinedTerm lowerOperator(const DataExpr &expression);
-  DefinedTerm lowerLazily(const DataExpr &expression);
-  Term apply(const DataExpr &expression, llvm::ArrayRef<Term> operands);
-
   TermContext &terms;
-  llvm::ArrayRef<ProgramVariable> variables;
-  std::function<VariableId(const VariableRef &)> idOf;
-  llvm::DenseMap<const DataExpr *, DefinedTerm> done;
+  const llvm::ArrayRef<ProgramVariable> variables;
+  const VariableIds idOf;
+  /// It is set if a loop in a function has no bound. The call is undefined then.
+  std::optional<Diagnostic> problem;
+
+private:
+  DefinedTerm compute(const ir::Expr &e);
+  DefinedTerm lowerOperator(const ir::Expr &e);
+  DefinedTerm lowerLazily(const ir::Expr &e);
+  DefinedTerm lowerBinder(const ir::Expr &e);
+  Term termOf(const ir::Variable &variable);
+  Term unlessIgnored(llvm::StringRef failure, Term defined);
+  Term apply(const ir::Expr &e, llvm::ArrayRef<Term> operands);
+  Term applyCount(const ir::Expr &e, Term base, Term count);
+
+  llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
   std::vector<llvm::StringRef> failures; ///< Those that have been lowered so far.
   llvm::StringRef ignoredFailure;
 };
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
-std::function<VariableId(const VariableRef &)> variablesOfLeaves(const SystemModel &system);
+VariableIds variablesOfLeaves(const SystemModel &system);
 
 /// What the source says at a place, on one line. An expression gets back the parentheses at its ends.
 std::string sourceText(llvm::SMRange range);

@@ -142,7 +142,7 @@ private:
   ViewedSteps &viewed;
   const GraphView &view;
   DenseSet<LabelId> usedChannels; ///< Some step passes a value on each of these.
-  ArrayRef<DataExprRef> conditions = view.conditions;
+  ArrayRef<ir::ExprRef> conditions = view.conditions;
   std::shared_ptr<ExploredSystem> explored;
   std::shared_ptr<ComponentOrigin> origin = std::make_shared<ComponentOrigin>();
   SystemGraph result;

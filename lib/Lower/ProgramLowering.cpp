@@ -7,6 +7,7 @@
 #include "DataTerms.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
@@ -27,6 +28,8 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
                               const ProgramOptions &options) {
   std::optional<Diagnostic> unheard;
   Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
+  if (Program copy = program; !expandBinders(copy, program.variables, terms, Budget())) // EARLY
+    program = std::move(copy);
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
@@ -201,8 +204,7 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
   std::vector<const VariableModel *> all;
   llvm::append_range(all, llvm::make_pointer_range(component.shared));
   llvm::append_range(all, llvm::make_pointer_range(component.variables));
-  for (uint32_t number : component.received)
-    all.push_back(&component.variable(number));
+  llvm::append_range(all, llvm::make_pointer_range(component.received));
   auto found = llvm::find_if(
       all, [](const VariableModel *variable) { return findInfiniteVariable(variableOf({}, variable->type)); });
   return found == all.end() ? nullptr : *found;
@@ -215,7 +217,7 @@ bool Lowering::checkFinite(const ComponentModel &component) {
         .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
                                     "' has no transition system: its data has too many values")
         .note(variable->range, (variable->isScratch ? "this" : "'" + variable->name + "'") + " is of type " +
-                                   toString(variable->type.element()) + "; at most 65536 values can be enumerated")
+                                   toString(variable->type.innermost()) + "; at most 65536 values can be enumerated")
         .note(
             "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
   return !variable;
@@ -230,7 +232,7 @@ static std::string shownName(const VariableModel &variable, const SystemLeaf &le
 std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
-      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.element()) +
+      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.innermost()) +
              "); it takes a range or a few bits, with up to 65,536 values";
   return {};
 }
@@ -241,8 +243,7 @@ std::string tenon::whyNotExplicit(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       continue;
-    bool rejects = leaf.component->hasAccept ||
-                   llvm::any_of(leaf.component->states, [](const ComponentState &state) { return !state.accepting; });
+    bool rejects = leaf.component->rejects;
     if (rejects)
       return "'" + leaf.name + "' does not accept everywhere";
   }
@@ -260,14 +261,14 @@ std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId la
 // Monitors
 //===----------------------------------------------------------------------===//
 
-std::function<VariableId(const VariableRef &)> tenon::variablesOfLeaves(const SystemModel &system) {
+VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
   for (const SystemLeaf &leaf : system.leaves) {
     offsets.push_back(offset);
     offset += leaf.component ? static_cast<VariableId>(leaf.component->variables.size()) : 0;
   }
-  return [offsets](const VariableRef &variable) { return offsets[variable.component] + variable.variable; };
+  return [offsets](const ir::Variable &variable) { return offsets[variable.leaf] + variable.number; };
 }
 
 Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
@@ -304,6 +305,8 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
           {i, action, to, transition.range, transition.isElse ? "else" : sourceText(transition.constraint->range)});
     }
   }
+  if (Program copy = program; !expandBinders(copy, lowered.variables, *lowered.terms, Budget())) // EARLY
+    program = std::move(copy);
   return monitor;
 }
 
@@ -334,6 +337,11 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     if (!bound)
       return std::nullopt;
   }
+  for (const ObserverState &state : bound ? llvm::ArrayRef(bound->states) : llvm::ArrayRef<ObserverState>())
+    for (const ObserverTransition &step : state.transitions)
+      if (ir::ExprRef test = step.constraint ? step.constraint : step.guard;
+          test && !checkLoopsOf(*test, lowering.theDiagnostics()))
+        return std::nullopt;
   SystemChannels channels(system, model);
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);

@@ -86,11 +86,9 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   if (sort.kind == SortKind::Array)
     return std::nullopt;
   if (sort.kind != SortKind::Int) {
-    type.kind = sort.kind == SortKind::Bool   ? DataType::Kind::Bool
-                : sort.kind == SortKind::Bits ? DataType::Kind::Bits
-                                              : DataType::Kind::Real;
-    type.width = sort.kind == SortKind::Bits ? sort.width : 0;
-    return type;
+    return sort.kind == SortKind::Bool   ? DataType::boolean()
+           : sort.kind == SortKind::Bits ? DataType::bits(sort.width)
+                                         : DataType::real();
   }
   // It is computed even where the step does not need it, and an element outside of its array is then 0.
   std::vector<ProgramVariable> widened;
@@ -103,13 +101,10 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
         widened[id].high = std::max(*variables[id].high, Rational());
       }
   TermBounds bounds = boundsOf(term, widened.empty() ? variables : ArrayRef(widened));
-  if (bounds.low && bounds.high) {
-    type.kind = DataType::Kind::Range;
-    type.low = bounds.low->numerator;
-    type.high = bounds.high->numerator;
-  }
+  if (bounds.low && bounds.high)
+    type = DataType::range(bounds.low->numerator, bounds.high->numerator);
   bool isStored = (term->op() == TermOp::Select ? term->operand(0) : term)->op() == TermOp::Variable;
-  return isStored || (type.hasBounds() && type.high - type.low < FewValues) ? std::optional(type) : std::nullopt;
+  return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
 Term AccessCutter::translated(Term term, Side &side) {
@@ -158,11 +153,8 @@ static std::shared_ptr<const MessageType> signatureOf(const std::vector<DataType
   if (known)
     return known;
   std::optional<DataType> result = results.empty() ? std::nullopt : std::optional(results.front());
-  if (results.size() > 1) {
-    result.emplace().kind = DataType::Kind::Record;
-    result->named = std::make_shared<const NamedType>(
-        NamedType{"Values", std::vector<std::string>(results.size(), "value"), results});
-  }
+  if (results.size() > 1)
+    result = DataType::record("Values", std::vector<std::string>(results.size(), "value"), results);
   return known = std::make_shared<MessageType>(true, parameters, result);
 }
 

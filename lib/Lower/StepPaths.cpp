@@ -144,7 +144,7 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
     endsStep ? add(std::nullopt) : walk(to, progress);
     pieces.pop_back();
   };
-  if (!edge.action->body || edge.test || edge.returnEndsStep)
+  if (!edge.isAtomic() || edge.returnEndsStep)
     return goOn(Ways::All, edge.to, edge.endsStep);
   auto [returns, hasOthers] = waysOut(*edge.action);
   if (hasOthers || !returns)

@@ -39,7 +39,7 @@ struct RestPlace {
 class StepFinder {
 public:
   /// Whether an action has ways that leave it by `return`, and whether it has others.
-  using WaysOut = std::function<std::pair<bool, bool>(const DataAction &)>;
+  using WaysOut = std::function<std::pair<bool, bool>(const ir::Stmt &)>;
   /// The paths of a component can have so many pieces together. That is quadratic in the accesses of one expression,
   /// where each of them may be left out.
   static constexpr size_t MaxPieces = 4'000'000;

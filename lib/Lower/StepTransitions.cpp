@@ -7,6 +7,8 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include "tenon/IR/Code/Walk.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -16,8 +18,8 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 
 /// `x = e` is `x := e`; `x += e`, `x++` and what calls assign print as the assignments they stand for.
-static std::string assignmentText(const DataAction &action) {
-  std::string source = sourceText(action.range), target = sourceText(action.target.range);
+static std::string assignmentText(const ir::Stmt &action) {
+  std::string source = sourceText(action.range), target = sourceText(action.target->range);
   StringRef rest(source);
   if (rest.contains(":="))
     return source;
@@ -30,45 +32,45 @@ static std::string assignmentText(const DataAction &action) {
 }
 
 /// An operand of a comparison keeps its parentheses if it binds less tightly.
-static std::string comparedText(const DataExpr &operand) {
-  bool isLoose = (operand.op >= DataOp::Or && operand.op <= DataOp::GreaterEqual) ||
-                 (operand.op == DataOp::Conditional && operand.operand(0).range.isValid());
+static std::string comparedText(const ir::Expr &operand) {
+  bool isLoose = (operand.op >= ir::Op::Or && operand.op <= ir::Op::GreaterEqual) ||
+                 (operand.op == ir::Op::Conditional && operand.operand(0).range.isValid());
   return isLoose ? "(" + sourceText(operand.range) + ")" : sourceText(operand.range);
 }
 
 /// The negation of a condition in the source's words.
-static std::string negatedText(const DataExpr &condition) {
-  StringRef negated = condition.op == DataOp::Less           ? " >= "
-                      : condition.op == DataOp::LessEqual    ? " > "
-                      : condition.op == DataOp::Greater      ? " <= "
-                      : condition.op == DataOp::GreaterEqual ? " < "
-                      : condition.op == DataOp::Equal        ? " != "
-                      : condition.op == DataOp::NotEqual     ? " == "
+static std::string negatedText(const ir::Expr &condition) {
+  StringRef negated = condition.op == ir::Op::Less           ? " >= "
+                      : condition.op == ir::Op::LessEqual    ? " > "
+                      : condition.op == ir::Op::Greater      ? " <= "
+                      : condition.op == ir::Op::GreaterEqual ? " < "
+                      : condition.op == ir::Op::Equal        ? " != "
+                      : condition.op == ir::Op::NotEqual     ? " == "
                                                              : "";
-  auto textOf = [](const DataExpr &e) { return sourceText(e.range); };
+  auto textOf = [](const ir::Expr &e) { return sourceText(e.range); };
   // The operands of a call that has become a formula stand in its function, and have other names.
-  bool isSpelledOut = all_of(condition.operands, [&](const DataExprRef &operand) {
+  bool isSpelledOut = all_of(condition.operands, [&](const ir::ExprRef &operand) {
     return operand->range.Start.getPointer() >= condition.range.Start.getPointer() &&
            operand->range.End.getPointer() <= condition.range.End.getPointer();
   });
   if (!negated.empty() && isSpelledOut)
     return comparedText(condition.operand(0)) + negated.str() + comparedText(condition.operand(1));
-  if (condition.op == DataOp::Not && isSpelledOut)
+  if (condition.op == ir::Op::Not && isSpelledOut)
     return textOf(condition.operand(0));
   std::string text = textOf(condition);
   // A temporary has the text of the whole comparison or junction whose value it keeps.
-  bool isAtom = (condition.op == DataOp::Variable || condition.op == DataOp::Element) &&
+  bool isAtom = (condition.op == ir::Op::Variable || condition.op == ir::Op::Element) &&
                 text.find_first_of("<>=&|?") == std::string::npos;
   return text.empty() ? text : isAtom ? "!" + text : "!(" + text + ")";
 }
 
 static std::string testText(const ControlEdge &edge) {
-  return edge.isNegated ? negatedText(*edge.test->condition) : sourceText(edge.test->condition->range);
+  return edge.isNegated ? negatedText(*edge.test->value()) : sourceText(edge.test->value()->range);
 }
 
 /// A test that Sema has added, such as whether the set of a quantifier has a member, has no text.
 static bool isWrittenTest(const ControlEdge &edge) {
-  return edge.test && edge.test->condition->range.isValid();
+  return edge.test && edge.test->value()->range.isValid();
 }
 
 /// The written tests at the end of the pieces, as one condition.
@@ -78,22 +80,18 @@ static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
     ++count;
   std::vector<std::string> texts;
   for (const StepPath::Piece &piece : pieces.take_back(count)) {
-    DataOp op = piece.edge->test->condition->op;
-    bool isLoose = count > 1 && !piece.edge->isNegated && (op == DataOp::Or || op == DataOp::Conditional);
+    ir::Op op = piece.edge->test->value()->op;
+    bool isLoose = count > 1 && !piece.edge->isNegated && (op == ir::Op::Or || op == ir::Op::Conditional);
     texts.push_back(isLoose ? "(" + testText(*piece.edge) + ")" : testText(*piece.edge));
   }
   return "[" + join(texts, " && ") + "]";
-}
-
-static SMRange rangeOf(const ControlEdge &edge) {
-  return edge.test && !edge.action->body ? edge.test->range : edge.action->range;
 }
 
 /// The pieces up to the one that people know the step by. Those behind it only prepare the next step.
 static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
   for (ArrayRef<StepPath::Piece> front = pieces; !front.empty(); front = front.drop_back())
     if (const ControlEdge &edge = *front.back().edge;
-        edge.endsStep || edge.test || (edge.action->kind != DataAction::Kind::Assign && edge.action->range.isValid()))
+        edge.endsStep || edge.test || (!onlyStores(*edge.action) && edge.action->range.isValid()))
       return front;
   return pieces;
 }
@@ -106,7 +104,7 @@ StepTransitions::StepTransitions(const ComponentModel &component, const Model &m
                                  ArrayRef<ProgramVariable> variables, TermContext &terms,
                                  std::optional<Diagnostic> &problem)
     : component(component), model(model), variables(variables), terms(terms), problem(problem),
-      expressions(terms, variables, [](const VariableRef &variable) { return variable.variable; }),
+      expressions(terms, variables, [](const ir::Variable &variable) { return variable.number; }),
       withTemporaries(variables) {
   for (const VariableModel &temporary : component.temporaries)
     withTemporaries.push_back(variableOf(temporary.name, temporary.type));
@@ -118,26 +116,25 @@ void StepTransitions::setDefined(ProgramAction &action, ArrayRef<Term> condition
 }
 
 /// It is defined where it is inside. The value is null for a whole variable.
-DefinedTerm StepTransitions::indexOf(const DataTarget &target) {
-  if (!target.index)
+DefinedTerm StepTransitions::indexOf(const ir::Expr &target) {
+  if (target.op != ir::Op::Element)
     return {nullptr, terms.boolean(true)};
-  DefinedTerm index = expressions.lower(*target.index);
-  return {index.value,
-          terms.andOf({index.defined, expressions.isInside(index.value, variables[target.variable].sort)})};
+  DefinedTerm index = expressions.lower(target.operand(1));
+  return {index.value, terms.andOf({index.defined, expressions.isInside(index.value, sortOf(target.operand(0).type))})};
 }
 
-ProgramTransition StepTransitions::ofRead(const DataAction &source) {
+ProgramTransition StepTransitions::ofRead(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
-  DefinedTerm index = indexOf(source.target);
+  DefinedTerm index = indexOf(*source.target);
   ProgramAction action = ProgramAction::read(terms, channel.label, variableOf({}, channel.type), variables,
-                                             source.target.variable, index.value);
+                                             rootOf(*source.target)->number, index.value);
   setDefined(action, index.defined);
-  return {0, action, 0, source.range, sourceText(source.target.range)};
+  return {0, action, 0, source.range, sourceText(source.target->range)};
 }
 
-ProgramTransition StepTransitions::ofWrite(const DataAction &source) {
+ProgramTransition StepTransitions::ofWrite(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
-  DefinedTerm value = expressions.lower(*source.value);
+  DefinedTerm value = expressions.lower(*source.value());
   ProgramAction action = ProgramAction::write(channel.label, value.value);
   ProgramVariable type = variableOf({}, channel.type);
   Term fits = withinRange(terms, type, value.value);
@@ -145,25 +142,25 @@ ProgramTransition StepTransitions::ofWrite(const DataAction &source) {
   if (type.low)
     action.causes.all.push_back({FailureCauses::Kind::OutOfRange, terms.andOf({value.defined, terms.notOf(fits)}),
                                  source.range, value.value, *type.low, *type.high});
-  return {0, action, 0, source.range, sourceText(source.value->range)};
+  return {0, action, 0, source.range, sourceText(source.value()->range)};
 }
 
-ProgramTransition StepTransitions::ofAssignment(const DataAction &source) {
-  DefinedTerm value = expressions.lower(*source.value), index = indexOf(source.target);
-  ProgramAction action = ProgramAction::assignment(source.target.variable, value.value, index.value);
+ProgramTransition StepTransitions::ofAssignment(const ir::Stmt &source) {
+  DefinedTerm value = expressions.lower(*source.value()), index = indexOf(*source.target);
+  ProgramAction action = ProgramAction::assignment(rootOf(*source.target)->number, value.value, index.value);
   setDefined(action, {value.defined, index.defined});
   return {0, action, 0, source.range, assignmentText(source)};
 }
 
 /// The negated test of an `assert` is the step by which it fails.
 static void noteAssertion(ProgramAction &action, const ControlEdge &edge, TermContext &terms) {
-  if (edge.test && edge.isNegated && edge.test->kind == Statement::Kind::Assert)
+  if (edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert)
     action.causes.all.emplace_back(causeOf(*edge.test)).condition =
         action.defined ? action.defined : terms.boolean(true);
 }
 
 ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
-  DefinedTerm lowered = expressions.lower(*edge.test->condition);
+  DefinedTerm lowered = expressions.lower(*edge.test->value());
   ProgramAction action = ProgramAction::constraint(edge.isNegated ? terms.notOf(lowered.value) : lowered.value);
   setDefined(action, lowered.defined);
   noteAssertion(action, edge, terms);
@@ -171,62 +168,59 @@ ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
 }
 
 bool StepTransitions::isPlain(const ControlEdge &edge) const {
-  const DataAction &source = *edge.action;
-  bool communicates = source.kind == DataAction::Kind::Read || source.kind == DataAction::Kind::Write;
-  return edge.endsStep && !source.body && source.target.parts.empty() &&
+  if (edge.test)
+    return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
+  const ir::Stmt &source = *edge.action;
+  bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
+  return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
          !(communicates && model.channels[source.channel].message);
 }
 
 /// A set of labels is several transitions.
 std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge) {
-  const DataAction &source = *edge.action;
   if (edge.test)
     return {ofTest(edge)};
+  const ir::Stmt &source = *edge.action;
   switch (source.kind) {
-  case DataAction::Kind::Label: {
+  case ir::Stmt::Kind::Action: {
     std::vector<ProgramTransition> all(source.labels.size(), {0, {}, 0, source.range, {}});
     for (auto [transition, label] : zip(all, source.labels))
       transition.action.label = label;
     return all;
   }
-  case DataAction::Kind::Read:
+  case ir::Stmt::Kind::Receive:
     return {ofRead(source)};
-  case DataAction::Kind::Write:
+  case ir::Stmt::Kind::Send:
     return {ofWrite(source)};
-  case DataAction::Kind::Assign:
+  case ir::Stmt::Kind::Assign:
     return {ofAssignment(source)};
-  case DataAction::Kind::Constraint:
-    break;
-  case DataAction::Kind::Call:
-  case DataAction::Kind::Reply:
-  case DataAction::Kind::Atomic:
-  case DataAction::Kind::Sequence:
-    llvm_unreachable("these have bodies, or are within them");
+  default:
+    assert(source.kind == ir::Stmt::Kind::Assume && "other statements are no steps by themselves");
   }
-  DefinedTerm condition = expressions.lower(*source.value);
+  DefinedTerm condition = expressions.lower(*source.value());
   ProgramAction action = ProgramAction::constraint(condition.value);
   setDefined(action, condition.defined);
-  return {{0, action, 0, source.range, source.isElse ? "else" : sourceText(source.value->range)}};
+  return {{0, action, 0, source.range, !source.text.empty() ? source.text : sourceText(source.value()->range)}};
 }
 
 //===----------------------------------------------------------------------===//
 // Paths
 //===----------------------------------------------------------------------===//
 
-std::pair<bool, bool> StepTransitions::waysOut(const DataAction &action) {
+std::pair<bool, bool> StepTransitions::waysOut(const ir::Stmt &action) {
   auto [known, isNew] = knownWays.try_emplace(&action);
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
     for (const AtomicStep &step :
          atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem))
-      (step.exit == Statement::Kind::Return ? known->second.first : known->second.second) = true;
+      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) = true;
   return known->second;
 }
 
 std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
   ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
   const ControlEdge &last = *path.pieces.back().edge;
-  SMRange range = rangeOf(*shown.back().edge);
+  SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
   for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem)) {
     if (path.onlyFails && !step.action.defined)
@@ -236,14 +230,18 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
     noteAssertion(step.action, last, terms);
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
-    if (const DataAction *own = step.communication) {
-      transition.text = sourceText(own->value ? own->value->range : own->target.range);
+    if (const ir::Stmt *own = step.communication) {
+      transition.text = sourceText(!own->operands.empty() ? own->value()->range
+                                   : own->target          ? own->target->range
+                                                          : SMRange());
       transition.remark = own->remark;
     } else {
       transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : quoteOf(range);
-      transition.remark = shown.back().edge->action->remark;
-      if (StringRef chosen = shown.back().edge->action->chosen; !chosen.empty())
-        transition.text += " (with " + chosen.str() + ")";
+      if (const ControlEdge &edge = *shown.back().edge; edge.isAtomic()) {
+        transition.remark = edge.action->remark;
+        if (!edge.chosen.empty() && transition.remark.empty())
+          transition.text += " (with " + edge.chosen + ")";
+      }
       if (!transition.remark.empty())
         transition.text += " (" + transition.remark.str() + ")";
     }
@@ -258,11 +256,12 @@ std::vector<ProgramTransition> StepTransitions::of(const StepPath &path) {
   if (!isPlain(edge))
     return ofCompound(path);
   std::vector<ProgramTransition> all = ofPlain(edge);
+  if (!problem)
+    problem = expressions.problem;
   for (ProgramTransition &transition : all) {
     transition.to = edge.to;
-    for (const DataExprRef &used : {edge.test ? edge.test->condition : edge.action->value, edge.action->target.index})
-      if (used)
-        append_range(transition.action.causes.all, expressions.namedFailures(*used));
+    for (const ir::ExprRef &used : valuesOf(edge.test ? *edge.test : *edge.action))
+      append_range(transition.action.causes.all, expressions.namedFailures(*used));
   }
   return all;
 }

@@ -18,17 +18,17 @@ public:
 
   std::vector<ProgramTransition> of(const StepPath &path);
   /// This is a StepFinder::WaysOut.
-  std::pair<bool, bool> waysOut(const DataAction &action);
+  std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
 private:
   bool isPlain(const ControlEdge &edge) const;
   std::vector<ProgramTransition> ofPlain(const ControlEdge &edge);
   std::vector<ProgramTransition> ofCompound(const StepPath &path);
   ProgramTransition ofTest(const ControlEdge &edge);
-  ProgramTransition ofRead(const DataAction &source);
-  ProgramTransition ofWrite(const DataAction &source);
-  ProgramTransition ofAssignment(const DataAction &source);
-  DefinedTerm indexOf(const DataTarget &target);
+  ProgramTransition ofRead(const ir::Stmt &source);
+  ProgramTransition ofWrite(const ir::Stmt &source);
+  ProgramTransition ofAssignment(const ir::Stmt &source);
+  DefinedTerm indexOf(const ir::Expr &target);
   void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
 
   const ComponentModel &component;
@@ -38,7 +38,7 @@ private:
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   std::vector<ProgramVariable> withTemporaries;
-  llvm::DenseMap<const DataAction *, std::pair<bool, bool>> knownWays;
+  llvm::DenseMap<const ir::Stmt *, std::pair<bool, bool>> knownWays;
 };
 
 } // namespace tenon

@@ -353,7 +353,7 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
       return false;
     }
   bool hasNumbers = channel != &ChannelNames::signal() && !channel->isOperation() &&
-                    channel->type.valueType().kind == DataType::Kind::Int;
+                    channel->type.innermost().valueType() == DataType();
   for (const SyncRule::Part &part : rule.parts)
     if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
       users.passing = users.passing ? hullOf(*users.passing, boundsOf(part)) : boundsOf(part);

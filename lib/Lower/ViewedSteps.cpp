@@ -34,7 +34,7 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
     : system(programs), valuations{BitVector(view.conditions.size())}, leaves(source.leaves),
       isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
-  for (const DataExprRef &condition : view.conditions) {
+  for (const ir::ExprRef &condition : view.conditions) {
     DefinedTerm term = expressions.lower(*condition);
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }

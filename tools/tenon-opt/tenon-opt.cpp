@@ -2,7 +2,7 @@
 //
 // Lowers the definitions of a model to LTSs, runs named passes over each, and prints the
 // results as FSP; or its components to programs, and prints these; or a system with data, and prints the plan of its
-// search. For tests.
+// search; or it prints the IR of its components after one of their passes. For tests.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,6 +27,9 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/raw_ostream.h"
 
+#include "tenon/IR/Code/Printer.h"
+#include "tenon/IR/Passes/Passes.h"
+
 using namespace llvm;
 using namespace tenon;
 
@@ -34,6 +37,9 @@ static cl::OptionCategory category("Options");
 static cl::opt<std::string> input(cl::Positional, cl::desc("FILE"), cl::cat(category));
 static cl::list<std::string> passNames("passes", cl::CommaSeparated, cl::desc("Passes to run, in this order"),
                                        cl::value_desc("a,b,c"), cl::cat(category));
+static cl::opt<std::string>
+    printAfter("ir-after", cl::desc("Print the IR of components after this pass, after 'sema', or after 'all'"),
+               cl::value_desc("pass"), cl::cat(category));
 static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there are"), cl::cat(category));
 static cl::opt<std::string> only("definition", cl::desc("Only this definition (default: all)"), cl::value_desc("name"),
                                  cl::cat(category));
@@ -75,6 +81,8 @@ static ExitCode print(function_ref<Error(raw_ostream &)> write) {
 
 static ExitCode printPasses() {
   return print([](raw_ostream &os) {
+    for (const ir::Pass &pass : ir::allPasses())
+      os << formatv("{0,-20} IR: {1}\n", pass.name, pass.description);
     for (const Pass &pass : allPasses())
       os << formatv("{0,-20} {1}\n", pass.name, pass.description);
     for (const ProgramPass &pass : allProgramPasses())
@@ -169,13 +177,15 @@ static std::string printChannels(const Model &model) {
   StringSet<> known;
   auto declare = [&](const std::string &line) { text += known.insert(line).second ? line + "\n" : ""; };
   std::function<std::string(const DataType &)> use = [&](const DataType &type) {
-    if (type.kind == DataType::Kind::Enum)
-      declare("set " + type.named->name + " = {" + join(type.named->members, ", ") + "}");
-    if (type.kind == DataType::Kind::Record) {
+    if (type.isArray() || type.isSet())
+      use(type.element());
+    if (type.kind() == DataType::Kind::Enum)
+      declare("set " + type.name() + " = {" + join(type.members(), ", ") + "}");
+    if (type.kind() == DataType::Kind::Record) {
       std::string members;
-      for (auto [name, member] : zip(type.named->members, type.named->types))
+      for (auto [name, member] : zip(type.members(), type.parts()))
         members += use(member) + " " + name + "; ";
-      declare("struct " + type.named->name + " { " + members + "}");
+      declare("struct " + type.name() + " { " + members + "}");
     }
     return toString(type);
   };
@@ -244,11 +254,45 @@ static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses p
   });
 }
 
+static const ir::Pass *findIrPass(StringRef name) {
+  const ir::Pass *found = find_if(ir::allPasses(), [&](const ir::Pass &pass) { return pass.name == name; });
+  return found == ir::allPasses().end() ? nullptr : found;
+}
+
+/// Each pass over the IR needs those before it, so they always run in their own order.
+static ExitCode printIr(StringRef wanted) {
+  if (wanted != "all" && wanted != "sema" && !findIrPass(wanted))
+    return fail("no pass over the IR is named '" + wanted + "'; --list-passes lists them");
+  std::string text;
+  Frontend frontend;
+  SemaOptions options;
+  options.afterPass = [&](const ir::Unit &unit, const Model &model) {
+    StringRef pass =
+        unit.stage == ir::Stage::Checked ? "sema" : ir::allPasses()[static_cast<size_t>(unit.stage) - 1].name;
+    if ((wanted == "all" || wanted == pass) && (only.empty() || unit.name == only))
+      text += (wanted == "all" ? "// after " + pass.str() + "\n" : "") +
+              ir::print(unit, {model.labels.get(), [&](uint32_t channel) { return model.channels[channel].name; }});
+  };
+  bool isGood = frontend.parse(input) && frontend.analyze(options);
+  if (isGood && text.empty())
+    return fail(only.empty() ? "the file has no component" : "no component named '" + only + "'");
+  ExitCode written = print([&](raw_ostream &os) {
+    os << text;
+    return Error::success();
+  });
+  frontend.diagnosticEngine().print(errs());
+  return isGood ? written : ExitCode::BadInput;
+}
+
 static ExitCode run() {
   if (listPasses)
     return printPasses();
   if (input.empty())
     return fail("a file is needed ('-' is standard input)");
+  if (!printAfter.empty() || any_of(passNames, findIrPass))
+    return printAfter.getNumOccurrences() + passNames.size() == 1
+               ? printIr(printAfter.empty() ? passNames.front() : printAfter)
+               : fail("name only the last pass over the IR; those before it run too");
   SmallVector<const Pass *, 8> passes;
   SmallVector<ProgramPassUse, 8> programPasses;
   std::optional<StepPasses> stepPasses;

@@ -29,7 +29,7 @@ struct GraphView {
   };
   Threads threads = Threads::Ignored;
   std::vector<LabelId> labels = {};         ///< The order of these actions matters. They may name values of channels.
-  std::vector<DataExprRef> conditions = {}; ///< They come from bindCondition(). One that is undefined is false.
+  std::vector<ir::ExprRef> conditions = {}; ///< They come from bindCondition(). One that is undefined is false.
   StepPasses passes = {};                   ///< Of these, it uses those that the view allows.
   uint64_t maxStates = UINT64_MAX;
   unsigned jobs = 1;

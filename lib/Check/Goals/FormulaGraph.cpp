@@ -156,7 +156,7 @@ Lowered<LiveSystem> FormulaExplorer::run() {
 }
 
 Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
-                                    std::vector<DataExprRef> conditions, Lowering &lowering,
+                                    std::vector<ir::ExprRef> conditions, Lowering &lowering,
                                     const CheckOptions &options) {
   GraphView view{.conditions = std::move(conditions), .jobs = options.jobs};
   if (question.meaning.fair == Choice::Weak)

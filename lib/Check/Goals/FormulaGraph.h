@@ -10,7 +10,7 @@ namespace tenon {
 /// The graph on which a formula about finite data is answered, whose fluents have these conditions. For a large system
 /// it may be only a part that has a violation, or come with the result of a search on the fly.
 Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
-                                    std::vector<DataExprRef> conditions, Lowering &lowering,
+                                    std::vector<ir::ExprRef> conditions, Lowering &lowering,
                                     const CheckOptions &options);
 
 } // namespace tenon

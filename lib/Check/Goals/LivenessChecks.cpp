@@ -17,6 +17,8 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "tenon/Lower/VariableTypes.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -258,13 +260,14 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
 }
 
 /// The conditions of the fluents of a formula, or nothing if the system lacks a variable that they name.
-static std::optional<std::vector<DataExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
+static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
                                                             const Model &model, DiagnosticEngine &diagnostics) {
-  std::vector<DataExprRef> conditions;
+  std::vector<ir::ExprRef> conditions;
   for (uint32_t number : fluentsOf(formula))
     if (const auto &condition = model.fluents[number].condition) {
       const SystemModel *data = model.findSystem(system), plain{system.str()};
-      if (!conditions.emplace_back(bindCondition(*condition, data ? *data : plain, diagnostics)))
+      if (!conditions.emplace_back(bindCondition(*condition, data ? *data : plain, diagnostics)) ||
+          !checkLoopsOf(*conditions.back(), diagnostics))
         return std::nullopt;
       if (!data) {
         diagnostics.error(conditions.back()->range,
@@ -299,7 +302,7 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
 
 /// The network of the parts where that can answer the question, and otherwise the graph.
 static Lowered<LiveSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
-                                            const std::vector<DataExprRef> &conditions,
+                                            const std::vector<ir::ExprRef> &conditions,
                                             function_ref<Lowered<Network>()> parts, Lowering &lowering,
                                             const CheckOptions &options) {
   bool hasData = lowering.theModel().hasData(asked.system), isWeak = asked.meaning.fair == Choice::Weak;
@@ -324,7 +327,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   // The default checks ask every assertion of every system, also of those that it was not written for.
   bool isMeant = asked.aim || isOnlyTarget;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  std::optional<std::vector<DataExprRef>> conditions =
+  std::optional<std::vector<ir::ExprRef>> conditions =
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
   if (!conditions ||
       (asked.meaning.fair == Choice::Fair && model.hasData(system) &&

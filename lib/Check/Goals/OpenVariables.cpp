@@ -248,7 +248,7 @@ static std::string describeOutsideStep(const OutsideStep &step) {
     return join(map_range(values,
                           [](const auto &entry) {
                             const VariableModel &variable = *entry.first->model;
-                            return variable.name + " = " + printValue(entry.second, variable.type.named.get());
+                            return variable.name + " = " + printValue(entry.second, variable.item);
                           }),
                 ", ");
   };

@@ -71,11 +71,11 @@ private:
 
   /// Whether the rest of a label can be a part or a value of a variable.
   static bool canFollow(const DataType &type, LabelPath rest) {
-    if (type.isArray() || type.isCompound() || rest.empty())
+    if (!type.isScalar() || rest.empty())
       return true;
     StringRef value = rest.front().text();
     return rest.size() == 1 &&
-           (rest.front().isNumber() || value == "true" || value == "false" || (type.named && type.named->find(value)));
+           (rest.front().isNumber() || value == "true" || value == "false" || (type.isEnum() && type.find(value)));
   }
 
   /// The text of a process has the action also where a guard keeps it out of the alphabet.
@@ -128,7 +128,7 @@ private:
         lowering.theDiagnostics().error(place, "'" + name + "' is " + what + ", but only actions can be named here");
     std::string test = (isShared ? "" : owned.leaf->name + ".") + name +
                        (owned.variable->declared->isArray() ? "[…]" : "") +
-                       (owned.variable->declared->kind == DataType::Kind::Bool ? "" : " == …");
+                       (owned.variable->declared->innermost() == DataType::boolean() ? "" : " == …");
     if (!owned.leaf->component->isBuffer)
       error.note(owned.variable->range, "it is declared here");
     if (owned.variable->isLocal)

@@ -126,7 +126,7 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
 
 static bool hasMarks(const Participant &who) {
   const ComponentModel *component = who.leaf.component;
-  return component && (component->hasAccept || !all_of(component->states, std::mem_fn(&ComponentState::accepting)));
+  return component && component->rejects;
 }
 
 std::string SystemActions::describeUnseen(const std::string &property, ArrayRef<LabelId> watched) const {

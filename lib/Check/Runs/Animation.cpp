@@ -269,8 +269,8 @@ std::optional<Rational> parseNumber(StringRef text) {
 }
 
 /// Reads the sets of a variable by their members, as printValue() writes them.
-static Expected<DataValue> parseSets(const Sort &sort, StringRef text, const NamedType &set) {
-  size_t size = set.types.front().size;
+static Expected<DataValue> parseSets(const Sort &sort, StringRef text, DataType set) {
+  size_t size = set.size();
   std::vector<std::string> members = memberTexts(set, std::vector(size, truth(true)));
   std::string dense = text.str();
   std::erase(dense, ' ');
@@ -292,21 +292,21 @@ static Expected<DataValue> parseSets(const Sort &sort, StringRef text, const Nam
     }
   }
   if (!isGood || !rest.empty())
-    return createStringError("a " + set.name + " is written by its members, as in {" + members.front() + "}");
+    return createStringError("a " + set.name() + " is written by its members, as in {" + members.front() + "}");
   return value;
 }
 
-Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType *enumeration) {
+Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) {
   text = text.trim();
-  if (enumeration && enumeration->setOf)
-    return parseSets(sort, text, *enumeration);
+  if (item.isSet())
+    return parseSets(sort, text, item);
   DataValue value{sort, {}};
   if (sort.kind == SortKind::Array) {
     StringRef inner = text;
     if (!inner.consume_front("{") || !inner.consume_back("}"))
       return createStringError("an array is written {1, 2, ...}");
     for (StringRef element : split(inner, ',')) {
-      Expected<DataValue> parsed = parseValue(sort.elementSort(), element, enumeration);
+      Expected<DataValue> parsed = parseValue(sort.elementSort(), element, item);
       if (!parsed)
         return parsed.takeError();
       value.elements.push_back(parsed->scalar());
@@ -315,10 +315,10 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, const NamedType
       return createStringError("the array has " + std::to_string(sort.length) + " elements");
     return value;
   }
-  if (enumeration) {
-    std::optional<uint32_t> member = enumeration->find(text.ltrim('\''));
+  if (item.isEnum()) {
+    std::optional<uint32_t> member = item.find(text.ltrim('\''));
     if (!member)
-      return createStringError("'" + text.str() + "' is none of " + join(enumeration->members, ", "));
+      return createStringError("'" + text.str() + "' is none of " + join(item.members(), ", "));
     value.elements.emplace_back(DynamicAPInt(*member));
     return value;
   }
@@ -463,11 +463,10 @@ private:
            (!step.updates.empty() || mentionsInputs(step.guard) || !is_contained(step.target, ErrorLocation));
   }
 
-  const NamedType *enumerationOf(const SystemStep &step, size_t input) const {
+  DataType enumerationOf(const SystemStep &step, size_t input) const {
     const ProgramAction &action = transitionAt(system, step.movers.front()).action;
     return action.message ? action.message->scalars[input + (action.kind == ActionKind::Write ? action.sent.size() : 0)]
-                                .named.get()
-                          : nullptr;
+                          : DataType();
   }
 
   /// Several values have commas between them. Brackets around them are for the eye.
@@ -478,8 +477,8 @@ private:
     bool hasFlags = text.starts_with("true") || text.starts_with("false");
     if (!hasFlags && action.message && action.kind == ActionKind::Read && action.message->parameters.size() == 1 &&
         action.message->parameters.front().isSet()) {
-      const NamedType &set = *action.message->parameters.front().named;
-      Expected<DataValue> flags = parseValue(sortOf(set.types.front()), text, &set);
+      DataType set = action.message->parameters.front();
+      Expected<DataValue> flags = parseValue(sortOf(set.columns().front().type), text, set);
       if (!flags)
         return flags.takeError();
       std::vector<DataValue> values;

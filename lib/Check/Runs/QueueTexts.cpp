@@ -24,11 +24,11 @@ bool belongsToQueue(VariableId id, ArrayRef<ProgramVariable> variables) {
 static size_t gatherScalars(const DataType &type, ArrayRef<DataValue> variables, size_t element,
                             std::vector<Rational> &scalars) {
   size_t used = 0;
-  if (type.isArray())
-    for (uint32_t i = 0; i < type.size; ++i)
-      used = gatherScalars(type.element(), variables, element * type.size + i, scalars);
-  else if (type.isCompound())
-    for (const DataType &member : type.named->types)
+  if (type.isArray() || type.isSet())
+    for (uint32_t i = 0; i < type.size(); ++i)
+      used = gatherScalars(type.part(i), variables, element * type.size() + i, scalars);
+  else if (!type.isScalar())
+    for (const DataType &member : type.parts())
       used += gatherScalars(member, variables.drop_front(used), element, scalars);
   else
     scalars.push_back(variables[used++].elements[element]);
@@ -39,18 +39,14 @@ static size_t gatherScalars(const DataType &type, ArrayRef<DataValue> variables,
 static std::string queueText(const DataType &queue, ArrayRef<DataValue> variables, size_t element) {
   std::vector<Rational> scalars;
   gatherScalars(queue, variables, element, scalars);
-  const DataType &items = queue.named->types[1];
-  ArrayRef<Rational> rest = ArrayRef(scalars).drop_front(), twice = rest.drop_front(items.scalars().size());
-  std::vector<std::string> texts;
-  for (uint32_t i = 0; scalars.front().numerator > int64_t(i); ++i)
-    texts.insert(texts.end(), !twice.empty() && isTrue(twice[i]) ? 2 : 1, takeText(items.element(), rest));
-  return "[" + join(texts, ", ") + "]";
+  return textOf(queue, scalars);
 }
 
 static void addQueueTexts(const std::string &name, const DataType &type, size_t element, ArrayRef<DataValue> values,
                           ArrayRef<DataValue> before, std::vector<std::string> &texts) {
-  for (uint32_t i = 0; i < type.size; ++i)
-    addQueueTexts(name + "[" + std::to_string(i) + "]", type.element(), element * type.size + i, values, before, texts);
+  for (uint32_t i = 0; type.isArray() && i < type.size(); ++i)
+    addQueueTexts(name + "[" + std::to_string(i) + "]", type.element(), element * type.size() + i, values, before,
+                  texts);
   if (type.isArray())
     return;
   if (std::string text = queueText(type, values, element);

@@ -154,7 +154,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
       // Single flags of a set and places of a queue would tell people nothing.
-      if ((variable.enumeration && variable.enumeration->setOf) || belongsToQueue(whole->variable(), system.variables))
+      if ((variable.item.isSet()) || belongsToQueue(whole->variable(), system.variables))
         continue;
       std::string name = variable.name;
       if (whole != part) {
@@ -164,7 +164,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
         name = valuationOf(system, whole->variable(), {variable.sort, {}})
                    .shownName(static_cast<size_t>(static_cast<int64_t>(index.scalar().numerator)));
       }
-      reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.enumeration.get()));
+      reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.item));
     }
   return join(reads.getArrayRef().take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
 }

@@ -353,7 +353,7 @@ private:
     std::vector<std::string> stores;
     for (VariableId id : changedIn(before, after))
       stores.push_back(system.variables[id].name + " = " +
-                       printValue(layout.valueOf(id, after), system.variables[id].enumeration.get()));
+                       printValue(layout.valueOf(id, after), system.variables[id].item));
     return stores.empty() ? LabelTable::Tau
                           : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
   }

@@ -21,8 +21,8 @@ class Items {
 public:
   explicit Items(const Valuation &whole) : whole(whole) {}
 
-  bool areSets() const { return whole.enumeration && whole.enumeration->setOf; }
-  size_t width() const { return areSets() ? whole.enumeration->types.front().size : 1; }
+  bool areSets() const { return whole.item.isSet(); }
+  size_t width() const { return areSets() ? whole.item.size() : 1; }
   size_t size() const { return whole.value.elements.size() / width(); }
   ArrayRef<Rational> in(const DataValue &value, size_t item) const {
     return ArrayRef(value.elements).slice(item * width(), width());
@@ -33,7 +33,7 @@ public:
     if (whole.written->isMutex)
       return isTrue(whole.value.elements[item]) ? "held" : "free";
     return printValue({sort.kind == SortKind::Array && !areSets() ? sort.elementSort() : sort, in(whole.value, item)},
-                      whole.enumeration.get());
+                      whole.item);
   }
 
   std::string path(size_t item, bool withMembers) const {
@@ -82,9 +82,8 @@ public:
     ArrayRef<Rational> now = in(whole.value, item), old = in(before, item);
     for (uint32_t flag = 0; flag < now.size(); ++flag)
       if (now[flag] != old[flag]) {
-        std::vector<Rational> member = memberAt(*whole.enumeration, flag);
-        ArrayRef<Rational> rest = member;
-        texts.push_back(name(item) + (isTrue(now[flag]) ? " += " : " -= ") + takeText(*whole.enumeration->setOf, rest));
+        std::vector<Rational> member = whole.item.element().valueAt(DynamicAPInt(flag));
+        texts.push_back(name(item) + (isTrue(now[flag]) ? " += " : " -= ") + textOf(whole.item.element(), member));
       }
     return texts.size() > 1 && describe(item).size() < join(texts, ", ").size() ? std::vector{describe(item)} : texts;
   }
@@ -98,7 +97,7 @@ private:
 Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue value) {
   const ProgramVariable &variable = system.variables[id];
   const Program &owner = programAt(system, variable.component);
-  Valuation result{variable.name, std::move(value), variable.enumeration, owner.isLibrary};
+  Valuation result{variable.name, std::move(value), variable.item, owner.isLibrary};
   result.isScratch = variable.isScratch;
   if (!owner.isBuffer)
     result.written = variable.written;

@@ -42,13 +42,8 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
 }
 
 std::string chosenText(const StepChoice &choice, int64_t value) {
-  if (!choice.type)
-    return std::to_string(value);
-  NamedType set;
-  set.setOf = *choice.type;
-  std::vector<Rational> scalars = memberAt(set, static_cast<uint32_t>(value));
-  ArrayRef<Rational> rest = scalars;
-  return takeText(*choice.type, rest);
+  return choice.type == DataType() ? std::to_string(value)
+                                   : textOf(choice.type, choice.type.valueAt(DynamicAPInt(value)));
 }
 
 ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> values, ProgramAction action) {

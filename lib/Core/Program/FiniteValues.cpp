@@ -108,7 +108,7 @@ LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm:
   for (auto [i, value] : llvm::enumerate(message)) {
     Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
     for (const Rational &number : value.elements)
-      texts.push_back(printValue({sort, {number}}, action.message ? action.message->scalars[i].named.get() : nullptr));
+      texts.push_back(printValue({sort, {number}}, action.message ? action.message->scalars[i] : DataType()));
   }
   if (delivery != Delivery::Whole)
     texts.push_back(failureName(action.message.get(), delivery));

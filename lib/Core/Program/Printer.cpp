@@ -84,15 +84,9 @@ static bool isOffer(const ProgramTransition &transition) {
   return transition.action.kind == ActionKind::Read && transition.action.isOperation();
 }
 
-static std::vector<DataType> partsOfType(const DataType &type) {
-  return type.isArray() ? std::vector(type.size, type.element())
-         : type.named   ? type.named->types
-                        : std::vector<DataType>();
-}
-
 /// The values that a set can hold, in the order of its flags.
 static std::vector<std::string> candidateTexts(const DataType &set) {
-  return memberTexts(*set.named, std::vector(set.named->types.front().size, Rational(llvm::DynamicAPInt(1))));
+  return memberTexts(set, std::vector(set.size(), Rational(llvm::DynamicAPInt(1))));
 }
 
 namespace {
@@ -160,15 +154,15 @@ private:
         inputs.push_back(llvm::join_items("", "(", member, " in ", place, ")"));
       return;
     }
-    std::vector<DataType> parts = partsOfType(type);
+    std::vector<DataType> parts = type.parts();
     for (auto [i, part] : llvm::enumerate(parts))
-      receive(part, place + (type.isArray() ? "[" + std::to_string(i) + "]" : "." + type.named->members[i]));
+      receive(part, place + (type.isArray() ? "[" + std::to_string(i) + "]" : "." + type.members()[i]));
     if (!parts.empty())
       return;
     std::string number;
-    for (size_t i = 1; type.named && i < type.named->members.size(); ++i)
-      number += place + " == '" + type.named->members[i] + " ? " + std::to_string(i) + " : ";
-    inputs.push_back(type.named ? "(" + number + "0)" : place);
+    for (size_t i = 1; type.isEnum() && i < type.members().size(); ++i)
+      number += place + " == '" + type.members()[i] + " ? " + std::to_string(i) + " : ";
+    inputs.push_back(type.isEnum() ? "(" + number + "0)" : place);
   }
 
   std::string nextSent(llvm::ArrayRef<DataType> types) {
@@ -186,17 +180,17 @@ private:
         add(llvm::join_items("", "if (", print(action.sent[sent++]), ") ", name, " += ", member));
       return name;
     }
-    if (std::vector<DataType> parts = partsOfType(type); !parts.empty())
+    if (std::vector<DataType> parts = type.parts(); !parts.empty())
       return "{" + nextSent(parts) + "}";
     Term value = action.sent[sent++];
-    if (!type.named)
+    if (!type.isEnum())
       return print(value);
     if (isConstant(value))
-      return "'" + printValue({value->sort(), {value->constant()}}, type.named.get());
+      return "'" + printValue({value->sort(), {value->constant()}}, type);
     std::string member;
-    for (size_t i = 1; i < type.named->members.size(); ++i)
-      member += "(" + print(value) + ") == " + std::to_string(i) + " ? '" + type.named->members[i] + " : ";
-    return "(" + member + "'" + type.named->members.front() + ")";
+    for (size_t i = 1; i < type.members().size(); ++i)
+      member += "(" + print(value) + ") == " + std::to_string(i) + " ? '" + type.members()[i] + " : ";
+    return "(" + member + "'" + type.members().front() + ")";
   }
 
   void communicate(const std::string &label) {

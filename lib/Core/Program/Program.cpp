@@ -198,20 +198,12 @@ void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId
       store.variable = newId(store.variable);
 }
 
-std::string tenon::printValue(const DataValue &value, const NamedType *enumeration) {
-  if (!enumeration || (enumeration->setOf && value.sort.kind != SortKind::Array))
+std::string tenon::printValue(const DataValue &value, DataType item) {
+  bool isArray = value.sort.kind == SortKind::Array;
+  if (!item.isEnum() && !(item.isSet() && isArray))
     return printValue(value);
-  if (enumeration->setOf) {
-    std::vector<std::string> sets;
-    size_t size = enumeration->types.front().size;
-    for (llvm::ArrayRef<Rational> flags = value.elements; flags.size() >= size; flags = flags.drop_front(size))
-      sets.push_back("{" + llvm::join(memberTexts(*enumeration, flags.take_front(size)), ", ") + "}");
-    return sets.size() == 1 ? sets.front() : "{" + llvm::join(sets, ", ") + "}";
-  }
-  std::vector<llvm::StringRef> names;
-  for (const Rational &number : value.elements)
-    names.emplace_back(enumeration->members[static_cast<size_t>(static_cast<int64_t>(number.numerator))]);
-  return value.sort.kind == SortKind::Array ? "{" + llvm::join(names, ", ") + "}" : names.front().str();
+  auto count = static_cast<uint32_t>(value.elements.size() / item.scalarCount());
+  return textOf((item.isSet() ? count > 1 : isArray) ? DataType::array(item, count) : item, value.elements);
 }
 
 std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,

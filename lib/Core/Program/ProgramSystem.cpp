@@ -523,18 +523,10 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
 
 /// Takes the single values of one of this type off the front of `rest`.
 static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
-  if (!type.isArray() && type.kind != DataType::Kind::Record)
-    return printValue(std::exchange(rest, rest.drop_front()).front(), type.named.get());
-  if (type.isSet()) {
-    std::vector<Rational> flags;
-    while (flags.size() < type.named->types.front().size)
-      flags.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
-    return "{" + llvm::join(memberTexts(*type.named, flags), ", ") + "}";
-  }
-  std::vector<std::string> parts;
-  for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
-    parts.push_back(takeValue(part, rest));
-  return "{" + llvm::join(parts, ", ") + "}";
+  std::vector<Rational> scalars;
+  while (scalars.size() < type.scalarCount())
+    scalars.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
+  return textOf(type, scalars);
 }
 
 MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message) {

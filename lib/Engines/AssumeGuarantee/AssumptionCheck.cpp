@@ -92,7 +92,7 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
   for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
     claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
     // Other inputs have the bounds of their variable, to which a writer need not keep.
-    if (narrow.isOperation() || (narrow.message && narrow.message->parameters.front().named))
+    if (narrow.isOperation() || (narrow.message && !narrow.message->parameters.front().innermost().isNumeric()))
       known.push_back(a.admits(terms, a.name));
   }
   for (auto [id, variable] : enumerate(variables)) {

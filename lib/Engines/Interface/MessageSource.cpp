@@ -38,10 +38,12 @@ static std::string variableFor(StringRef label, const Twine &part) {
 
 static void addFields(const std::string &name, const DataType &type, std::vector<ProgramVariable> &fields) {
   if (type.isArray())
-    for (uint32_t i = 0; i < type.size; ++i)
+    for (uint32_t i = 0; i < type.size(); ++i)
       addFields(name + "[" + std::to_string(i) + "]", type.element(), fields);
-  else if (type.kind == DataType::Kind::Record)
-    for (auto [member, inner] : zip(type.named->members, type.named->types))
+  else if (type.isSet())
+    addFields(name + ".has", type.columns().front().type, fields);
+  else if (type.kind() == DataType::Kind::Record)
+    for (auto [member, inner] : zip(type.members(), type.parts()))
       addFields((Twine(name) + "." + member).str(), inner, fields);
   else
     fields.push_back(variableOf(name, type));
@@ -122,10 +124,10 @@ struct MessageEnvironment {
 
 /// Conditions compute with the position of a member of an enumeration.
 static std::string numberOf(const ProgramVariable &field) {
-  if (!field.enumeration)
+  if (!field.item.isEnum())
     return field.name;
   std::string text = "(";
-  for (auto [i, member] : drop_begin(enumerate(field.enumeration->members)))
+  for (auto [i, member] : drop_begin(enumerate(field.item.members())))
     text += field.name + " == '" + member + " ? " + std::to_string(i) + " : ";
   return text + "0)";
 }

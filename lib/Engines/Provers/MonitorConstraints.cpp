@@ -118,8 +118,7 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   std::vector<std::string> texts;
   for (auto [number, id] : enumerate(ids))
     if (values)
-      texts.push_back(system.variables[id].name + " = " +
-                      printValue((*values)[number], system.variables[id].enumeration.get()));
+      texts.push_back(system.variables[id].name + " = " + printValue((*values)[number], system.variables[id].item));
   return texts.empty() ? "any values" : join(texts, ", ");
 }
 

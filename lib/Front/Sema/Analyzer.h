@@ -3,9 +3,9 @@
 // One class, many files: names and definitions (Sema.cpp), expressions and labels
 // (ResolveLabels.cpp), processes and composites (ResolveProcesses.cpp), properties over
 // traces (ResolveProperties.cpp), channels, components and observers
-// (ResolveComponents.cpp), shared variables (SharedVariables.cpp), invariants and targets (Conditions.cpp),
-// goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). Elaborators of components, observers and systems
-// work on it.
+// (ResolveComponents.cpp), types (ResolveTypes.cpp), shared variables (SharedVariables.cpp), invariants and targets
+// (Conditions.cpp), goals (ResolveGoals.cpp), specs and macros (ResolveSpecs.cpp). The checkers of data, and the
+// elaborators of automata and systems, work on it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,8 @@
 #define TENON_LIB_FRONT_SEMA_ANALYZER_H
 
 #include "DataSyntax.h"
+#include "Declarations.h"
 #include "Scope.h"
-#include "SharedVariables.h"
 
 #include "tenon/Front/Sema/Sema.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -26,7 +26,8 @@
 
 namespace tenon {
 
-class DataTyper;
+class ComponentChecker;
+class ExprChecker;
 struct IndexDomain;
 
 /// A formula, progress test or fluent with quantifiers or sets may be expanded to this many instances.
@@ -39,18 +40,11 @@ inline bool isReserved(llvm::StringRef name) {
 }
 
 class Analyzer {
-  friend class AutomatonElaborator;
-  friend class ComponentElaborator;
-  friend class ConditionNames;
-  friend class ConstantNames;
-  friend class NameSurvey;
-  friend class ObserverElaborator;
-  friend class SystemFlattener;
-
 public:
-  Analyzer(const SemaOptions &options, DiagnosticEngine &diagnostics)
+  Analyzer(const SemaOptions &options, DiagnosticEngine &diagnostics,
+           std::shared_ptr<Declarations> declared = std::make_shared<Declarations>())
       : options(options), diagnostics(diagnostics), model(std::make_unique<Model>(options.labels)),
-        evaluator(*model->labels, diagnostics, options.language) {}
+        evaluator(*model->labels, diagnostics, options.language), declarations(std::move(declared)) {}
 
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
@@ -62,17 +56,9 @@ public:
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-private:
-  /// A constant, range, set or record. It is visible to definitions of a higher order only.
-  struct Entry {
-    llvm::SMRange range;
-    size_t order = 0;
-    bool valid = false; ///< Evaluated without problems.
-    Value constant;
-    int32_t low = 0, high = 0;
-    llvm::ArrayRef<LabelId> labels;
-    mutable std::shared_ptr<const NamedType> type; ///< Of a record, or of a set once it is used as a type.
-  };
+  llvm::StringSet<> changingOperations; ///< As ir::Ports::changesState() has them.
+
+  using Entry = Declarations::Entry;
   using Table = llvm::StringMap<Entry>;
 
   // Sema.cpp
@@ -148,19 +134,15 @@ private:
   void elaborateData(llvm::ArrayRef<const ast::Definition *> definitions);
   void defineChannel(const ast::ChannelDefinition &definition);
   void addChannel(LabelId label, const DataType &type, llvm::SMRange range);
-  void defineRecord(const ast::StructDefinition &definition);
+  const ChannelModel *findChannel(LabelId label) const;
+  const ChannelModel *findChannel(llvm::StringRef name) const;
   void declareOperation(const ast::FunctionStatement &operation);
   /// False, with an error, if the label is what a channel or operation does with one of its values.
   bool checkNoValue(LabelId label, llvm::SMRange range);
-  void withConstants(llvm::function_ref<void(DataTyper &)> use);
-  std::optional<DataType> arrayOf(std::optional<DataType> element, llvm::ArrayRef<const ast::Expr *> sizes,
-                                  DataTyper &typer);
-  /// As DataNames::member(), for constants, parameters and index variables.
-  std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
-  bool isInSomeSet(llvm::StringRef name) const;
   bool isInLibrary(llvm::SMRange place) const;
   void defineComponent(const ast::ComponentDefinition &definition);
-  void elaborate(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments, ComponentModel &result);
+  std::unique_ptr<ComponentChecker> check(const ast::ComponentDefinition &definition, llvm::ArrayRef<Value> arguments,
+                                          ComponentModel &result);
   const ComponentModel *componentInstance(const Name &name, llvm::ArrayRef<Value> arguments);
   void elaborateObserver(const ast::ProcessDefinition &definition);
   void flattenSystems(bool hasGoals);
@@ -169,24 +151,36 @@ private:
   void warnUnusedChannels();
   bool hasComponents(llvm::StringRef composite);
   bool hasComponents(const CompositeBodyModel &body);
-  std::optional<DataType> resolveType(const ast::TypeName &type, DataTyper &typer);
-  std::optional<DataType> resolveRange(const ast::TypeName &type, DataTyper &typer);
-  std::optional<DataType> resolveSet(const ast::TypeName &type, DataTyper &typer);
-  bool checkScalars(size_t count, llvm::SMRange where);
-  std::optional<DataType> resolveNamedType(const ast::TypeName &type);
-  /// As DataNames::domain().
-  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
-  std::optional<uint32_t> arraySize(const ast::Expr &size, DataTyper &typer);
-  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
-  DataExprRef constantNamed(const ast::Identifier &name, bool &found);
-  /// As DataNames::sizeOf().
-  DataExprRef sizeOf(const ast::SetSizeExpr &size);
   bool isObserver(const ast::ProcessDefinition &definition) const {
     return definition.modifiers.observer ||
            (definition.modifiers.property &&
             hasData(definition, [&](llvm::StringRef name) { return shared->contains(name); }));
   }
   bool isDefinedProcess(llvm::StringRef name, llvm::SMRange &where) const;
+
+  // UnitChecker.cpp
+  void withConstants(llvm::function_ref<void(ExprChecker &)> use);
+
+  // ResolveTypes.cpp
+  void defineRecord(const ast::StructDefinition &definition);
+  std::optional<DataType> resolveType(const ast::TypeName &type, ExprChecker &checker);
+  std::optional<DataType> resolveRange(const ast::TypeName &type, ExprChecker &checker);
+  std::optional<DataType> resolveBits(const ast::Expr &width, ExprChecker &checker);
+  std::optional<DataType> resolveNamedType(const ast::TypeName &type);
+  std::optional<DataType> arrayOf(std::optional<DataType> element, llvm::ArrayRef<const ast::Expr *> sizes,
+                                  ExprChecker &checker);
+  bool checkScalars(uint64_t count, llvm::SMRange where);
+  std::optional<DataType> enumerationOf(llvm::StringRef name, const Entry &set) const;
+  /// Those that are visible, sorted by name.
+  std::vector<DataType> enumerationsWith(llvm::StringRef member) const;
+  /// The member of a set that a name would mean: the label that is its value, or itself if it names nothing.
+  std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const;
+  bool isInSomeSet(llvm::StringRef name) const;
+  /// The values of a named range, a record or a set of labels.
+  std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  /// The value of a constant, parameter or index variable; null with `found` if it is no number.
+  ir::ExprRef constantNamed(const ast::Identifier &name, bool &found);
+  ir::ExprRef sizeOf(const ast::SetSizeExpr &size);
 
   // NameSurvey.cpp
   /// Remarks on the names without a declaration in a definition that has no errors.
@@ -207,12 +201,11 @@ private:
     return definition.capacity && (definition.isShared || sharedByUse.contains(definition.range.Start.getPointer()));
   }
   void collectQueues(const ast::ChannelDefinition &definition);
-  void defineQueues(const ast::ChannelDefinition &definition, const DataType &message, uint32_t capacity);
+  void defineQueues(const ast::ChannelDefinition &definition, DataType queue);
   std::optional<DataType> indexOfQueue(const ast::LabelPart &part);
   /// Reports a label that takes a shared channel for an action.
   void refuseQueue(const ast::LabelElement &label);
-  void findSharedByUse(const DataAction &action);
-  void findSharedByUse(const Statement &statement);
+  void findSharedByUse(const ir::Stmt &statement);
   void checkSharedByUse();
 
   // ResolveSpecs.cpp
@@ -265,9 +258,12 @@ private:
   std::unique_ptr<Model> model;
   Evaluator evaluator;
 
-  Table constants, ranges, sets, records;
-  llvm::StringMap<const ast::FunctionStatement *> functions;                           ///< Those outside of components.
-  std::shared_ptr<SharedDeclarations> shared = std::make_shared<SharedDeclarations>(); ///< Conditions keep it.
+  std::shared_ptr<Declarations> declarations;
+  Table &constants = declarations->constants, &ranges = declarations->ranges, &sets = declarations->sets,
+        &records = declarations->records;
+  decltype(Declarations::functions) &functions = declarations->functions;
+  decltype(Declarations::functionOrders) &functionOrders = declarations->functionOrders;
+  SharedDeclarations *shared = &declarations->shared;
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.
@@ -275,15 +271,10 @@ private:
   llvm::StringMap<Signature> operations;
   llvm::DenseMap<LabelId, uint32_t> operationNumbers; ///< Into Model::channels.
   std::vector<unsigned> libraryBuffers;
-  llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, macroNames;
-  struct Macro {
-    const Expression *body;
-    size_t formals;
-    Slot slots;
-    uint64_t cost; ///< The length of its text with all calls written out.
-  };
-  llvm::StringMap<Macro> macros; ///< Those defined so far.
-  uint64_t callCost = 0;         ///< Of the calls in the macro at work.
+  llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, &macroNames = declarations->macroNames;
+  using Macro = Declarations::Macro;
+  llvm::StringMap<Macro> &macros = declarations->macros;
+  uint64_t callCost = 0; ///< Of the calls in the macro at work.
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;
   llvm::StringMap<const ast::CompositeDefinition *> composites;
@@ -292,13 +283,12 @@ private:
   llvm::StringMap<const ast::InvariantDefinition *> invariants;
   llvm::StringMap<const ast::ComponentDefinition *> componentDefinitions;
   llvm::StringMap<const ast::ProcessDefinition *> observerDefinitions;
-  llvm::DenseMap<LabelId, uint32_t> channelNumbers;                      ///< Into Model::channels.
-  llvm::DenseMap<const ast::Definition *, size_t> orders;                ///< Of channels, components and observers.
-  llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders; ///< Of the functions of the file.
+  llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
+  llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
   llvm::StringMap<bool> compositeHasComponents;
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
-  llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> declarations; ///< Resolved so far.
+  llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< Of the formulas that they stand in.
   llvm::StringMap<std::vector<size_t>> meaningsOfText;       ///< See nameByText().
   llvm::StringSet<> usedOverrides;

@@ -2,7 +2,7 @@
 
 #include "AutomatonElaborator.h"
 
-#include "DataTyper.h"
+#include "ExprChecker.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -189,17 +189,8 @@ static constexpr StringLiteral ChoiceNote = "write a choice of constraints: `([x
 static constexpr StringLiteral IndexNote = "keep the value in a variable instead";
 
 bool AutomatonElaborator::refuseData(const ast::Expr &e, StringRef what, StringRef note) {
-  const ast::Expr *culprit = nullptr;
-  anyPart(e, [&](const ast::Expr &part) {
-    if (isData(part))
-      culprit = &part;
-    return culprit != nullptr;
-  });
-  if (!culprit)
-    return false;
-  analyzer.diagnostics.error(culprit->range, what + " cannot depend on data: it is decided when the model is compiled")
-      .note(note);
-  return true;
+  return refuseDataIn(
+      e, [&](const ast::Expr &part) { return isData(part); }, what, note, analyzer.diagnostics);
 }
 
 /// The indices of a local process where it is defined.
@@ -370,20 +361,20 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
   checkElse(state);
 }
 
-DataExprRef conditionOf(const RawTransition &transition, const RawState &state, ArrayRef<DataExprRef> constraints) {
-  auto join = [](DataOp op, const DataExprRef &a, const DataExprRef &b) {
-    return a && b ? DataTyper::test(op, a, b) : a ? a : b;
+ir::ExprRef conditionOf(const RawTransition &transition, const RawState &state, ArrayRef<ir::ExprRef> constraints) {
+  auto join = [](ir::Op op, const ir::ExprRef &a, const ir::ExprRef &b) {
+    return a && b ? ir::binary(op, a, b) : a ? a : b;
   };
-  DataExprRef own;
+  ir::ExprRef own;
   if (transition.action.isElse) {
     for (const RawTransition &other : state.transitions)
       if (!other.action.isElse)
-        own = join(DataOp::Or, own, conditionOf(other, state, constraints));
-    own = own ? DataTyper::negation(own) : nullptr;
+        own = join(ir::Op::Or, own, conditionOf(other, state, constraints));
+    own = own ? negation(own) : nullptr;
   } else if (transition.isConstraint) {
     own = constraints[transition.number];
   }
-  return join(DataOp::And, transition.guard ? constraints[*transition.guard] : nullptr, own);
+  return join(ir::Op::And, transition.guard ? constraints[*transition.guard] : nullptr, own);
 }
 
 void AutomatonElaborator::checkElse(uint32_t state) {
@@ -460,17 +451,11 @@ bool AutomatonElaborator::describe(const ast::Action &action, Transition &transi
   if (isElse || (index && isConstraint(*index))) {
     transition.isConstraint = true;
     transition.action.isElse = isElse;
-    transition.action.kind = DataAction::Kind::Constraint;
     if (!isElse)
       transition.number = constraint(*index);
     return true;
   }
-  if (compound(action, transition.action))
-    return true;
-  if (action.kind != ast::Action::Kind::Assign)
-    return false;
-  assign(action, transition.action);
-  return true;
+  return compound(action, transition.action);
 }
 
 /// What an action does with one of its labels; false after an error.

@@ -12,9 +12,16 @@
 
 namespace tenon {
 
+struct RawAction {
+  llvm::SMRange range;
+  std::vector<LabelId> labels; ///< A plain action is any of these.
+  ir::StmtRef code;            ///< What any other action of a component does.
+  bool isElse = false;
+};
+
 /// A transition of a component or observer whose constraints are known by number only.
 struct RawTransition {
-  DataAction action;           ///< What the form makes of the action; for constraints of observers, the place only.
+  RawAction action;            ///< A constraint has only its place.
   bool isConstraint = false;   ///< `[e]`; `action.isElse`: `[else]`.
   size_t number = 0;           ///< `[e]`
   std::optional<size_t> guard; ///< `when (e)` over data
@@ -31,8 +38,8 @@ struct RawState {
 
 /// What the constraint and the guard of a transition require, by the meanings of their numbers; null if it has
 /// neither. `[else]` holds where no other transition of the state that has one of them does.
-DataExprRef conditionOf(const RawTransition &transition, const RawState &state,
-                        llvm::ArrayRef<DataExprRef> constraints);
+ir::ExprRef conditionOf(const RawTransition &transition, const RawState &state,
+                        llvm::ArrayRef<ir::ExprRef> constraints);
 
 class AutomatonElaborator {
 public:
@@ -54,10 +61,9 @@ protected:
   /// A plain action or, in an observer, a channel; false after an error.
   virtual bool checkLabel(LabelId label, const ast::LabelElement &element) = 0;
   /// `label?place`, `label!value`; false after an error.
-  virtual bool communicate(LabelId label, const ast::Action &action, DataAction &result) = 0;
-  virtual bool assign(const ast::Action &action, DataAction &result) = 0;
+  virtual bool communicate(LabelId label, const ast::Action &action, RawAction &result) = 0;
   /// An action that takes statements to say; false for the others.
-  virtual bool compound(const ast::Action &, DataAction &) { return false; }
+  virtual bool compound(const ast::Action &, RawAction &) { return false; }
   /// Whether the outermost part of an expression is data: a variable, or what only data has.
   virtual bool isData(const ast::Expr &e) = 0;
 

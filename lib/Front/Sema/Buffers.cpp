@@ -23,22 +23,28 @@ static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type) {
   }
   ir::QueueCode queue(type, fields, /*isSorted=*/false);
   ir::State state{.name = "Buffer", .isIdle = true};
-  auto add = [&](std::vector<ir::StmtRef> statements) { state.transitions.push_back({ir::atomic(buffer.range, std::move(statements))}); };
+  auto add = [&](std::vector<ir::StmtRef> statements) {
+    state.transitions.push_back({ir::atomic(buffer.range, std::move(statements))});
+  };
   ir::ExprRef message = ir::temporary("message", type.element(), {});
   for (Fate fate : queue.fates()) {
     StringRef remark = fate == Fate::Lost ? "lost" : fate == Fate::Duplicated ? "duplicated" : "";
-    add({assume(queue.hasRoom()), ir::make(ir::Stmt{.kind = Kind::Receive, .target = message, .channel = buffer.reads.front(), .remark = remark}),
+    add({assume(queue.hasRoom()),
+         ir::make(
+             ir::Stmt{.kind = Kind::Receive, .target = message, .channel = buffer.reads.front(), .remark = remark}),
          queue.insert(message, fate)});
   }
   for (uint32_t place = 0; place < queue.readablePlaces(); ++place)
-    add({assume(queue.isFilled(place)), ir::make(ir::Stmt{.kind = Kind::Send, .operands = {queue.messageAt(place)}, .channel = buffer.writes.front()}),
+    add({assume(queue.isFilled(place)),
+         ir::make(ir::Stmt{.kind = Kind::Send, .operands = {queue.messageAt(place)}, .channel = buffer.writes.front()}),
          queue.remove(place)});
   add({ir::make(ir::Stmt{.kind = Kind::Action, .labels = buffer.alphabet}), queue.clear()});
   return {.name = buffer.name, .stage = ir::Stage::Restart, .body = ir::block({}, declarations), .states = {state}};
 }
 
 std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t input, uint32_t output, DataType queue,
-                                                 const ast::ChannelDefinition &definition, DiagnosticEngine &diagnostics) {
+                                                 const ast::ChannelDefinition &definition,
+                                                 DiagnosticEngine &diagnostics) {
   const ChannelModel &channel = model.channels[input];
   auto buffer = std::make_shared<ComponentModel>();
   buffer->name = "buffer " + std::to_string(queue.size()) + (definition.lossy ? " lossy" : "") +

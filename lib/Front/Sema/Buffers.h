@@ -10,8 +10,9 @@ namespace tenon {
 
 /// The component between two channels of the model, `c` and `c.out`. Its only plain action is `c.clear`. Free places
 /// hold the least value, so that equal contents are one state.
-std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t input, uint32_t output, uint32_t capacity,
-                                                 const ast::ChannelDefinition &definition);
+std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t input, uint32_t output, DataType queue,
+                                                 const ast::ChannelDefinition &definition,
+                                                 DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -16,7 +16,8 @@ namespace {
 
 class ComponentAutomaton final : public AutomatonElaborator {
 public:
-  ComponentAutomaton(const ast::ComponentDefinition &definition, UnitChecker &unit) : AutomatonElaborator(unit.analyzer, definition.name), values(unit, {}) {}
+  ComponentAutomaton(const ast::ComponentDefinition &definition, UnitChecker &unit)
+      : AutomatonElaborator(unit.analyzer, definition.name), values(unit, {}) {}
 
   std::optional<std::vector<ir::State>> run(ArrayRef<ast::LocalProcess> locals) {
     std::vector<ir::State> all;
@@ -61,7 +62,10 @@ private:
   bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
     using Syntax = ast::SimpleStatement::Kind;
     ast::SimpleStatement step;
-    step.kind = action.kind == ast::Action::Kind::Assign ? Syntax::Assign : action.place ? Syntax::Read : action.value ? Syntax::Write : Syntax::Label;
+    step.kind = action.kind == ast::Action::Kind::Assign ? Syntax::Assign
+                : action.place                           ? Syntax::Read
+                : action.value                           ? Syntax::Write
+                                                         : Syntax::Label;
     step.range = action.range;
     step.target = action.label;
     step.place = action.place;
@@ -69,7 +73,9 @@ private:
     ExprChecker::Region region(values);
     values.situation.isWithinStep = &action == guardedAction;
     StatementChecker statements(values, /*isInAutomaton=*/true);
-    result.code = action.statement ? statements.nested(*action.statement).statement : name ? statements.communication(step, name) : statements.step(step, step.range);
+    result.code = action.statement ? statements.nested(*action.statement).statement
+                  : name           ? statements.communication(step, name)
+                                   : statements.step(step, step.range);
     hasFailed |= !result.code;
     return result.code != nullptr;
   }
@@ -79,7 +85,8 @@ private:
   }
 
   bool compound(const ast::Action &action, RawAction &result) override {
-    if (!action.statement && action.kind != ast::Action::Kind::Assign && !values.isQueue(action.label->parts.front().name) &&
+    if (!action.statement && action.kind != ast::Action::Kind::Assign &&
+        !values.isQueue(action.label->parts.front().name) &&
         none_of(action.label->parts, [&](const ast::LabelPart &part) { return values.isDataIndex(part); }))
       return false;
     check(action, nullptr, result);
@@ -92,14 +99,16 @@ private:
     SMRange whole(transition.guard ? transition.start : action.range.Start, action.range.End);
     if (!transition.isConstraint) {
       auto name = std::make_shared<const ir::Name>(ir::Name{{{action.labels}}, action.range});
-      StmtRef own = action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
+      StmtRef own =
+          action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
       return condition ? ir::atomic(whole, {assume(condition), own}) : own;
     }
     if (!condition) // An `[else]` without constraints has been reported.
       return nullptr;
     if (condition->effects.accesses != 0 || condition->effects.has(ir::Effects::ChecksRanges))
       return ir::atomic(whole, {assume(condition)});
-    return ir::make(ir::Stmt{.kind = Kind::Assume, .range = action.range, .operands = {condition}, .text = action.isElse ? "else" : ""});
+    return ir::make(ir::Stmt{
+        .kind = Kind::Assume, .range = action.range, .operands = {condition}, .text = action.isElse ? "else" : ""});
   }
 
   ExprChecker values;

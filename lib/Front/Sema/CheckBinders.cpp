@@ -32,7 +32,8 @@ static Op binderOf(const ast::QuantifierExpr &e) {
 std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
   ExprRef domain;
   if (!index.variable) {
-    operators().reject(index.range, "a quantifier needs a variable and a range or a set", "write `[i:0..3]`, or `[i:R]` with the name of a range or set");
+    operators().reject(index.range, "a quantifier needs a variable and a range or a set",
+                       "write `[i:0..3]`, or `[i:R]` with the name of a range or set");
   } else if (hasNamedDomain(index)) {
     // A set of labels cannot use a variable, and must not take an index of that name for it.
     SaveAndRestore outer(analyzer.scope);
@@ -44,7 +45,9 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
   } else if (index.setVariable()) {
     domain = operators().asSet(check(*index.low), "an index without a range");
   } else {
-    auto bound = [&](const ast::Expr &e) { return operators().convert(check(e), DataType(), "the bound of an index", /*isNeeded=*/true); };
+    auto bound = [&](const ast::Expr &e) {
+      return operators().convert(check(e), DataType(), "the bound of an index", /*isNeeded=*/true);
+    };
     ExprRef low = bound(*index.low), high = bound(*index.high);
     domain = low && high ? ir::binary(Op::Span, low, high) : nullptr;
   }
@@ -54,15 +57,17 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
 bool ExprChecker::takesPartInNames(const ast::QuantifierExpr &e, StringRef variable) const {
   auto names = [&](const ast::Expr *part) {
     return part && anyPart(*part, [&](const ast::Expr &one) {
-      const auto *name = dyn_cast<ast::NameExpr>(&one);
-      const auto *path = dyn_cast<ast::PathExpr>(&one);
-      return (name && name->name == variable) || (path && path->root.name == variable);
-    });
+             const auto *name = dyn_cast<ast::NameExpr>(&one);
+             const auto *path = dyn_cast<ast::PathExpr>(&one);
+             return (name && name->name == variable) || (path && path->root.name == variable);
+           });
   };
   bool hasSelector = false, isInBound = false;
   bool selects = anyPart(e, [&](const ast::Expr &part) {
     if (const auto *inner = dyn_cast<ast::QuantifierExpr>(&part))
-      isInBound |= any_of(inner->indices, [&](const ast::IndexSpec &index) { return index.high && (names(index.low) || names(index.high)); });
+      isInBound |= any_of(inner->indices, [&](const ast::IndexSpec &index) {
+        return index.high && (names(index.low) || names(index.high));
+      });
     const auto *path = dyn_cast<ast::PathExpr>(&part);
     ArrayRef<ast::PathStep> steps = path && unit.isForeign(*path) ? path->steps : ArrayRef<ast::PathStep>();
     while (!steps.empty() && steps.back().index)
@@ -79,7 +84,8 @@ ExprRef ExprChecker::instantiate(const ast::QuantifierExpr &e, ArrayRef<ast::Ind
   DynamicAPInt count(std::ssize(values.listed));
   count = values.domain ? capacityOf(*values.domain).value_or(count) : count;
   if (count + int64_t(instances) > MaxQuantified) {
-    diagnostics.error(e.range, "this quantifier has more than " + Twine(MaxQuantified) + " values, with those around it")
+    diagnostics
+        .error(e.range, "this quantifier has more than " + Twine(MaxQuantified) + " values, with those around it")
         .note(indices.front().range, "an index that names components or labels is written out; use smaller ranges");
     return nullptr;
   }
@@ -112,7 +118,8 @@ ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec>
     if (!e.isAggregate())
       return condition(*e.operand, "what '" + e.spelling() + "' is given (put a comparison in parentheses)");
     DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
-    ExprRef value = operators().convert(check(*e.operand), type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
+    ExprRef value =
+        operators().convert(check(*e.operand), type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
     return value ? ordinalOf(value) : nullptr;
   }
   std::optional<IndexDomain> values = domainOf(indices.front());
@@ -126,7 +133,8 @@ ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec>
 
   Region region(*this);
   situation.defersFailures |= count < 0;
-  std::shared_ptr<ir::Variable> variable = ir::newVariable(name.name, memberType(*domain), ir::Storage::Bound, name.range);
+  std::shared_ptr<ir::Variable> variable =
+      ir::newVariable(name.name, memberType(*domain), ir::Storage::Bound, name.range);
   symbols.push_back({name, variable, DataSymbol::Kind::Quantified});
   if (count == 0) {
     checkUnused([&] { bind(e, indices.drop_front()); });
@@ -137,7 +145,8 @@ ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec>
   bool defers = std::exchange(situation.defersFailures, true);
   ExprRef body = bind(e, indices.drop_front());
   situation.defersFailures = defers;
-  if (!body || (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(e, indices, *values)))
+  if (!body ||
+      (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(e, indices, *values)))
     return nullptr;
   return ir::make({binderOf(e), body->type, {domain, body}, e.range, variable});
 }

@@ -12,7 +12,9 @@ using ir::Op;
 
 std::shared_ptr<ir::Name> ExprChecker::nameOf(const ast::LabelElement &label) {
   if (situation.isInOperation) {
-    diagnostics.error(label.range, "the body of an operation only computes: it cannot communicate, call an operation or do an action");
+    diagnostics.error(
+        label.range,
+        "the body of an operation only computes: it cannot communicate, call an operation or do an action");
     return nullptr;
   }
   auto name = std::make_shared<ir::Name>(ir::Name{{}, label.range});
@@ -31,11 +33,14 @@ std::shared_ptr<ir::Name> ExprChecker::nameOf(const ast::LabelElement &label) {
 bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelId> &labels) {
   for (const ast::LabelPart &part : label.parts) {
     if (part.index.variable) {
-      operators().reject(part.index.variable->range, "a statement cannot declare an index variable", "write the index, or a range without a variable");
+      operators().reject(part.index.variable->range, "a statement cannot declare an index variable",
+                         "write the index, or a range without a variable");
       return false;
     }
     for (const ast::Expr *bound : {part.index.low, part.index.high})
-      if (bound && refuseDataIn(*bound, [&](const ast::Expr &e) { return isData(e); }, "a range of indices", "a single index can be a variable", diagnostics))
+      if (bound && refuseDataIn(
+                       *bound, [&](const ast::Expr &e) { return isData(e); }, "a range of indices",
+                       "a single index can be a variable", diagnostics))
         return false;
   }
   unsigned errors = diagnostics.errorCount();
@@ -52,7 +57,8 @@ std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const
   return whole;
 }
 
-ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range) {
+ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee,
+                                  ArrayRef<const ast::Expr *> arguments, SMRange range) {
   ir::Expr result{Op::Call, {}, {}, range};
   Situation inside = situation;
   std::vector<ir::VariableRef> prefixes;
@@ -65,7 +71,8 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
     for (ir::Name::Part &part : prefix->parts)
       if (part.index) {
         result.operands.push_back(part.index);
-        part.index = use(prefixes.emplace_back(ir::newVariable("prefix", storedType(*part.index), ir::Storage::Prefix)), part.index->range);
+        part.index = use(prefixes.emplace_back(ir::newVariable("prefix", storedType(*part.index), ir::Storage::Prefix)),
+                         part.index->range);
       }
     inside.prefix = withPrefix(prefix);
   }
@@ -78,7 +85,8 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   return is_contained(result.operands, nullptr) ? nullptr : ir::make(std::move(result));
 }
 
-ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range) {
+ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments,
+                                   SMRange range) {
   StringRef word = callee.parts.back().name;
   std::shared_ptr<ir::Name> name = withPrefix(nameOf(callee));
   if (!name || !unit.ports()->addCall(*name, word))
@@ -93,7 +101,8 @@ ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<con
   return ir::make(std::move(result));
 }
 
-ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range, bool needsValue) {
+ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range,
+                          bool needsValue) {
   StringRef word = callee.parts.back().name;
   const ast::FunctionStatement *function = unit.functionOf(callee);
   if (unit.ports() ? !function && !analyzer.operations.contains(word) : !function || callee.parts.size() > 1) {
@@ -106,7 +115,9 @@ ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::E
   else if (!signature)
     return nullptr;
   if (size_t wanted = function ? function->formals.size() : signature->parameters.size(); arguments.size() != wanted) {
-    analyzer.diagnostics.error(range, "'" + word + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") + " and is given " + Twine(arguments.size()))
+    analyzer.diagnostics
+        .error(range, "'" + word + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") +
+                          " and is given " + Twine(arguments.size()))
         .note(declared, "'" + word + "' is defined here");
     return nullptr;
   }

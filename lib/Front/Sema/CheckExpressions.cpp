@@ -22,11 +22,13 @@ bool alwaysGives(bool outcome, const ExprRef &condition) {
   auto gives = [&](const ExprRef &operand) { return alwaysGives(outcome, operand); };
   if (condition->op != Op::And && condition->op != Op::Or)
     return false;
-  return outcome == (condition->op == Op::And) ? all_of(condition->operands, gives) : any_of(condition->operands, gives);
+  return outcome == (condition->op == Op::And) ? all_of(condition->operands, gives)
+                                               : any_of(condition->operands, gives);
 }
 
 OperatorChecker ExprChecker::operators() const {
-  return {diagnostics, situation.defersFailures, !symbols.empty() && symbols.back().kind == DataSymbol::Kind::Quantified};
+  return {diagnostics, situation.defersFailures,
+          !symbols.empty() && symbols.back().kind == DataSymbol::Kind::Quantified};
 }
 
 void ExprChecker::checkUnused(function_ref<void()> run) {
@@ -50,7 +52,8 @@ std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twin
   if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr)
     return known->front().numerator;
   if (value)
-    operators().reject(e.range, what + " must be known when the model is compiled", "use numbers, constants and parameters");
+    operators().reject(e.range, what + " must be known when the model is compiled",
+                       "use numbers, constants and parameters");
   return std::nullopt;
 }
 
@@ -67,11 +70,13 @@ void ExprChecker::warnOutside(const ExprRef &value, DataType type) {
   if (value && !situation.isInChoose)
     forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) {
       diagnostics.warning(Warning::OutOfRange, part.range,
-                          "the value " + printInteger(part.number()) + " is outside of " + range.name() + ": this goes to ERROR");
+                          "the value " + printInteger(part.number()) + " is outside of " + range.name() +
+                              ": this goes to ERROR");
     });
 }
 
-ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, const ast::Declarator &item, const Twine &otherwise) {
+ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, const ast::Declarator &item,
+                                          const Twine &otherwise) {
   std::string subject = "the initial value of '" + item.name.name.str() + "'";
   ir::ConstantRef known = computeConstant(*value);
   if (!known)
@@ -131,7 +136,10 @@ ExprRef ExprChecker::numeral(StringRef spelling, SMRange range) {
   if (spelling.size() > MaxDigits)
     return operators().reject(range, "this number has more than " + Twine(MaxDigits) + " digits");
   if (auto [whole, digits] = spelling.split('.'); whole != spelling)
-    return ir::literal(DataType::real(), {Rational(parseDigits((whole + digits).str(), 10), parseDigits("1" + std::string(digits.size(), '0'), 10))}, range);
+    return ir::literal(
+        DataType::real(),
+        {Rational(parseDigits((whole + digits).str(), 10), parseDigits("1" + std::string(digits.size(), '0'), 10))},
+        range);
   unsigned radix = spelling.consume_front_insensitive("0x") ? 16 : spelling.starts_with("0") ? 8 : 10;
   return ir::number(parseDigits(spelling, radix), range);
 }
@@ -151,18 +159,22 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (!expected || expected->isScalar())
     return operators().reject(e.range, "values in braces are a record or an array, and " +
-                                           (expected ? "a value of type " + expected->name() : "none") + " is expected here");
+                                           (expected ? "a value of type " + expected->name() : "none") +
+                                           " is expected here");
   DataType type = *expected;
   if (type.isSet())
     return setOf(e, type);
   if (type.hasFields() && e.items.size() < type.partCount())
-    return operators().reject(e.range, "the member '" + type.members()[e.items.size()] + "' of '" + type.name() + "' is missing");
+    return operators().reject(e.range, "the member '" + type.members()[e.items.size()] + "' of '" + type.name() +
+                                           "' is missing");
   if (e.items.size() != type.partCount())
-    return operators().reject(e.range, "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
-                                           ", and this has " + Twine(e.items.size()));
+    return operators().reject(e.range, "'" + type.name() + "' has " + Twine(type.partCount()) +
+                                           (type.isArray() ? " elements" : " members") + ", and this has " +
+                                           Twine(e.items.size()));
   std::vector<ExprRef> parts;
   for (auto [i, item] : enumerate(e.items))
-    if (!parts.emplace_back(checkAs(*item, type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")))
+    if (!parts.emplace_back(
+            checkAs(*item, type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")))
       return nullptr;
   return ir::make({Op::Aggregate, type, std::move(parts), e.range});
 }
@@ -170,9 +182,13 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
 ExprRef ExprChecker::conversion(const ast::CallExpr &e) {
   if (e.arguments.size() != 1)
     return operators().reject(e.callee.range, "the conversion '" + e.callee.name + "' takes one value");
-  Expected wanted = e.width ? analyzer.resolveBits(*e.width, *this) : e.callee.name == "int" ? DataType() : DataType::real();
+  Expected wanted = e.width                  ? analyzer.resolveBits(*e.width, *this)
+                    : e.callee.name == "int" ? DataType()
+                                             : DataType::real();
   const ast::Expr &operand = *e.arguments.front();
-  return wanted ? operators().cast(check(operand, labelOf(operand) ? Expected(DataType()) : std::nullopt), *wanted, e.range) : nullptr;
+  return wanted ? operators().cast(check(operand, labelOf(operand) ? Expected(DataType()) : std::nullopt), *wanted,
+                                   e.range)
+                : nullptr;
 }
 
 bool ExprChecker::lacksType(const ast::Expr &e) const {
@@ -189,7 +205,8 @@ bool ExprChecker::lacksType(const ast::Expr &e) const {
 
 /// Each of two that belong together is expected to have the type of the other. If something `chooses`, only one of them
 /// is evaluated.
-std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected, const ExprRef &chooses) {
+std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
+                                                   const ExprRef &chooses) {
   auto checkArm = [&](const ast::Expr &e, Expected wanted) {
     Region region(*this);
     situation.defersFailures |= chooses && chooses->isSurely(&e != &first);
@@ -213,7 +230,9 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   }
   Region region(*this);
   situation.defersFailures |= isDecided;
-  ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type) : a || !lacksType(*e.rhs) ? check(*e.rhs) : nullptr;
+  ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
+              : a || !lacksType(*e.rhs)           ? check(*e.rhs)
+                                                  : nullptr;
   return operators().binary(e.op, e.opRange, a, b);
 }
 
@@ -229,9 +248,11 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
   ir::VariableRef sought = ir::newVariable("sought", value->type, ir::Storage::Bound);
   std::vector<ExprRef> tests{ir::truth(false)};
   for (const ast::Expr *item : items)
-    if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), check(*item, value->type))))
+    if (!tests.emplace_back(
+            operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), check(*item, value->type))))
       return nullptr;
-  return let(sought, value, ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
+  return let(sought, value,
+             ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
 }
 
 ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
@@ -240,7 +261,8 @@ ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
   ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
   if (!set)
     return nullptr;
-  value = operators().convert(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set->type.element(), "a member of this set");
+  value = operators().convert(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set->type.element(),
+                              "a member of this set");
   return value ? ir::binary(Op::In, value, set) : nullptr;
 }
 

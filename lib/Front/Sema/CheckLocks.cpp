@@ -17,7 +17,8 @@ ir::ExprRef StatementChecker::mutexAt(const ast::LabelElement &label) {
   size_t dimensions = whole->type.columns().front().steps.size();
   if (label.parts.size() == 1 + dimensions && all_of(label.parts.drop_front(), isSingleIndex))
     return values.follow(whole, label);
-  values.refuseMutex(root.name, label.range, dimensions == 0 ? "it has no elements or members" : "exactly one of them is needed here");
+  values.refuseMutex(root.name, label.range,
+                     dimensions == 0 ? "it has no elements or members" : "exactly one of them is needed here");
   return nullptr;
 }
 
@@ -43,11 +44,15 @@ bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &stat
   parts.emplace_back().name = word;
   if (!analyzer.operations.contains(word)) {
     std::vector<StringRef> mutexes;
-    copy_if(analyzer.shared->keys(), std::back_inserter(mutexes), [&](StringRef other) { return values.isMutex(other); });
-    std::string problem = root.empty()                                   ? "this names no mutex"
-                          : values.find(root) || values.findShared(root) ? "'" + root.str() + "' is a variable and no mutex"
-                                                                         : "no mutex named '" + root.str() + "'";
-    diagnostics.wrongName(range, problem + ", and nobody offers the operation '" + word + "'", root.empty() ? "" : nearestName(diagnostics, root, mutexes))
+    copy_if(analyzer.shared->keys(), std::back_inserter(mutexes),
+            [&](StringRef other) { return values.isMutex(other); });
+    std::string problem = root.empty() ? "this names no mutex"
+                          : values.find(root) || values.findShared(root)
+                              ? "'" + root.str() + "' is a variable and no mutex"
+                              : "no mutex named '" + root.str() + "'";
+    diagnostics
+        .wrongName(range, problem + ", and nobody offers the operation '" + word + "'",
+                   root.empty() ? "" : nearestName(diagnostics, root, mutexes))
         .note("declare `shared mutex m;` outside of components, and write `synchronized (m) …`");
     return false;
   }
@@ -59,7 +64,8 @@ bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &stat
   const auto &[declared, message] = analyzer.operations.at(word);
   if (!message || (!message->result && message->parameters.empty()))
     return message != nullptr;
-  diagnostics.error(range, "`synchronized` needs the operation `void " + word + "()`").note(declared, "this one has other types; call it without `synchronized`");
+  diagnostics.error(range, "`synchronized` needs the operation `void " + word + "()`")
+      .note(declared, "this one has other types; call it without `synchronized`");
   return false;
 }
 
@@ -68,7 +74,8 @@ ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &state
   if (!checkLockOperation(statement, "lock") || !checkLockOperation(statement, "unlock"))
     return nullptr;
   if (values.situation.isWithinStep) {
-    Diagnostic &error = diagnostics.error(statement.head, "the lock of a provider takes two calls, and one step can have only one");
+    Diagnostic &error =
+        diagnostics.error(statement.head, "the lock of a provider takes two calls, and one step can have only one");
     if (unit.writtenCall().isValid())
       error.note(unit.writtenCall(), "its function is called here");
     error.note("use a `shared mutex`, or take the lock first: `synchronized (m) atomic { … }`");
@@ -78,7 +85,8 @@ ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &state
   if (!lock)
     return nullptr;
   if (any_of(lock->parts, [](const ir::Name::Part &part) { return !part.index && part.labels.size() != 1; })) {
-    diagnostics.error(lock->range, "`synchronized` takes exactly one lock").note("nest it to take several, or choose one with `select { … or … }`");
+    diagnostics.error(lock->range, "`synchronized` takes exactly one lock")
+        .note("nest it to take several, or choose one with `select { … or … }`");
     return nullptr;
   }
   ir::Name unlock = *lock;

@@ -10,7 +10,9 @@ using ir::ExprRef;
 
 static ExprRef expandMacroPart(const Expression &e, ArrayRef<ExprRef> arguments, const OperatorChecker &operators) {
   auto part = [&](const Expression *operand) { return expandMacroPart(*operand, arguments, operators); };
-  auto as = [&](const Expression *operand, DataType type) { return operators.convert(part(operand), type, "this operand", /*isNeeded=*/true); };
+  auto as = [&](const Expression *operand, DataType type) {
+    return operators.convert(part(operand), type, "this operand", /*isNeeded=*/true);
+  };
   if (e.op == ExprOp::Constant && e.constant.isNumber())
     return ir::number(DynamicAPInt(e.constant.number()), e.range);
   if (e.op == ExprOp::SetSize && e.set->kind == SetPattern::Kind::Constant)
@@ -26,7 +28,8 @@ static ExprRef expandMacroPart(const Expression &e, ArrayRef<ExprRef> arguments,
   if (e.op == ExprOp::Not)
     return operators.unary(ast::UnaryOperator::Not, as(e.lhs, DataType::boolean()), e.range);
   if (e.op < ExprOp::Or)
-    return operators.unary(e.op == ExprOp::Plus ? ast::UnaryOperator::Plus : ast::UnaryOperator::Minus, as(e.lhs, DataType()), e.range);
+    return operators.unary(e.op == ExprOp::Plus ? ast::UnaryOperator::Plus : ast::UnaryOperator::Minus,
+                           as(e.lhs, DataType()), e.range);
   ExprRef a = part(e.lhs), b = part(e.rhs);
   return operators.binary(static_cast<ast::BinaryOperator>(int(e.op) - int(ExprOp::Or)), e.range, a, b);
 }

@@ -51,7 +51,8 @@ bool ExprChecker::checkNewName(const ast::Identifier &name, const DataSymbol *ea
 }
 
 bool ExprChecker::declare(const DataSymbol &symbol) {
-  auto earlier = find_if(drop_begin(symbols, regionStart), [&](const DataSymbol &one) { return one.name.name == symbol.name.name; });
+  auto earlier = find_if(drop_begin(symbols, regionStart),
+                         [&](const DataSymbol &one) { return one.name.name == symbol.name.name; });
   bool isGood = checkNewName(symbol.name, earlier == symbols.end() ? nullptr : &*earlier);
   symbols.push_back(symbol);
   return isGood && symbol.variable;
@@ -72,24 +73,27 @@ bool ExprChecker::isData(const ast::Expr &e) const {
 }
 
 bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
-  return part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable &&
-         anyPart(*part.index.low, [&](const ast::Expr &e) { return isData(e); });
+  return isSingleIndex(part) && anyPart(*part.index.low, [&](const ast::Expr &e) { return isData(e); });
 }
 
 /// Unless an enumeration is expected, the member has to say which one is meant. Where a number is, its position does.
 ExprRef ExprChecker::member(StringRef name, SMRange range, Expected expected) {
-  std::vector<DataType> types = expected && expected->isEnum() ? std::vector{*expected} : analyzer.enumerationsWith(name);
+  std::vector<DataType> types =
+      expected && expected->isEnum() ? std::vector{*expected} : analyzer.enumerationsWith(name);
   if (types.empty())
     return operators().reject(range, "a label is data only where a member of a set is expected");
   DataType type = types.front();
   std::optional<uint32_t> position = type.find(name);
   for (DataType other : drop_begin(types))
     if (expected != DataType() || other.find(name) != position)
-      return operators().reject(range, "'" + name + "' is a member of both '" + type.name() + "' and '" + other.name() + "'",
+      return operators().reject(range,
+                                "'" + name + "' is a member of both '" + type.name() + "' and '" + other.name() + "'",
                                 "store it in a variable of the type that is meant");
   if (position)
     return ir::literal(type, {Rational(DynamicAPInt(*position))}, range);
-  diagnostics.wrongName(range, "'" + name + "' is no member of '" + type.name() + "'", nearestName(diagnostics, name, type.members()))
+  diagnostics
+      .wrongName(range, "'" + name + "' is no member of '" + type.name() + "'",
+                 nearestName(diagnostics, name, type.members()))
       .note("its members are " + join(type.members(), ", "));
   return nullptr;
 }
@@ -116,7 +120,8 @@ static ExprRef valueOfSymbol(const DataSymbol &symbol, SMRange range) {
 
 ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
   if (const DataSymbol *symbol = findValue(e.name))
-    return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range) : member(symbol->label, e.range, expected);
+    return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range)
+                                                  : member(symbol->label, e.range, expected);
   std::optional<StringRef> label = labelOf(e);
   if (label && expected && expected->isEnum() && (expected->find(*label) || *label != e.name || !findShared(e.name)))
     return member(*label, e.range, expected);
@@ -135,7 +140,7 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
 
 ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, Expected declared) {
   ExprRef index = check(e, lacksType(e) ? Expected(declared.value_or(DataType())) : std::nullopt);
-  if (index && (index->type.isEnum() || index->type.is(DataType::Kind::Bits)))
+  if (index && index->type.isScalar() && index->type.isFinite())
     index = ordinalOf(index);
   index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
   DataType all = DataType::range(declared ? declared->low() : DynamicAPInt(0), DynamicAPInt(array.size() - 1));
@@ -143,7 +148,8 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
     return index;
   if (index->constant && !situation.defersFailures)
     return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
-                                                "', which has the elements " + printInteger(all.low()) + " to " + printInteger(all.high()));
+                                                "', which has the elements " + printInteger(all.low()) + " to " +
+                                                printInteger(all.high()));
   if (all.low() == 0)
     return index;
   // The array of a shared channel begins at 0 even if its indices do not, so a lower index is moved out of the array.
@@ -151,7 +157,8 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   return let(kept, index, choiceOf(ir::binary(Op::Less, use(kept), ir::number(all.low())), ir::number(-1), use(kept)));
 }
 
-ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, StringRef root, SMRange range, ArrayRef<DataType> indexTypes) {
+ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, StringRef root, SMRange range,
+                            ArrayRef<DataType> indexTypes) {
   for (size_t i = 0; whole && i < steps.size(); ++i) {
     const ast::PathStep &step = steps[i];
     DataType type = storedType(*whole);
@@ -160,12 +167,15 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
       whole = position ? elementOf(whole, position) : nullptr;
     } else if (step.index || !type.hasFields()) {
       std::string written = writtenText({range.Start, step.range.Start}).rtrim(". ").str();
-      std::string lack = type.isArray() ? ": an element is written `" + written + "[i]`" : step.index ? ", and has no elements" : ", and has no members";
+      std::string lack = type.isArray() ? ": an element is written `" + written + "[i]`"
+                         : step.index   ? ", and has no elements"
+                                        : ", and has no members";
       return operators().reject(step.range, Twine("'") + written + "' is of type " + type.name() + lack);
     } else if (std::optional<uint32_t> field = type.find(step.name.name)) {
       whole = memberOf(whole, *field);
     } else {
-      return operators().reject(step.range, "'" + type.name() + "' has no member '" + step.name.name + "'", "its members are " + join(type.members(), ", "));
+      return operators().reject(step.range, "'" + type.name() + "' has no member '" + step.name.name + "'",
+                                "its members are " + join(type.members(), ", "));
     }
   }
   return whole ? placed(whole, range) : nullptr;
@@ -174,7 +184,7 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
 ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label) {
   std::vector<ast::PathStep> steps;
   for (const ast::LabelPart &part : label.parts.drop_front()) {
-    bool isElement = part.kind == ast::LabelPart::Kind::Index && !part.dotBefore && part.index.kind == ast::IndexSpec::Kind::Expression && !part.index.variable;
+    bool isElement = isSingleIndex(part) && !part.dotBefore;
     steps.push_back({part.range, {part.name, part.range}, isElement ? part.index.low : nullptr});
   }
   return follow(whole, steps, label.parts.front().name, label.range);
@@ -183,7 +193,8 @@ ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label
 /// The whole is evaluated before the indices, so it must not be taken for the beginning of a longer place.
 ExprRef ExprChecker::part(const ast::PartExpr &e) {
   ExprRef whole = check(*e.whole);
-  ir::VariableRef kept = whole && rootOf(*whole) ? ir::newVariable("whole", storedType(*whole), ir::Storage::Bound) : nullptr;
+  ir::VariableRef kept =
+      whole && rootOf(*whole) ? ir::newVariable("whole", storedType(*whole), ir::Storage::Bound) : nullptr;
   ExprRef result = follow(kept ? use(kept) : whole, e.steps, writtenText(e.whole->range), e.range);
   return kept && result ? let(kept, whole, result) : result;
 }
@@ -193,10 +204,12 @@ ExprRef ExprChecker::path(const ast::PathExpr &e) {
   // A scalar has no parts. So the index of a quantifier leaves the path to an outer name, and so does any variable in a
   // condition, where that may be the prefix of a component.
   auto givesWay = [&](const DataSymbol &one) {
-    return (one.kind == DataSymbol::Kind::Quantified || !unit.ports()) && (!one.variable || one.variable->type.isScalar());
+    return (one.kind == DataSymbol::Kind::Quantified || !unit.ports()) &&
+           (!one.variable || one.variable->type.isScalar());
   };
   if (symbol && givesWay(*symbol)) {
-    auto outer = find_if(reverse(symbols), [&](const DataSymbol &one) { return one.name.name == e.root.name && !givesWay(one); });
+    auto outer = find_if(reverse(symbols),
+                         [&](const DataSymbol &one) { return one.name.name == e.root.name && !givesWay(one); });
     symbol = outer != symbols.rend() ? &*outer : unit.seesComponent() ? unit.ownVariable(e.root.name) : nullptr;
   }
   if (symbol)
@@ -217,7 +230,8 @@ void ExprChecker::reportNoPlace(const ast::LabelElement &label, Expected wanted)
   else if (first.kind != ast::LabelPart::Kind::Name)
     diagnostics.error(label.range, "a variable is needed here");
   else if (const Scope::Variable *index = analyzer.scope.find(first.name, slot))
-    diagnostics.error(first.range, "'" + first.name + "' is an index, which cannot be changed").note(index->range, "it is declared here");
+    diagnostics.error(first.range, "'" + first.name + "' is an index, which cannot be changed")
+        .note(index->range, "it is declared here");
   else
     unit.reportUnknown({first.name, first.range}, label.parts.size() == 1 ? "variable" : "array", *this, wanted);
 }
@@ -226,9 +240,11 @@ ExprRef ExprChecker::place(const ast::LabelElement &label, Expected wanted) {
   const ast::LabelPart &first = label.parts.front();
   const DataSymbol *symbol = find(first.name);
   if (symbol && symbol->kind == DataSymbol::Kind::Chosen)
-    return operators().reject(first.range, "'" + first.name + "' is the variable of a `choose`, and cannot be assigned", "copy it into a variable");
+    return operators().reject(first.range, "'" + first.name + "' is the variable of a `choose`, and cannot be assigned",
+                              "copy it into a variable");
   if (isQueue(first.name))
-    return operators().reject(first.range, "'" + first.name + "' is a channel, and cannot be assigned", "it changes by `!`, `?` and `.clear`");
+    return operators().reject(first.range, "'" + first.name + "' is a channel, and cannot be assigned",
+                              "it changes by `!`, `?` and `.clear`");
   if (symbol && symbol->variable)
     symbol->variable->isAssigned = true;
   if (symbol)

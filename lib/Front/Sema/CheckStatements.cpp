@@ -20,7 +20,8 @@ static StmtRef onCondition(ir::Stmt::Kind kind, SMRange range, const ExprRef &co
   return condition ? simple(kind, range, nullptr, condition) : nullptr;
 }
 
-ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters) {
+ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written,
+                                           std::vector<ir::VariableRef> parameters) {
   ir::Function head{written.name.name, written.range, std::move(parameters)};
   if (written.result.kind != ast::TypeName::Kind::Void) {
     head.result = analyzer.resolveType(written.result, values);
@@ -50,9 +51,11 @@ ir::FunctionRef StatementChecker::body(const ast::FunctionStatement &written, ir
     return nullptr;
   head.body = flow.statement;
   head.isLibrary = analyzer.isInLibrary(written.range);
+  head.mayReturn = flow.completes || contains(*head.body, [](const ir::Stmt &s) { return s.kind == Kind::Return; });
   if (result && flow.completes) {
     // The values of a `choose`, and the constant arguments in a condition, may keep all runs from the end.
-    bool mayReturn = contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
+    bool mayReturn =
+        contains(*head.body, [&](const ir::Stmt &s) { return s.kind == (unit.ports() ? Kind::Choose : Kind::Return); });
     if (!mayReturn || (!unit.ports() && head.parameters.empty())) {
       diagnostics.error(written.name.range, "'" + written.name.name + "' can reach its end without a `return`");
       return nullptr;
@@ -68,7 +71,8 @@ void StatementChecker::warnUnreachable(SMRange range, StringRef why) {
     diagnostics.warning(Warning::UnreachableCode, range, "this statement cannot be reached" + why);
 }
 
-StatementChecker::Flow StatementChecker::sequence(ArrayRef<const ast::Statement *> items, SMRange range, Declarer declareOwn) {
+StatementChecker::Flow StatementChecker::sequence(ArrayRef<const ast::Statement *> items, SMRange range,
+                                                  Declarer declareOwn) {
   std::vector<StmtRef> children;
   bool completes = true, hasWarned = false;
   for (const ast::Statement *item : items) {
@@ -94,7 +98,8 @@ static bool needsThread(const ast::Statement &statement) {
     return !claim->isAssert;
   if (const auto *jump = dyn_cast<ast::JumpStatement>(&statement))
     return jump->word == ast::JumpStatement::Word::Accept;
-  return isa<ast::SelectStatement, ast::ChooseStatement, ast::WhenStatement, ast::IdleStatement, ast::UnfairStatement, ast::SynchronizedStatement>(statement);
+  return isa<ast::SelectStatement, ast::ChooseStatement, ast::WhenStatement, ast::IdleStatement, ast::UnfairStatement,
+             ast::SynchronizedStatement>(statement);
 }
 
 /// Whether control can come back from a statement that may be a call.
@@ -114,7 +119,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     return sequence(cast<ast::BlockStatement>(written).items, written.range);
   }
   case Syntax::Function:
-    diagnostics.error(cast<ast::FunctionStatement>(written).name.range, "a function has to be defined directly in the component, not within a block");
+    diagnostics.error(cast<ast::FunctionStatement>(written).name.range,
+                      "a function has to be defined directly in the component, not within a block");
     return {};
   case Syntax::Declare: {
     const ast::Declaration &declaration = cast<ast::DeclareStatement>(written).declaration;
@@ -138,7 +144,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   }
   case Syntax::Synchronized:
     return synchronize(cast<ast::SynchronizedStatement>(written));
-  case Syntax::Atomic: case Syntax::When:
+  case Syntax::Atomic:
+  case Syntax::When:
     return oneStep(written);
   case Syntax::Idle:
     return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwn));
@@ -152,13 +159,15 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   llvm_unreachable("all kinds of statement are covered");
 }
 
-std::optional<DataType> StatementChecker::declaredType(const ast::Declaration &declaration, const ast::Declarator &item) {
+std::optional<DataType> StatementChecker::declaredType(const ast::Declaration &declaration,
+                                                       const ast::Declarator &item) {
   return analyzer.arrayOf(analyzer.resolveType(declaration.type, values), item.sizes, values);
 }
 
 StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ExprRef &value) {
   SMRange name = item.name.range;
-  return simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End}, use(variable, name), value);
+  return simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End}, use(variable, name),
+                value);
 }
 
 StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
@@ -168,13 +177,15 @@ StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
     ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, item.name.name) : nullptr;
     values.warnOutside(value, type.value_or(DataType()));
     DataSymbol symbol{item.name, type ? unit.localVariable(item.name, *type) : nullptr};
-    bool isGood = values.declare(symbol) && (value || !item.initial) && (!declaration.isDurable || unit.allowsLateDurable(item.name));
+    bool isGood = values.declare(symbol) && (value || !item.initial) &&
+                  (!declaration.isDurable || unit.allowsLateDurable(item.name));
     all.push_back(isGood ? declarationOf(symbol.variable, item, value) : nullptr);
   }
   return ifAllChecked(Kind::Block, declaration.range, std::move(all));
 }
 
-StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::Branch> branches, const ast::Statement *otherwise) {
+StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::Branch> branches,
+                                                     const ast::Statement *otherwise) {
   ExprChecker::Region region(values);
   bool &defers = values.situation.defersFailures;
   std::vector<std::pair<ExprRef, Flow>> checked;
@@ -185,14 +196,18 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
     defers = isRuledOut || alwaysGives(true, condition);
   }
   auto isChosen = [&](const ir::Variable &variable) {
-    return any_of(values.symbols, [&](const DataSymbol &one) { return one.kind == DataSymbol::Kind::Chosen && one.variable.get() == &variable; });
+    return any_of(values.symbols, [&](const DataSymbol &one) {
+      return one.kind == DataSymbol::Kind::Chosen && one.variable.get() == &variable;
+    });
   };
   Flow rest = otherwise ? nested(*otherwise) : Flow{ir::block({})};
   for (size_t i = branches.size(); i-- > 0;) {
     const auto &[condition, body] = checked[i];
     if (!condition)
       return {};
-    StmtRef test = ir::make(ir::Stmt{.kind = Kind::Test, .range = branches[i].head, .operands = {condition},
+    StmtRef test = ir::make(ir::Stmt{.kind = Kind::Test,
+                                     .range = branches[i].head,
+                                     .operands = {condition},
                                      .takesStep = values.situation.isInChoose && mentions(*condition, isChosen)});
     rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
             (body.completes && !condition->isSurely(false)) || (rest.completes && !condition->isSurely(true))};
@@ -200,12 +215,14 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
   return rest;
 }
 
-/// Whether control can surely pass through a statement without a step. What a call does can depend on its arguments, and
-/// what a `choose` does on its values. If these do nothing, a loop around them spins silently.
+/// Whether control can surely pass through a statement without a step. What a call does can depend on its arguments,
+/// and what a `choose` does on its values. If these do nothing, a loop around them spins silently.
 static bool takesNoStep(const ir::Stmt &s) {
   using Kind = ir::Stmt::Kind;
   switch (s.kind) {
-  case Kind::Block: case Kind::Idle: case Kind::Unfair: {
+  case Kind::Block:
+  case Kind::Idle:
+  case Kind::Unfair: {
     auto jump = find_if(s.children, [](const StmtRef &child) { return child->kind == Kind::Continue; });
     return all_of(make_pointee_range(make_range(s.children.begin(), jump)), takesNoStep);
   }
@@ -216,7 +233,8 @@ static bool takesNoStep(const ir::Stmt &s) {
   case Kind::While:
     return s.child(0).isDecided(false);
   case Kind::Evaluate:
-    return s.value()->function && s.value()->operands.empty() && !s.takesIdle && takesNoStep(*s.value()->function->body);
+    return s.value()->function && s.value()->operands.empty() && !s.takesIdle &&
+           takesNoStep(*s.value()->function->body);
   default:
     return s.kind == Kind::Accept || s.kind == Kind::Continue || (s.kind == Kind::Declare && s.operands.empty());
   }
@@ -225,7 +243,9 @@ static bool takesNoStep(const ir::Stmt &s) {
 StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written) {
   using Form = ast::LoopStatement::Form;
   ExprChecker::Region region(values);
-  StmtRef start = written.declaration ? declare(*written.declaration) : written.initial ? step(*written.initial, written.initial->range) : ir::block({});
+  StmtRef start = written.declaration ? declare(*written.declaration)
+                  : written.initial   ? step(*written.initial, written.initial->range)
+                                      : ir::block({});
   StringRef what = written.form == Form::For ? "the condition of 'for'" : "the condition of 'while'";
   ExprRef condition = written.condition ? values.condition(*written.condition, what) : ir::truth(true);
   bool testsFirst = written.form != Form::DoWhile, isEndless = condition && condition->isSurely(true);
@@ -238,10 +258,12 @@ StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written)
   if (testsFirst && condition && condition->isSurely(false))
     warnUnreachable(written.body->range, ": the condition never holds");
   if (isEndless && body && !written.step && !values.situation.defersFailures && takesNoStep(*body)) {
-    diagnostics.error(written.head, "this loop can go round for ever without a step").note("each round needs an action, an assignment or a condition");
+    diagnostics.error(written.head, "this loop can go round for ever without a step")
+        .note("each round needs an action, an assignment or a condition");
     body = nullptr;
   }
-  StmtRef whole = ifAllChecked(testsFirst ? Kind::While : Kind::DoWhile, written.head, {onCondition(Kind::Test, written.head, condition), body, next});
+  StmtRef whole = ifAllChecked(testsFirst ? Kind::While : Kind::DoWhile, written.head,
+                               {onCondition(Kind::Test, written.head, condition), body, next});
   return {ifAllChecked(Kind::Block, written.range, {start, whole}), !isEndless || isLeft};
 }
 
@@ -250,7 +272,8 @@ StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &writ
   bool completes = false;
   for (ArrayRef<const ast::Statement *> branch : written.branches) {
     ExprChecker::Region region(values);
-    Flow flow = sequence(branch, branch.empty() ? written.range : SMRange(branch.front()->range.Start, branch.back()->range.End));
+    Flow flow = sequence(branch, branch.empty() ? written.range
+                                                : SMRange(branch.front()->range.Start, branch.back()->range.End));
     completes |= flow.completes;
     children.push_back(flow.statement);
   }
@@ -269,7 +292,8 @@ std::vector<ExprRef> StatementChecker::domainsOfChoice(const ast::IndexSpec &ind
   if (!all)
     return {};
   if (all->domain && all->domain->effects.has(ir::Effects::Acts | ir::Effects::HasSteps))
-    return refuse("the values of a `choose` cannot depend on a call that takes steps", "keep the result in a variable first");
+    return refuse("the values of a `choose` cannot depend on a call that takes steps",
+                  "keep the result in a variable first");
   if (all->listed.empty())
     return {all->domain ? all->domain : binary(ir::Op::Span, ir::number(1), ir::number(0))};
   std::vector<ExprRef> domains;
@@ -289,7 +313,8 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
     return {};
   DataType type = memberType(*domains.front());
   for (const ExprRef &more : drop_begin(domains))
-    type = DataType::range(std::min(type.low(), more->operand(0).number()), std::max(type.high(), more->operand(0).number()));
+    type = DataType::range(std::min(type.low(), more->operand(0).number()),
+                           std::max(type.high(), more->operand(0).number()));
   ExprChecker::Region region(values);
   values.situation.defersFailures = values.situation.isInChoose = true;
   ast::Identifier name = indices.front().variable.value_or(ast::Identifier());
@@ -303,14 +328,18 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   std::vector<StmtRef> choices;
   choices.reserve(domains.size());
   for (const ExprRef &domain : domains)
-    choices.push_back(body.statement ? ir::make({Kind::Choose, written.range, {body.statement}, {domain}, ir::use(symbol.variable, name.range)}) : nullptr);
+    choices.push_back(
+        body.statement
+            ? ir::make({Kind::Choose, written.range, {body.statement}, {domain}, ir::use(symbol.variable, name.range)})
+            : nullptr);
   return {choices.size() == 1 ? choices.front() : ifAllChecked(Kind::Select, written.range, choices), body.completes};
 }
 
 StatementChecker::Flow StatementChecker::marked(const ast::Statement &written, Kind kind, Flow inner) {
   if (values.situation.isWithinStep) {
     StringRef word = kind == Kind::Idle ? "idle" : kind == Kind::Unfair ? "unfair" : "accept";
-    diagnostics.error(written.range, "'" + word + "' marks a place between steps, and this is within one").note("write it in front of the step");
+    diagnostics.error(written.range, "'" + word + "' marks a place between steps, and this is within one")
+        .note("write it in front of the step");
     return {nullptr, inner.completes};
   }
   if (kind == Kind::Accept)
@@ -344,17 +373,20 @@ StmtRef StatementChecker::returns(const ast::ReturnStatement &written) {
   else if (!owner)
     diagnostics.error(written.value->range, "a component returns no value");
   else if (!result)
-    diagnostics.error(written.value->range, name + " is `void` and returns no value").note(owner->name.range, "it is defined here");
+    diagnostics.error(written.value->range, name + " is `void` and returns no value")
+        .note(owner->name.range, "it is defined here");
   else if (!written.value)
-    diagnostics.error(written.range, name + " has to return a value here").note(owner->result.range, "it is defined with this type");
+    diagnostics.error(written.range, name + " has to return a value here")
+        .note(owner->result.range, "it is defined with this type");
   else if (ExprRef value = values.checkAs(*written.value, *result, "the result of " + name))
     return simple(Kind::Return, written.range, nullptr, value);
   return nullptr;
 }
 
 StmtRef StatementChecker::claim(const ast::ClaimStatement &written) {
-  return onCondition(written.isAssert ? Kind::Assert : Kind::Assume, written.range,
-                     values.condition(*written.condition, written.isAssert ? "the condition of 'assert'" : "what 'assume' is given"));
+  return onCondition(
+      written.isAssert ? Kind::Assert : Kind::Assume, written.range,
+      values.condition(*written.condition, written.isAssert ? "the condition of 'assert'" : "what 'assume' is given"));
 }
 
 StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) {
@@ -366,9 +398,11 @@ StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) 
     return {ifAllChecked(Kind::Atomic, written.range, {body.statement}), body.completes};
   }
   const ast::Statement &inner = *guarded->step;
-  if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement, ast::EmptyStatement,
-           ast::UnfairStatement, ast::SynchronizedStatement, ast::ClaimStatement>(inner)) {
-    diagnostics.error({written.range.Start, inner.range.Start}, "'when' guards one communication, call, action, assignment or `atomic` block")
+  if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
+           ast::EmptyStatement, ast::UnfairStatement, ast::SynchronizedStatement, ast::ClaimStatement>(inner)) {
+    diagnostics
+        .error({written.range.Start, inner.range.Start},
+               "'when' guards one communication, call, action, assignment or `atomic` block")
         .note(isa<ast::IdleStatement>(inner)      ? "`idle` comes first: `idle when (…) …`"
               : isa<ast::ChooseStatement>(inner)  ? "`choose` comes first: `choose […] when (…) …`"
               : isa<ast::DeclareStatement>(inner) ? "declare the variable before it"

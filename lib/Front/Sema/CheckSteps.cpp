@@ -41,7 +41,8 @@ StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange rang
     return nullptr;
   // A shared channel takes no prefix.
   const ChannelModel *own = values.situation.prefix ? unit.ports()->findChannel(*name) : nullptr;
-  return communication(written, own && is_contained(analyzer.model->unprefixed, own->label) ? name : values.withPrefix(name));
+  return communication(written,
+                       own && is_contained(analyzer.model->unprefixed, own->label) ? name : values.withPrefix(name));
 }
 
 StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
@@ -62,10 +63,12 @@ StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, cons
   DataType type = set->type.element();
   OperatorChecker operators = values.operators();
   ExprRef value = isa<ast::ListExpr>(written.value) && type.isScalar()
-                      ? operators.reject(written.value->range, "`+=` and `-=` take one member, without braces", "for several, write `s = s | {a, b};` or `s = s - {a, b};`")
+                      ? operators.reject(written.value->range, "`+=` and `-=` take one member, without braces",
+                                         "for several, write `s = s | {a, b};` or `s = s - {a, b};`")
                       : values.check(*written.value, type);
   if (value && value->type == set->type)
-    value = operators.reject(written.value->range, "`+=` and `-=` take one member, and this is a whole set", "write `s = s | t;` or `s = s - t;`");
+    value = operators.reject(written.value->range, "`+=` and `-=` take one member, and this is a whole set",
+                             "write `s = s | t;` or `s = s - t;`");
   value = operators.convert(value, type, "a member of " + nameOfPlace(set));
   bool adds = written.op == ast::BinaryOperator::Add;
   if (adds)
@@ -86,16 +89,20 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
     values.warnOutside(value, type);
     return value ? assign(target, value, written.range) : nullptr;
   }
-  if (type.isSet() && written.value && (written.op == ast::BinaryOperator::Add || written.op == ast::BinaryOperator::Subtract))
+  if (type.isSet() && written.value &&
+      (written.op == ast::BinaryOperator::Add || written.op == ast::BinaryOperator::Subtract))
     return changeMember(written, target);
-  ExprRef operand = written.value ? values.check(*written.value, type.isSet() ? std::optional(type) : std::nullopt) : ir::number(DynamicAPInt(1), written.opRange);
-  ExprRef value = values.operators().convert(values.operators().binary(*written.op, written.opRange, target, operand), type, nameOfPlace(target));
+  ExprRef operand = written.value ? values.check(*written.value, type.isSet() ? std::optional(type) : std::nullopt)
+                                  : ir::number(DynamicAPInt(1), written.opRange);
+  ExprRef value = values.operators().convert(values.operators().binary(*written.op, written.opRange, target, operand),
+                                             type, nameOfPlace(target));
   return value ? ir::make({Kind::Update, written.range, {}, {value->operands.back()}, target, value->op}) : nullptr;
 }
 
 StmtRef StatementChecker::withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel) {
   if (written.value) {
-    ExprRef value = use.operands.emplace_back(values.checkAs(*written.value, channel.type, "channel '" + channel.name + "'"));
+    ExprRef value =
+        use.operands.emplace_back(values.checkAs(*written.value, channel.type, "channel '" + channel.name + "'"));
     values.warnOutside(value, channel.type);
     return value ? ir::make(std::move(use)) : nullptr;
   }
@@ -105,30 +112,35 @@ StmtRef StatementChecker::withMessage(ir::Stmt use, const ast::SimpleStatement &
   if (converted(ir::temporary({}, channel.type, {}), use.target->type))
     return ir::make(std::move(use));
   diagnostics
-      .error(use.target->range, "channel '" + channel.name + "' carries values of type " + channel.type.name() + ", and " +
-                                    nameOfPlace(use.target) + " is of type " + storedType(*use.target).name())
+      .error(use.target->range, "channel '" + channel.name + "' carries values of type " + channel.type.name() +
+                                    ", and " + nameOfPlace(use.target) + " is of type " +
+                                    storedType(*use.target).name())
       .note(channel.range, "the channel is declared here");
   return nullptr;
 }
 
 StmtRef StatementChecker::communication(const ast::SimpleStatement &written, const ir::NameRef &name) {
   if (any_of(name->parts, [](const ir::Name::Part &part) { return !part.index && part.labels.size() != 1; })) {
-    diagnostics.error(name->range, "a statement communicates on one channel").note("`select { … or … }` chooses between several");
+    diagnostics.error(name->range, "a statement communicates on one channel")
+        .note("`select { … or … }` chooses between several");
     return nullptr;
   }
   if (const ChannelModel *found = unit.ports()->findChannel(*name)) {
     ChannelModel channel = *found; // A call in the message can add channels.
     if (!written.value || !channel.buffer || &analyzer.model->channels[channel.buffer->writes.front()] != found)
-      return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name}, written, channel);
-    diagnostics.error(written.range, "only the buffer writes to '" + channel.name + "'; write to '" + channel.buffer->declaredName + "'");
+      return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name},
+                         written, channel);
+    diagnostics.error(written.range, "only the buffer writes to '" + channel.name + "'; write to '" +
+                                         channel.buffer->declaredName + "'");
     return nullptr;
   }
   // Like an index outside of an array, this fails if it runs. And the prefix of a call may complete the name.
   StringRef root = written.target->parts.front().name;
   auto mayBeMeant = [&](const ChannelModel &channel) {
     LabelPath path = analyzer.model->labels->path(channel.label);
-    return values.situation.defersFailures ? root.empty() || is_contained(path, PathPart(root))
-                                           : values.situation.lacksCaller && path.front().text() != root && is_contained(path, PathPart(root));
+    return values.situation.defersFailures
+               ? root.empty() || is_contained(path, PathPart(root))
+               : values.situation.lacksCaller && path.front().text() != root && is_contained(path, PathPart(root));
   };
   if (any_of(analyzer.model->channels, mayBeMeant))
     return ir::make(ir::Stmt{.kind = Kind::Send, .range = written.range, .operands = {ir::number(0)}, .name = name});
@@ -154,7 +166,9 @@ StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
     return nullptr;
   const ir::Variable &declared = *queue->variable;
   if (indices.size() != declared.indexTypes.size() || !all_of(indices, isSingleIndex)) {
-    diagnostics.error(written.target->range, "the channel '" + root.name + "' needs one value in brackets for each of its indices")
+    diagnostics
+        .error(written.target->range,
+               "the channel '" + root.name + "' needs one value in brackets for each of its indices")
         .note(declared.range, "it is declared here; `choose` picks one of several channels");
     return nullptr;
   }
@@ -166,7 +180,9 @@ StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
     queue = elementOf(queue, ordinalOf(index));
   }
   ir::Stmt use{clears ? Kind::Clear : written.value ? Kind::Enqueue : Kind::Dequeue, written.range, {}, {queue}};
-  return clears ? ir::make(std::move(use)) : withMessage(std::move(use), written, {LabelTable::Tau, declared.name, queue->type.element(), declared.range});
+  return clears ? ir::make(std::move(use))
+                : withMessage(std::move(use), written,
+                              {LabelTable::Tau, declared.name, queue->type.element(), declared.range});
 }
 
 } // namespace tenon

@@ -75,7 +75,8 @@ void ComponentChecker::declareFunctions() {
   for (const ast::Statement *item : definition.items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && !function->isOperation)
       if (auto [entry, isNew] = functions.try_emplace(function->name.name, function); !isNew)
-        diagnostics.error(function->name.range, "duplicate function '" + function->name.name + "'").note(entry->second->name.range, "it is defined here already");
+        diagnostics.error(function->name.range, "duplicate function '" + function->name.name + "'")
+            .note(entry->second->name.range, "it is defined here already");
 }
 
 StmtRef ComponentChecker::checkBody() {
@@ -85,7 +86,8 @@ StmtRef ComponentChecker::checkBody() {
     if (!definition.isAutomaton || isHead(item))
       items.push_back(item);
     else
-      diagnostics.error(item->range, "only declarations and functions can stand here: what '" + definition.name.name + "' does is said behind the `=`");
+      diagnostics.error(item->range, "only declarations and functions can stand here: what '" + definition.name.name +
+                                         "' does is said behind the `=`");
   auto first = find_if_not(items, isHead);
   bool isAtBeginning = true;
   ExprChecker values(*this, {});
@@ -101,19 +103,22 @@ StmtRef ComponentChecker::checkBody() {
 
 bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
   if (definition.restarts)
-    diagnostics.error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
+    diagnostics
+        .error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
         .note("declare it at the beginning of the component, before anything but constant initializers");
   return !definition.restarts;
 }
 
 /// An initializer is an assignment, unless it is among the constant ones with which the component begins.
-StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning) {
+StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item,
+                                     bool &isAtBeginning) {
   ExprChecker values(*this, {});
   StringRef name = item.name.name;
   std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
   bool isGood = values.checkNewName(item.name, ownVariable(name));
   ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, name) : nullptr;
-  std::shared_ptr<ir::Variable> variable = type ? ir::newVariable(name, *type, ir::Storage::Own, item.name.range) : nullptr;
+  std::shared_ptr<ir::Variable> variable =
+      type ? ir::newVariable(name, *type, ir::Storage::Own, item.name.range) : nullptr;
   variables[name] = {item.name, variable};
   forgetFunctions();
   if (!isGood || !type || (item.initial && !value))
@@ -137,7 +142,8 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
   using Kind = ir::Stmt::Kind;
   const ast::Identifier &name = operation.name;
   std::shared_ptr<const MessageType> message = analyzer.operations[name.name].message;
-  std::optional<uint32_t> number = message ? ownPorts.operationChannel(analyzer.model->labels->intern(name.name), name.range) : std::nullopt;
+  std::optional<uint32_t> number =
+      message ? ownPorts.operationChannel(analyzer.model->labels->intern(name.name), name.range) : std::nullopt;
   if (!number)
     return false;
   if (is_contained(component.reads, *number))
@@ -152,7 +158,9 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
     parameters.range = {operation.formals.front().type.range.Start, formal.name.range.End};
   }
   ExprRef guard = operation.guard ? values.condition(*operation.guard, "the condition of 'when'") : nullptr;
-  ir::FunctionRef body = StatementChecker(values).body(operation, {.name = name.name, .range = operation.range, .result = message->result, .effects = {ir::Effects::HasSteps}});
+  ir::FunctionRef body = StatementChecker(values).body(
+      operation,
+      {.name = name.name, .range = operation.range, .result = message->result, .effects = {ir::Effects::HasSteps}});
   if (!body || (operation.guard && !guard))
     return false;
   if (body->effects.has(ir::Effects::Acts) || (guard && guard->effects.has(ir::Effects::Acts)))
@@ -160,8 +168,10 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
   ExprRef call = ir::make(ir::Expr{.op = ir::Op::Call, .type = message->result.value_or(DataType()), .function = body});
   ExprRef result = message->result ? ir::temporary(name.name, *message->result, name.range) : nullptr;
   unit.operations.push_back(ir::atomic(
-      operation.range, {ir::make(ir::Stmt{.kind = Kind::Receive, .target = ir::make(std::move(parameters)), .channel = *number}), guard ? assume(guard) : nullptr,
-                        simple(result ? Kind::Assign : Kind::Evaluate, {}, result, call), result ? simple(Kind::Reply, {}, nullptr, result) : nullptr}));
+      operation.range,
+      {ir::make(ir::Stmt{.kind = Kind::Receive, .target = ir::make(std::move(parameters)), .channel = *number}),
+       guard ? assume(guard) : nullptr, simple(result ? Kind::Assign : Kind::Evaluate, {}, result, call),
+       result ? simple(Kind::Reply, {}, nullptr, result) : nullptr}));
   return true;
 }
 
@@ -182,9 +192,12 @@ bool ComponentChecker::addCrash() {
   component.crash = {definition.crash, {label}};
   component.restart = definition.restarts;
   // The place behind a crash is no local process, so it cannot have the mark.
-  component.hasAccept = is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)), ast::LocalProcess::Mark::Accept);
+  component.hasAccept = is_contained(map_range(definition.locals, std::mem_fn(&ast::LocalProcess::mark)),
+                                     ast::LocalProcess::Mark::Accept);
   if (definition.restarts)
-    unit.restart = ir::atomic(definition.crash, {ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Action, .range = definition.crash, .labels = {label}})});
+    unit.restart =
+        ir::atomic(definition.crash,
+                   {ir::make(ir::Stmt{.kind = ir::Stmt::Kind::Action, .range = definition.crash, .labels = {label}})});
   return ownPorts.action(label, {{}, definition.crash});
 }
 

@@ -12,11 +12,13 @@ class ComponentChecker final : public UnitChecker {
 public:
   /// The parameters are in the analyzer's scope, and their values in its environment.
   ComponentChecker(Analyzer &analyzer, const ast::ComponentDefinition &definition, ComponentModel &component)
-      : UnitChecker(analyzer, analyzer.diagnostics), definition(definition), component(component), ownPorts(analyzer, component) {}
+      : UnitChecker(analyzer, analyzer.diagnostics), definition(definition), component(component),
+        ownPorts(analyzer, component) {}
 
   /// Sets ComponentModel::checked, unless there is a mistake.
   void run();
-  /// Runs the passes, which need all definitions to be checked, and completes the component. It is false after an error.
+  /// Runs the passes, which need all definitions to be checked, and completes the component. It is false after an
+  /// error.
   bool compile();
 
   const DataSymbol *ownVariable(llvm::StringRef name) const override;
@@ -28,7 +30,8 @@ public:
   // ComponentMistakes.cpp
   ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override;
   void refuseForeignChange(llvm::SMRange where, llvm::StringRef owner) override;
-  void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker, std::optional<DataType> type) override;
+  void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
+                     std::optional<DataType> type) override;
   void reportUnknownFunction(const ast::LabelElement &callee) override;
 
 private:

@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr StringLiteral HowToShare = "declare it `shared`, outside of the components, or send the value over a channel";
+static constexpr StringLiteral HowToShare =
+    "declare it `shared`, outside of the components, or send the value over a channel";
 
 /// What declares a variable that takes values of the type.
 static std::string suggestedDeclaration(StringRef name, DataType type) {
@@ -25,10 +26,12 @@ static const ast::Declarator *findOwnDeclarator(const ast::ComponentDefinition &
   return nullptr;
 }
 
-void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef what, const ExprChecker &checker, std::optional<DataType> type) {
+void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef what, const ExprChecker &checker,
+                                     std::optional<DataType> type) {
   const auto &[name, range] = written;
   if (analyzer.findChannel(name)) {
-    diagnostics.error(range, "'" + name + "' is a channel, not a variable").note("`" + name + "?x` reads from it into a variable");
+    diagnostics.error(range, "'" + name + "' is a channel, not a variable")
+        .note("`" + name + "?x` reads from it into a variable");
     return;
   }
   if (seesComponent() && ownFunction(name)) {
@@ -45,18 +48,23 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
     append_range(visible, variables.keys());
   for (const DataSymbol &symbol : checker.symbols)
     visible.push_back(symbol.name.name);
-  std::string meant = nearestName(diagnostics, name, visible, map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
+  std::string meant =
+      nearestName(diagnostics, name, visible, map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)),
+                  analyzer.shared->keys());
   // A name that is misspelt is mended where it stands, and one that is not declared at one place.
   if (meant.empty() && !checker.situation.isUnused && !undeclared.insert(name).second)
     return;
-  Diagnostic &error = diagnostics.wrongName(range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
+  Diagnostic &error = diagnostics.wrongName(
+      range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
   for (const auto &other : analyzer.componentDefinitions)
     if (const ast::Declarator *same = other.second == &definition ? nullptr : findOwnDeclarator(*other.second, name)) {
-      error.note(same->name.range, "this one is of component '" + other.getKey() + "'; declare it `shared`, outside of the components, if both are to use it");
+      error.note(same->name.range, "this one is of component '" + other.getKey() +
+                                       "'; declare it `shared`, outside of the components, if both are to use it");
       return;
     }
   if (meant.empty())
-    error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length" : suggestedDeclaration(name, type.value_or(DataType()))));
+    error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length"
+                                                 : suggestedDeclaration(name, type.value_or(DataType()))));
 }
 
 ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
@@ -64,12 +72,14 @@ ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecke
   if (first.index)
     reportUnknown(path.root, "array", checker, std::nullopt);
   else if (analyzer.findChannel(path.root.name))
-    diagnostics.error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
+    diagnostics
+        .error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
         .note("a component can look into a `shared channel` that has a buffer");
   else if (path.root.name == definition.name.name)
     diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
   else
-    diagnostics.error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component").note(HowToShare);
+    diagnostics.error(path.range, "component '" + definition.name.name + "' cannot use a variable of another component")
+        .note(HowToShare);
   return nullptr;
 }
 
@@ -77,7 +87,8 @@ void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
   if (owner == definition.name.name)
     diagnostics.error(where, "a component writes its own variables without its name");
   else
-    diagnostics.error(where, "component '" + definition.name.name + "' cannot change a variable of another component").note(HowToShare);
+    diagnostics.error(where, "component '" + definition.name.name + "' cannot change a variable of another component")
+        .note(HowToShare);
 }
 
 void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
@@ -86,10 +97,12 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   if (name.kind != ast::LabelPart::Kind::Name)
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
   else if (name.name == "min" || name.name == "max")
-    diagnostics.error(name.range, lack).note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
+    diagnostics.error(name.range, lack)
+        .note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
   else
-    diagnostics.wrongName(name.range, lack + ", and nobody offers such an operation",
-                          nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
+    diagnostics.wrongName(
+        name.range, lack + ", and nobody offers such an operation",
+        nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
 }
 
 } // namespace tenon

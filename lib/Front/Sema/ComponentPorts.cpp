@@ -18,10 +18,14 @@ void ComponentPorts::warnIfOfChannel(LabelPath action, SMRange range) {
     return;
   bool clears = verb == channel->bufferWord("clear");
   if (clears && !channel->buffer)
-    diagnostics.warning(Warning::ChannelAction, range, "channel '" + sourceName(owner) + "' has no buffer, so this is a plain action that clears nothing");
+    diagnostics.warning(Warning::ChannelAction, range,
+                        "channel '" + sourceName(owner) +
+                            "' has no buffer, so this is a plain action that clears nothing");
   else if (!clears && !channel->valuesNamed(action.take_back()))
     diagnostics
-        .warning(Warning::ChannelAction, range, "'" + verb + "' is no operation of channel '" + sourceName(owner) + "', so this is a plain action that does nothing to it")
+        .warning(Warning::ChannelAction, range,
+                 "'" + verb + "' is no operation of channel '" + sourceName(owner) +
+                     "', so this is a plain action that does nothing to it")
         .note("a channel has only `!`, `?` and, with a buffer, `clear`; to tell the reader something, send a value");
 }
 
@@ -34,7 +38,9 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
   }
   StringRef text = labels.text(label);
   if (analyzer.operations.contains(text) || (analyzer.functions.contains(text) && !analyzer.isInLibrary(range))) {
-    diagnostics.error(range, "'" + text + "' is " + (analyzer.operations.contains(text) ? "an operation" : "a function") + ": call it with parentheses, `" + text + "(…)`");
+    diagnostics.error(range, "'" + text + "' is " +
+                                 (analyzer.operations.contains(text) ? "an operation" : "a function") +
+                                 ": call it with parentheses, `" + text + "(…)`");
     return false;
   }
   warnIfOfChannel(labels.path(label), range);
@@ -72,11 +78,14 @@ const ChannelModel *ComponentPorts::findChannel(const ir::Name &name) const {
 
 void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) const {
   std::vector<ir::LabelCase> cases = casesOf(name, labels);
-  std::string text = cases.empty() ? writtenText(name.range).str() : sourceName(labels.path(cases.front().labels.front()));
-  Diagnostic &error = diagnostics.wrongName(name.range, "no channel named '" + text + "'",
-                                            nearestName(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
+  std::string text =
+      cases.empty() ? writtenText(name.range).str() : sourceName(labels.path(cases.front().labels.front()));
+  Diagnostic &error =
+      diagnostics.wrongName(name.range, "no channel named '" + text + "'",
+                            nearestName(diagnostics, text, map_range(channels, std::mem_fn(&ChannelModel::name))));
   std::string parts;
-  for (const ChannelModel &known : !cases.empty() && diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
+  for (const ChannelModel &known :
+       !cases.empty() && diagnostics.maySuggest() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
     if (labels.covers(cases.front().labels.front(), known.label) && parts.size() < 40)
       parts += (parts.empty() ? "" : ", ") + known.name;
   if (!parts.empty())
@@ -100,7 +109,8 @@ std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const i
 std::optional<uint32_t> ComponentPorts::operationChannel(LabelId label, SMRange range) {
   std::string text = sourceName(labels.path(label));
   if (const ChannelModel *channel = analyzer.findChannel(label)) {
-    diagnostics.error(range, "'" + text + "' is the name of a channel and of an operation").note(channel->range, "the channel is declared here");
+    diagnostics.error(range, "'" + text + "' is the name of a channel and of an operation")
+        .note(channel->range, "the channel is declared here");
     return std::nullopt;
   }
   auto [entry, isNew] = analyzer.operationNumbers.try_emplace(label, static_cast<uint32_t>(channels.size()));

@@ -31,7 +31,9 @@ public:
   bool action(LabelId label, const ir::Name &name) override;
   std::optional<Channel> channel(LabelId label, const ir::Stmt &use) override;
   std::optional<uint32_t> operation(LabelId label, const ir::Name &name) override;
-  bool changesState(llvm::StringRef operation) const override { return analyzer.changingOperations.contains(operation); }
+  bool changesState(llvm::StringRef operation) const override {
+    return analyzer.changingOperations.contains(operation);
+  }
 
 private:
   struct Site {

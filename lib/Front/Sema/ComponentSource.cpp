@@ -4,7 +4,7 @@
 
 #include "tenon/Front/Syntax/AstComponent.h"
 
-#include "llvm/ADT/SetVector.h"
+#include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
 
@@ -35,38 +35,20 @@ bool mayBeInExtension(LabelId label, const ComponentModel &component, const Mode
   });
 }
 
-/// The block of a call has the stores to the parameters, if there are any, and then the body.
-static bool passesArgument(const Statement &call, SMRange argument) {
-  return call.kind == Statement::Kind::Block && !call.callee.empty() && call.children.size() == 2 &&
-         any_of(call.children.front()->children, [&](const StatementRef &store) {
-           return store->action.range.Start == argument.Start && store->action.range.End == argument.End;
+/// The stores to the parameters, if there are any, come before the body.
+static bool passesArgument(const ir::Stmt &call, SMRange argument) {
+  return call.kind == ir::Stmt::Kind::Arguments && call.children.size() == 2 &&
+         any_of(call.child(0).children, [&](const ir::StmtRef &store) {
+           return store->range.Start == argument.Start && store->range.End == argument.End;
          });
 }
 
 SMRange callWithArgument(SMRange argument, const Model &model) {
-  SetVector<const Statement *> all;
-  auto add = [&](const StatementRef &statement) {
-    if (statement)
-      all.insert(statement.get());
-  };
-  for (const ComponentModel &component : model.components) {
-    add(component.body);
-    for (const DataAction &operation : component.operations)
-      add(operation.body);
-    for (const ComponentState &state : component.states)
-      for (const ComponentTransition &transition : state.transitions)
-        add(transition.action.body);
-  }
-  for (size_t next = 0; argument.isValid() && next < all.size(); ++next) {
-    const Statement &statement = *all[next];
-    if (passesArgument(statement, argument))
-      return statement.range;
-    for_each(statement.children, add);
-    add(statement.action.body);
-    add(statement.test);
-    add(statement.before);
-  }
-  return {};
+  SMRange call;
+  for (const ComponentModel &component : model.components)
+    if (argument.isValid() && !call.isValid())
+      walk(*component.code, {[&](const ir::Stmt &s) { call = passesArgument(s, argument) ? s.range : call; }});
+  return call;
 }
 
 } // namespace tenon

@@ -26,12 +26,14 @@ static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
     std::optional<uint32_t> first;
     return walk(s, {.expression = [&](const ir::Expr &e) {
                   if (e.variable && e.variable->storage == ir::Storage::Shared)
-                    join(first.emplace(first.value_or(e.variable->number - FirstShared)), e.variable->number - FirstShared);
+                    join(first.emplace(first.value_or(e.variable->number - FirstShared)),
+                         e.variable->number - FirstShared);
                 }});
   }
   // The domain of a `choose` is read in whatever step comes next.
   if (s.kind == Kind::Confined && !s.child(0).children.empty())
-    if (const ir::Stmt &test = s.child(0).child(0); test.kind == Kind::Prelude && test.effects.has(ir::Effects::ReadsShared))
+    if (const ir::Stmt &test = s.child(0).child(0);
+        test.kind == Kind::Prelude && test.effects.has(ir::Effects::ReadsShared))
       for (uint32_t position = 1; position < component.shared.size(); ++position)
         join(0, position);
   for (const ir::StmtRef &child : s.children)
@@ -41,26 +43,32 @@ static void noteSharedTogether(const ir::Stmt &s, ComponentModel &component) {
 static void noteReceived(const ir::Stmt &s, ComponentModel &component, const Model &model) {
   if (s.kind == ir::Stmt::Kind::Invoke && s.signature->result) {
     std::string name = model.labels->path(model.channels[s.channel].label).back().text().str() + "()";
-    append_range(component.received, ir::columnsOf({name, *s.signature->result, ir::Storage::Temporary, s.range}, name));
+    append_range(component.received,
+                 ir::columnsOf({name, *s.signature->result, ir::Storage::Temporary, s.range}, name));
   }
   if (s.kind != ir::Stmt::Kind::Receive)
     return;
   const ir::Variable *last = nullptr;
   for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
-    if (const ir::Variable *root = rootOf(*place); root->storage == ir::Storage::Temporary && std::exchange(last, root) != root)
+    if (const ir::Variable *root = rootOf(*place);
+        root->storage == ir::Storage::Temporary && std::exchange(last, root) != root)
       component.received.push_back(component.variable(root->number));
 }
 
 /// Whether the component is one of the paper's programs, up to the syntax of its statements.
 static bool isAsInPaper(const ComponentModel &component, const Model &model) {
   using Kind = ir::Stmt::Kind;
-  bool isPlain = !component.crash && component.shared.empty() && none_of(component.code->states, std::mem_fn(&ir::State::isIdle)) &&
-                 none_of(component.writes, [&](uint32_t number) { return model.channels[number].message || model.channels[number].buffer; });
+  bool isPlain = !component.crash && component.shared.empty() &&
+                 none_of(component.code->states, std::mem_fn(&ir::State::isIdle)) &&
+                 none_of(component.writes, [&](uint32_t number) {
+                   return model.channels[number].message || model.channels[number].buffer;
+                 });
   const ir::Expr *direct = nullptr; // The call that the statement at work consists of.
   auto visitStatement = [&](const ir::Stmt &s) {
     bool hasData = s.name && any_of(s.name->parts, [](const ir::Name::Part &part) { return part.index != nullptr; });
     isPlain &= !hasData && !is_contained({Kind::Atomic, Kind::Idle, Kind::Unfair, Kind::Choose}, s.kind) &&
-               (s.kind != Kind::Send || s.value()->op != ir::Op::Aggregate) && (s.kind != Kind::Evaluate || !component.isAutomaton);
+               (s.kind != Kind::Send || s.value()->op != ir::Op::Aggregate) &&
+               (s.kind != Kind::Evaluate || !component.isAutomaton);
     bool stores = is_contained({Kind::Declare, Kind::Assign, Kind::Evaluate}, s.kind) && !s.operands.empty();
     direct = stores && !component.isAutomaton ? s.value().get() : nullptr;
   };
@@ -68,7 +76,8 @@ static bool isAsInPaper(const ComponentModel &component, const Model &model) {
     isPlain &= e.op != ir::Op::Variable || e.variable->storage == ir::Storage::Bound || e.type.isNumeric();
     if (const char *start = e.function ? e.function->range.Start.getPointer() : nullptr)
       isPlain &= (&e == direct || e.function->form() == ir::Function::Form::Formula) &&
-                 start > component.definitionRange.Start.getPointer() && start < component.definitionRange.End.getPointer();
+                 start > component.definitionRange.Start.getPointer() &&
+                 start < component.definitionRange.End.getPointer();
   };
   walk(*component.checked, {visitStatement, visitExpression, /*entersCalls=*/true});
   return isPlain;

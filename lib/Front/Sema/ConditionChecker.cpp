@@ -18,11 +18,14 @@ static PathBuffer fullNameOf(const SystemLeaf &leaf) {
   return joinedPath(leaf.prefix, readPath(leaf.component ? leaf.component->declaredName : leaf.definition));
 }
 
-bool isRootOf(const SystemLeaf &leaf, StringRef name) { return fullNameOf(leaf).front().text() == name; }
+bool isRootOf(const SystemLeaf &leaf, StringRef name) {
+  return fullNameOf(leaf).front().text() == name;
+}
 
 /// A component goes by its prefixes, or its own name if there are none, or both.
 static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
-  return leaf.component && !leaf.component->isShared && (key == LabelPath(leaf.prefix) || key == LabelPath(fullNameOf(leaf)));
+  return leaf.component && !leaf.component->isShared &&
+         (key == LabelPath(leaf.prefix) || key == LabelPath(fullNameOf(leaf)));
 }
 
 static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
@@ -40,7 +43,8 @@ namespace {
 /// Without a system, paths into components have no value, and that is no mistake.
 class ConditionChecker final : public UnitChecker {
 public:
-  ConditionChecker(Analyzer &analyzer, DiagnosticEngine &diagnostics, const SystemModel *system) : UnitChecker(analyzer, diagnostics), system(system) {}
+  ConditionChecker(Analyzer &analyzer, DiagnosticEngine &diagnostics, const SystemModel *system)
+      : UnitChecker(analyzer, diagnostics), system(system) {}
 
   std::optional<StringRef> memberNamed(StringRef name) const override {
     std::optional<StringRef> member = analyzer.memberNamed(name);
@@ -51,7 +55,9 @@ public:
     if (analyzer.isInSomeSet(name.name))
       diagnostics.error(name.range, "'" + name.name + "' is a member of a set, and none is expected here");
     else
-      analyzer.diagnostics.wrongName(name.range, "variable '" + name.name + "' is not defined here", nearestName(diagnostics, name.name, analyzer.shared->keys()))
+      analyzer.diagnostics
+          .wrongName(name.range, "variable '" + name.name + "' is not defined here",
+                     nearestName(diagnostics, name.name, analyzer.shared->keys()))
           .note("a variable of a component is written with the component's name: `Client." + name.name + "`");
   }
 
@@ -66,7 +72,8 @@ public:
         return use(found, name.range);
     if (declared->initial)
       return ir::literal(declared->type, *declared->initial, name.range);
-    diagnostics.error(name.range, "no component of '" + system->name + "' uses the shared variable '" + name.name + "'").note(declared->range, "it is declared here");
+    diagnostics.error(name.range, "no component of '" + system->name + "' uses the shared variable '" + name.name + "'")
+        .note(declared->range, "it is declared here");
     return nullptr;
   }
 
@@ -76,9 +83,12 @@ public:
     if (declared == analyzer.shared->end())
       return true;
     const ir::VariableRef &variable = declared->second.variable;
-    if (all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) || (variable && hasPartAt(variable->type, path.steps)))
+    if (all_of(path.steps, [](const ast::PathStep &step) { return step.index; }) ||
+        (variable && hasPartAt(variable->type, path.steps)))
       return false;
-    return !system || any_of(system->leaves, [&](const SystemLeaf &leaf) { return !leaf.prefix.empty() && isRootOf(leaf, path.root.name); });
+    return !system || any_of(system->leaves, [&](const SystemLeaf &leaf) {
+      return !leaf.prefix.empty() && isRootOf(leaf, path.root.name);
+    });
   }
 
   ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
@@ -109,10 +119,13 @@ private:
 
   /// `key` is what the path has named before these steps, and `nearest` the last leaf that went by a part of that. The
   /// longest names are tried last: `c[1].buffer[i]` is the element of an array, and `c[1]` the component.
-  ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest, ExprChecker &checker) {
+  ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest,
+               ExprChecker &checker) {
     if (steps.empty())
       return nearest ? reportNoVariable(path, *nearest->component) : reportNoComponent(path);
-    auto goOn = [&](StringRef part) { return find(path, steps.drop_front(), joinedPath(key, readPath(part)), nearest, checker); };
+    auto goOn = [&](StringRef part) {
+      return find(path, steps.drop_front(), joinedPath(key, readPath(part)), nearest, checker);
+    };
     const ast::PathStep &step = steps.front();
     if (step.index)
       return select(*step.index, key, goOn, checker);
@@ -124,8 +137,11 @@ private:
       }
     llvm::erase(found, nullptr);
     if (found.size() < 2)
-      return found.empty() ? goOn(step.name.name) : checker.follow(use(found.front()), steps.drop_front(), step.name.name, path.range);
-    Diagnostic &error = diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " + Twine(found.size()) + " components of '" + system->name + "'");
+      return found.empty() ? goOn(step.name.name)
+                           : checker.follow(use(found.front()), steps.drop_front(), step.name.name, path.range);
+    Diagnostic &error =
+        diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " +
+                                          Twine(found.size()) + " components of '" + system->name + "'");
     for (const ir::VariableRef &candidate : found)
       error.note(system->leaves[candidate->leaf].component->range, "one of them is here");
     error.note("give them different prefixes in the composition: `(a:P || b:P)`, then `a." + step.name.name + "`");
@@ -143,9 +159,11 @@ private:
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;
     for (const SystemLeaf &leaf : system->leaves)
-      if (PathBuffer name = fullNameOf(leaf); name.size() > key.size() && LabelPath(name).take_front(key.size()) == key) {
+      if (PathBuffer name = fullNameOf(leaf);
+          name.size() > key.size() && LabelPath(name).take_front(key.size()) == key) {
         PathPart part = name[key.size()];
-        if (std::optional<int64_t> value = index->type.isEnum() ? std::optional<int64_t>(index->type.find(part.text())) : part.number())
+        if (std::optional<int64_t> value =
+                index->type.isEnum() ? std::optional<int64_t>(index->type.find(part.text())) : part.number())
           names[*value] = part.text();
       }
     ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
@@ -155,8 +173,10 @@ private:
       checker.checkUnused([&] { value = goOn(entry.second); });
       if (!value)
         continue;
-      ExprRef isMeant = binary(ir::Op::Equal, use(kept), ir::literal(index->type, {Rational(DynamicAPInt(entry.first))}));
-      rest = checker.operators().conditional(isMeant, value, rest ? rest : ir::failure(value->type, "no component has this index"), value->range);
+      ExprRef isMeant =
+          binary(ir::Op::Equal, use(kept), ir::literal(index->type, {Rational(DynamicAPInt(entry.first))}));
+      rest = checker.operators().conditional(
+          isMeant, value, rest ? rest : ir::failure(value->type, "no component has this index"), value->range);
       if (!rest)
         return nullptr;
     }
@@ -166,8 +186,9 @@ private:
   ExprRef reportNoVariable(const ast::PathExpr &path, const ComponentModel &component) {
     const ast::PathStep &last = *find_if(reverse(path.steps), [](const ast::PathStep &step) { return !step.index; });
     diagnostics
-        .wrongName(last.name.range, "component '" + component.declaredName + "' has no variable '" + last.name.name + "'",
-                   nearestName(diagnostics, last.name.name, map_range(component.variables, std::mem_fn(&VariableModel::name))))
+        .wrongName(
+            last.name.range, "component '" + component.declaredName + "' has no variable '" + last.name.name + "'",
+            nearestName(diagnostics, last.name.name, map_range(component.variables, std::mem_fn(&VariableModel::name))))
         .note(component.range, "the component is defined here");
     return nullptr;
   }
@@ -185,7 +206,8 @@ private:
         .wrongName(path.root.range, "'" + system->name + "' has no component named '" + writtenText(named) + "'",
                    nearestName(diagnostics, path.root.name, candidates, analyzer.shared->keys()))
         .note(candidates.empty() ? "it has no components with variables at all"
-                                 : "its components are " + join(ArrayRef(candidates).take_front(MaxListed), ", ") + (candidates.size() > MaxListed ? ", …" : ""));
+                                 : "its components are " + join(ArrayRef(candidates).take_front(MaxListed), ", ") +
+                                       (candidates.size() > MaxListed ? ", …" : ""));
     return nullptr;
   }
 
@@ -203,7 +225,8 @@ UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
   return {&e, declarations, model->labels, options.language, order, scope, environment};
 }
 
-CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics, StringRef what) {
+CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
+                                DiagnosticEngine &diagnostics, StringRef what) {
   SemaOptions options;
   options.language = condition.language;
   options.labels = condition.labels;

@@ -26,8 +26,8 @@ struct CheckedCondition {
 };
 
 /// `what` names it in a message.
-CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics,
-                                llvm::StringRef what = "a condition");
+CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
+                                DiagnosticEngine &diagnostics, llvm::StringRef what = "a condition");
 
 /// Runs the passes. The argument may be null, and the result is null after an error.
 ir::ExprRef compileCondition(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);

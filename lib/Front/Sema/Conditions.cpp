@@ -3,13 +3,14 @@
 #include "tenon/Front/Sema/Conditions.h"
 
 #include "Analyzer.h"
-#include "DataTyper.h"
+#include "ExprChecker.h"
 #include "ObserverElaborator.h"
 #include "SharedVariables.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Front/Sema/FormulaExpander.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/IR/Code/Walk.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -32,32 +33,32 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
   state.name = "Start";
   state.range = observer.range;
   for (const auto &unbound : observer.conditions) {
-    DataExprRef condition = bindCondition(*unbound, system, diagnostics);
+    ir::ExprRef condition = bindCondition(*unbound, system, diagnostics);
     if (!condition)
       return nullptr;
     ObserverTransition &step = state.transitions.emplace_back();
-    step.constraint = observer.isInvariant ? DataTyper::negation(condition) : condition;
+    step.constraint = observer.isInvariant ? negation(condition) : condition;
     step.range = unbound->expression->range;
     step.target = ErrorTarget;
   }
   return bound;
 }
 
-static bool readsVariable(const DataExpr &e) {
-  return e.op == DataOp::Variable || e.op == DataOp::Element || any_of(make_pointee_range(e.operands), readsVariable);
-}
-
 /// A shared variable that a system does not use has its initial value there, but it is not one of its variables.
 static bool fits(const ObserverModel &invariant, const SystemModel &system, DiagnosticEngine &diagnostics) {
-  const UnboundConstraint &condition = *invariant.conditions.front();
-  DataExprRef bound = bindCondition(condition, system, diagnostics);
+  CheckedCondition condition = checkCondition(*invariant.conditions.front(), system, diagnostics);
+  bool readsVariable = false;
+  auto note = [&](const ir::Expr &e) { readsVariable |= e.variable && e.variable->storage == ir::Storage::Observed; };
+  const ir::ExprRef &bound = condition.value;
+  if (bound)
+    walk(*bound, {.expression = note, .entersCalls = true});
   StringSet<> used;
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.component)
       for (const VariableModel &variable : leaf.component->shared)
         used.insert(declaredNameOf(variable));
   bool usesOne = any_of(condition.sharedUses, [&](const ast::Identifier &use) { return used.contains(use.name); });
-  if (!bound || usesOne || condition.sharedUses.empty() || readsVariable(*bound))
+  if (!bound || usesOne || condition.sharedUses.empty() || readsVariable)
     return bound != nullptr;
   diagnostics.error(condition.sharedUses.front().range,
                     "no component of '" + system.name + "' uses this shared variable");

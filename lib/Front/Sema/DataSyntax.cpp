@@ -24,6 +24,16 @@ bool isDataOnly(const ast::Expr &e) {
       e);
 }
 
+bool refuseDataIn(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isData, StringRef what, StringRef note,
+                  DiagnosticEngine &diagnostics) {
+  return anyPart(e, [&](const ast::Expr &part) {
+    if (!isData(part))
+      return false;
+    diagnostics.error(part.range, what + " cannot depend on data: it is decided when the model is compiled").note(note);
+    return true;
+  });
+}
+
 namespace {
 
 class ConstraintFinder {

@@ -46,9 +46,11 @@ private:
     switch (e.op) {
     case Op::Not:
       return narrow(e.operand(0), whole(e.operands[0]));
-    case Op::And: case Op::Or:
+    case Op::And:
+    case Op::Or:
       return narrowJunction(e, all);
-    case Op::Forall: case Op::Exists:
+    case Op::Forall:
+    case Op::Exists:
       return all.value == (e.op == Op::Forall) ? std::nullopt : narrowQuantifier(e);
     case Op::Let:
       return isInstance(e) ? Part(instanceOf(e, e.operands[0])) : std::nullopt;
@@ -70,7 +72,8 @@ private:
   static bool isInstance(const ir::Expr &e) {
     if (e.op == Op::Let)
       return e.variable->range.isValid();
-    return (e.op == Op::And || e.op == Op::Or) && (e.operand(1).op == Op::Let || !e.operand(1).range.isValid()) && isInstance(e.operand(1));
+    return (e.op == Op::And || e.op == Op::Or) && (e.operand(1).op == Op::Let || !e.operand(1).range.isValid()) &&
+           isInstance(e.operand(1));
   }
 
   DecisivePart instanceOf(const ir::Expr &binder, const ExprRef &value) {
@@ -101,10 +104,13 @@ private:
     constexpr int64_t Far = int64_t(1) << 62;
     const ExprRef &domain = e.operands[0];
     auto decides = [&](const ExprRef &values) {
-      return whole(ir::make({e.op, e.type, {values, e.operands[1]}, e.range, e.variable})).value != (e.op == Op::Forall);
+      return whole(ir::make({e.op, e.type, {values, e.operands[1]}, e.range, e.variable})).value !=
+             (e.op == Op::Forall);
     };
     DataType type = memberType(*domain);
-    auto valueAt = [&](const DynamicAPInt &position) { return type.isFinite() ? ir::literal(type, type.valueAt(position)) : ir::number(position - Far); };
+    auto valueAt = [&](const DynamicAPInt &position) {
+      return type.isFinite() ? ir::literal(type, type.valueAt(position)) : ir::number(position - Far);
+    };
     auto upTo = [&](const DynamicAPInt &last) {
       if (domain->op == Op::Span)
         return withOperands(domain, {domain->operands[0], binary(Op::Lesser, domain->operands[1], valueAt(last))});
@@ -143,13 +149,15 @@ private:
 
 } // namespace
 
-std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc where, const SystemModel &system, ConditionJudge judge) {
+std::optional<DecisivePart> decisivePartOf(const ObserverModel &observer, SMLoc where, const SystemModel &system,
+                                           ConditionJudge judge) {
   SourceMgr noSources;
   DiagnosticEngine unheard(noSources);
   PartFinder finder(judge, unheard);
   // The instances of an indexed fluent share their place, and one that holds is meant.
   for (const auto &condition : observer.conditions) {
-    ExprRef checked = condition->expression->range.Start == where ? checkCondition(*condition, system, unheard).value : nullptr;
+    ExprRef checked =
+        condition->expression->range.Start == where ? checkCondition(*condition, system, unheard).value : nullptr;
     if (checked && (observer.isInvariant || finder.whole(checked).value == true))
       return finder.find(checked);
   }

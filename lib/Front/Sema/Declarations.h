@@ -23,7 +23,7 @@ struct Declarations {
     Value constant;
     int32_t low = 0, high = 0;
     llvm::ArrayRef<LabelId> labels;
-    std::optional<DataType> type; ///< Of a record, or of a set of plain names.
+    DataType type; ///< Of a record.
   };
   struct Macro {
     const Expression *body;

@@ -22,7 +22,9 @@ public:
   /// A scope, at whose end the names and the situation are again as they were.
   class Region {
   public:
-    explicit Region(ExprChecker &owner) : owner(owner), situation(owner.situation), outerStart(std::exchange(owner.regionStart, owner.symbols.size())) {}
+    explicit Region(ExprChecker &owner)
+        : owner(owner), situation(owner.situation), outerStart(std::exchange(owner.regionStart, owner.symbols.size())) {
+    }
     ~Region() {
       owner.symbols.resize(std::exchange(owner.regionStart, outerStart));
       owner.situation = situation;
@@ -47,7 +49,8 @@ public:
   /// As checkAs(), but one value can stand for all elements of an array.
   ir::ExprRef initializer(const ast::Expr &e, DataType wanted, llvm::StringRef name);
   /// The constant of an initializer, if it fits. `otherwise` tells what to do with one that is not constant.
-  ir::ConstantRef initialValue(const ir::ExprRef &value, DataType type, const ast::Declarator &item, const llvm::Twine &otherwise);
+  ir::ConstantRef initialValue(const ir::ExprRef &value, DataType type, const ast::Declarator &item,
+                               const llvm::Twine &otherwise);
   std::optional<llvm::DynamicAPInt> constant(const ast::Expr &e, const llvm::Twine &what);
   /// A constant that a range does not have is legal, and hardly meant.
   void warnOutside(const ir::ExprRef &value, DataType type);
@@ -85,7 +88,8 @@ public:
   /// The name that these parts spell, without the prefix of the call around it.
   std::shared_ptr<ir::Name> nameOf(const ast::LabelElement &label);
   std::shared_ptr<ir::Name> withPrefix(const ir::NameRef &name) const;
-  ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range, bool needsValue);
+  ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
+                   bool needsValue);
 
   UnitChecker &unit;
   Analyzer &analyzer = unit.analyzer;
@@ -96,7 +100,8 @@ public:
 private:
   // CheckExpressions.cpp
   bool lacksType(const ast::Expr &e) const;
-  std::pair<ir::ExprRef, ir::ExprRef> checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected, const ir::ExprRef &chooses = nullptr);
+  std::pair<ir::ExprRef, ir::ExprRef> checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
+                                                const ir::ExprRef &chooses = nullptr);
   ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
   ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
@@ -112,6 +117,7 @@ private:
   const DataSymbol *findValue(llvm::StringRef name) const;
   ir::ExprRef named(const ast::NameExpr &e, Expected expected);
   ir::ExprRef member(llvm::StringRef name, llvm::SMRange range, Expected expected);
+  ir::ExprRef part(const ast::PartExpr &e);
   ir::ExprRef path(const ast::PathExpr &e);
   ir::ExprRef readShared(const ast::Identifier &name);
   ir::ExprRef index(const ast::Expr &e, DataType array, llvm::StringRef root, Expected declared);
@@ -125,11 +131,22 @@ private:
 
   // CheckCalls.cpp
   ir::ExprRef call(const ast::CallExpr &e);
-  ir::ExprRef callFunction(const ast::FunctionStatement &function, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
-  ir::ExprRef callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
+  ir::ExprRef callFunction(const ast::FunctionStatement &function, const ast::LabelElement &callee,
+                           llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
+  ir::ExprRef callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments,
+                            llvm::SMRange range);
+
+  bool expandFixed(const ast::LabelElement &label, std::vector<LabelId> &labels);
 
   size_t regionStart = 0;
+  size_t instances = 0; ///< Of the outermost quantifier at work, as far as they are checked one by one.
 };
+
+/// Whether a part of a label is one value in brackets.
+inline bool isSingleIndex(const ast::LabelPart &part) {
+  return part.kind == ast::LabelPart::Kind::Index && part.index.kind == ast::IndexSpec::Kind::Expression &&
+         !part.index.variable;
+}
 
 /// Whether the values of an index are those of a named range or a set of labels.
 bool hasNamedDomain(const ast::IndexSpec &index);

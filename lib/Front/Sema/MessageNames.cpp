@@ -7,11 +7,11 @@ using namespace llvm;
 namespace tenon {
 
 static std::optional<int64_t> scalarNamed(const PathPart &part, const DataType &type) {
-  static const NamedType Truth{"bool", {"false", "true"}, {}};
-  const NamedType *names = type.kind == DataType::Kind::Bool ? &Truth : type.named.get();
-  if (!names)
+  static const DataType Truth = DataType::enumeration("bool", {"false", "true"});
+  DataType names = type.innermost() == DataType::boolean() ? Truth : type;
+  if (!names.isEnum())
     return part.number();
-  return names->find(part.text());
+  return names.find(part.text());
 }
 
 /// Reads the parts as the first values of a message.
@@ -27,7 +27,7 @@ static std::optional<std::vector<int64_t>> firstValuesNamed(LabelPath parts, con
 }
 
 std::optional<std::vector<int64_t>> ChannelModel::valuesNamed(LabelPath suffix) const {
-  if (suffix.empty() || suffix.size() != (message ? message->scalars.size() : std::max(type.size, 1U)))
+  if (suffix.empty() || suffix.size() != (message ? message->scalars.size() : std::max(type.size(), 1U)))
     return std::nullopt;
   return firstValuesNamed(suffix, *this);
 }
@@ -53,13 +53,13 @@ std::string ChannelModel::bufferWord(std::string word) const {
 DynamicAPInt ChannelModel::messageCount() const {
   DynamicAPInt count(1);
   for (const DataType &scalar : message ? message->scalars : type.scalars())
-    count *= scalar.isFinite() ? valueCountOf(scalar) : DynamicAPInt(0);
+    count *= scalar.isFinite() ? scalar.valueCount() : DynamicAPInt(0);
   return count;
 }
 
 bool ChannelModel::carries(ArrayRef<int64_t> values) const {
   auto fits = [](int64_t value, const DataType &scalar) {
-    return scalar.isFinite() && scalar.low <= value && scalar.low + valueCountOf(scalar) > value;
+    return scalar.isFinite() && scalar.low() <= value && scalar.high() >= value;
   };
   return llvm::equal(values, message ? message->scalars : type.scalars(), fits);
 }

@@ -13,11 +13,17 @@ namespace tenon {
 using ir::ExprRef;
 using ir::Op;
 
-static bool isBitsType(DataType type) { return type.is(DataType::Kind::Bits); }
+static bool isBitsType(DataType type) {
+  return type.is(DataType::Kind::Bits);
+}
 
-static bool isIntegerType(DataType type) { return type == DataType() || isBitsType(type); }
+static bool isIntegerType(DataType type) {
+  return type == DataType() || isBitsType(type);
+}
 
-static bool isNumberType(DataType type) { return isIntegerType(type) || type.is(DataType::Kind::Real); }
+static bool isNumberType(DataType type) {
+  return isIntegerType(type) || type.is(DataType::Kind::Real);
+}
 
 ExprRef OperatorChecker::reject(SMRange where, const Twine &message, const Twine &note) const {
   Diagnostic &error = diagnostics.error(where, message);
@@ -48,7 +54,10 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
     note = "`int(…)` converts it";
   else if (wanted == DataType::boolean() && isNumberType(e->type))
     note = "a condition is a comparison or a bool: write `… != 0`";
-  return reject(e->range, what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", and this is of type " + e->type.name(), note);
+  return reject(e->range,
+                what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", and this is of type " +
+                    e->type.name(),
+                note);
 }
 
 ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) const {
@@ -56,13 +65,15 @@ ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) 
     return e;
   if (!e->type.isScalar() || e->type.is(DataType::Kind::Real))
     return reject(e->range, "a value of type " + e->type.name() + " cannot be converted to " + wanted.name());
-  return placed(isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted), range);
+  return placed(isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted),
+                range);
 }
 
 ExprRef OperatorChecker::asSet(const ExprRef &e, StringRef user) const {
   if (!e || e->type.isSet())
     return e;
-  return reject(e->range, user + " needs a set, and this is of type " + e->type.name(), "a set is declared as in `set<0..3> s = {};`");
+  return reject(e->range, user + " needs a set, and this is of type " + e->type.name(),
+                "a set is declared as in `set<0..3> s = {};`");
 }
 
 ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SMRange range) const {
@@ -71,7 +82,8 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
   DataType type = operand->type;
   auto needs = [&](StringRef what, StringRef note = {}) {
     return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
-                  "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(), note);
+                  "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(),
+                  note);
   };
   switch (op) {
   case ast::UnaryOperator::Plus:
@@ -107,7 +119,8 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
 ExprRef OperatorChecker::conditional(const ExprRef &condition, ExprRef a, ExprRef b, SMRange range) const {
   if (!condition || !a || !b || !unify(range, "? :", a, b))
     return nullptr;
-  return ir::make(ir::Expr{.op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
+  return ir::make(ir::Expr{
+      .op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
 }
 
 ExprRef OperatorChecker::onSets(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
@@ -122,8 +135,9 @@ ExprRef OperatorChecker::onSets(Op op, SMRange where, const ExprRef &a, const Ex
 ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef count) const {
   StringRef noun = op == Op::Power ? "exponent" : "distance";
   if (!(op == Op::Power ? isNumberType(a->type) : isIntegerType(a->type)) || !isIntegerType(count->type))
-    return reject(where, "'" + spellingOf(op) + "' needs " + (op == Op::Power ? "a number and an int" : "ints or bits") +
-                             ", and these are of type " + a->type.name() + " and " + count->type.name());
+    return reject(where, "'" + spellingOf(op) + "' needs " +
+                             (op == Op::Power ? "a number and an int" : "ints or bits") + ", and these are of type " +
+                             a->type.name() + " and " + count->type.name());
   if (op == Op::Power || count->type != a->type)
     count = ordinalOf(count);
   ExprRef result = ir::binary(op, a, count);
@@ -132,13 +146,16 @@ ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef
   if (count->number() < 0 && !defersFailures)
     return reject(count->range, "the " + noun + " is negative: " + printInteger(count->number()));
   if (count->number() > ir::MaxConstantExponent && !isBitsType(a->type))
-    return reject(count->range, "this " + noun + " is too large: the largest here is " + Twine(ir::MaxConstantExponent));
+    return reject(count->range,
+                  "this " + noun + " is too large: the largest here is " + Twine(ir::MaxConstantExponent));
   return result;
 }
 
 ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
   DataType type = a->type;
-  auto refuse = [&](StringRef what) { return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name()); };
+  auto refuse = [&](StringRef what) {
+    return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name());
+  };
   if (op <= Op::BitAnd && !isIntegerType(type) && type != DataType::boolean())
     return refuse("needs ints, bits or bools");
   if (op >= Op::Less && !isNumberType(type) && !type.isEnum())
@@ -151,7 +168,8 @@ ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, co
 }
 
 ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, ExprRef a, ExprRef b) const {
-  static_assert(int(Op::Power) - int(Op::Or) == int(ast::BinaryOperator::Power), "both list the operators in one order");
+  static_assert(int(Op::Power) - int(Op::Or) == int(ast::BinaryOperator::Power),
+                "both list the operators in one order");
   auto op = static_cast<Op>(int(Op::Or) + int(written));
   if (!a || !b)
     return nullptr;
@@ -162,10 +180,13 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
   if ((a->type.isSet() || b->type.isSet()) && !isEquality) {
     result = onSets(op, where, a, b);
   } else if (!named.innermost().isNumeric() && !isEquality && !(named.isEnum() && isComparison(op))) {
-    reject(where, "values of type " + named.name() + " can only be compared" + (named.isEnum() ? "" : ", with `==` and `!=`"));
+    reject(where,
+           "values of type " + named.name() + " can only be compared" + (named.isEnum() ? "" : ", with `==` and `!=`"));
   } else if (op <= Op::And) {
     if (const ExprRef &wrong = a->type == DataType::boolean() ? b : a; wrong->type != DataType::boolean())
-      return reject(wrong->range, "'" + spellingOf(op) + "' needs conditions, and this is of type " + wrong->type.name(), "write `… != 0`");
+      return reject(wrong->range,
+                    "'" + spellingOf(op) + "' needs conditions, and this is of type " + wrong->type.name(),
+                    "write `… != 0`");
     result = ir::make(ir::Expr{.op = op, .type = a->type, .operands = {a, b}, .isLazy = isLazy});
   } else if (op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power) {
     result = counted(op, where, a, b);

@@ -1,7 +1,7 @@
 //===- ResolveComponents.cpp - Channels, components, observers, systems ---===//
 
 #include "Analyzer.h"
-#include "ComponentElaborator.h"
+#include "ComponentChecker.h"
 #include "ObserverElaborator.h"
 #include "SystemFlattener.h"
 
@@ -14,11 +14,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-/// An array may have this many elements.
-static constexpr unsigned MaxArraySize = 1 << 16;
-/// Records, arrays of arrays and buffers may have this many single values, since they are taken apart into these.
-static constexpr size_t MaxScalars = 4096;
 
 bool Analyzer::isDefinedProcess(StringRef name, SMRange &where) const {
   auto find = [&](const auto &table) {
@@ -57,12 +52,14 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       defineShared(*variables);
   });
-  size_t next = 0;
+  std::vector<std::unique_ptr<ComponentChecker>> checked;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
       if (componentDefinitions.lookup(component->name.name) == component)
-        elaborate(*component, {}, model->components[next++]);
+        checked.push_back(check(*component, {}, model->components[checked.size()]));
   });
+  for (std::unique_ptr<ComponentChecker> &component : checked)
+    std::exchange(component, nullptr)->compile();
   each([&](const ast::Definition *definition) {
     if (const auto *process = dyn_cast<ast::ProcessDefinition>(definition))
       if (observerDefinitions.lookup(process->name.name) == process)
@@ -79,338 +76,17 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
 }
 
 //===----------------------------------------------------------------------===//
-// Types
+// Channels and operations
 //===----------------------------------------------------------------------===//
 
-bool Analyzer::isInSomeSet(StringRef name) const {
+const ChannelModel *Analyzer::findChannel(LabelId label) const {
+  auto found = channelNumbers.find(label);
+  return found == channelNumbers.end() ? nullptr : &model->channels[found->second];
+}
+
+const ChannelModel *Analyzer::findChannel(StringRef name) const {
   LabelId label = LabelTable::Tau;
-  return model->labels->lookup(name, label) &&
-         any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
-}
-
-std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
-  Value value;
-  if (Slot slot; scope.find(name, slot))
-    value = slot < environment.size() ? environment[slot] : value;
-  else if (const Entry *entry = lookup(constants, name))
-    value = entry->constant;
-  else if (!llvm::isUpper(name.front()))
-    return !shared->contains(name) || isInSomeSet(name) ? std::optional(name) : std::nullopt;
-  return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
-}
-
-DataExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
-  StringRef name = size.set->name.name;
-  if (const Entry *set = lookup(sets, name))
-    return DataTyper::constantInt(DynamicAPInt(static_cast<int64_t>(set->labels.size())), size.range);
-  diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
-  return nullptr;
-}
-
-DataExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
-  std::optional<Value> value;
-  Slot slot;
-  if (scope.find(name.name, slot))
-    value = slot < environment.size() ? environment[slot] : Value(0);
-  else if (const Entry *entry = lookup(constants, name.name))
-    value = entry->constant;
-  else if (name.name.front() >= 'A' && name.name.front() <= 'Z') {
-    found = true;
-    if (lookup(ranges, name.name) || lookup(sets, name.name))
-      diagnostics.error(name.range,
-                        "'" + name.name + "' is a " + (lookup(ranges, name.name) ? "range" : "set") + ", not a value");
-    else
-      reportUndefinedUpper(name.name, name.range, UpperUse::Value);
-    return nullptr;
-  }
-  found = value.has_value();
-  if (!found)
-    return nullptr;
-  if (value->isLabel()) {
-    diagnostics.error(name.range, "'" + name.name + "' is the label '" + model->labels->text(value->label()) +
-                                      "', and no member of a set is expected here");
-    return nullptr;
-  }
-  return DataTyper::constantInt(DynamicAPInt(value->number()), name.range);
-}
-
-std::optional<uint32_t> Analyzer::arraySize(const ast::Expr &size, DataTyper &typer) {
-  std::optional<DynamicAPInt> value = typer.constant(size, "the size of an array");
-  if (!value)
-    return std::nullopt;
-  if (*value < 1 || *value > static_cast<int64_t>(MaxArraySize)) {
-    diagnostics.error(size.range, "the size of an array is a number from 1 to " + Twine(MaxArraySize));
-    return std::nullopt;
-  }
-  return static_cast<uint32_t>(int64fromDynamicAPInt(*value));
-}
-
-/// Whether a set has members, and only plain names.
-static bool isEnumeration(ArrayRef<LabelId> set, const LabelTable &table) {
-  return !set.empty() && all_of(set, [&](LabelId label) {
-    return table.path(label).size() == 1 && !table.path(label).front().isNumber();
-  });
-}
-
-/// The type `set<member>`, unless the members are too many for the `user`.
-static std::optional<DataType> setTypeOf(const DataType &member, SMRange where, StringRef user,
-                                         DiagnosticEngine &diagnostics) {
-  DynamicAPInt count(1);
-  for (const DataType &scalar : member.scalars())
-    if (!scalar.isFinite() || (count *= valueCountOf(scalar)) > int64_t(MaxScalars)) {
-      diagnostics
-          .error(where, "the type '" + toString(member) + "' has too many values for " + user + "; the limit is " +
-                            Twine(MaxScalars))
-          .note(scalar.isFinite() ? "use smaller ranges, or a record and a set for each kind of message"
-                                  : "use a range, such as `0..3`");
-      return std::nullopt;
-    }
-  DataType set, flags = truthValue(true)->type.arrayOf(static_cast<uint32_t>(static_cast<int64_t>(count)));
-  set.kind = DataType::Kind::Record;
-  set.named = std::make_shared<const NamedType>(NamedType{"set<" + toString(member) + ">", {"has"}, {flags}, member});
-  return set;
-}
-
-static std::optional<IndexDomain> allValuesOf(const DataType &record, SMRange where, DiagnosticEngine &diagnostics) {
-  std::optional<DataType> set = setTypeOf(record, where, "an index", diagnostics);
-  if (!set)
-    return std::nullopt;
-  IndexDomain domain;
-  for (uint32_t flag = 0; flag < set->named->types.front().size; ++flag)
-    domain.listed.push_back({constantFrom(record, memberAt(*set->named, flag))});
-  return domain;
-}
-
-std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
-  IndexDomain domain;
-  std::vector<LabelId> labels;
-  std::optional<DataType> enumeration;
-  ast::TypeName type;
-  type.name = {index.set ? StringRef() : cast<ast::NameExpr>(index.low)->name, index.range};
-  if (index.set) {
-    unsigned errors = diagnostics.errorCount();
-    const SetPattern *set = resolve(*index.set);
-    environment.resize(std::max<size_t>(environment.size(), scope.slotCount()));
-    if (diagnostics.errorCount() != errors || !evaluator.expandSet(*set, environment, labels))
-      return std::nullopt;
-  } else if (const Entry *range = lookup(ranges, type.name.name)) {
-    return IndexDomain{DynamicAPInt(range->low), DynamicAPInt(range->high)};
-  } else if (const Entry *set = lookup(sets, type.name.name)) {
-    labels = set->labels;
-    if (isEnumeration(labels, *model->labels))
-      enumeration = resolveNamedType(type);
-  } else if (lookup(records, type.name.name)) {
-    return allValuesOf(*resolveNamedType(type), index.low->range, diagnostics);
-  } else if (Slot slot; lookup(constants, type.name.name) || scope.find(type.name.name, slot)) {
-    diagnostics.error(index.low->range, "'" + type.name.name + "' is one value, not a range or a set")
-        .note("a range is written `0.." + type.name.name + "-1`");
-    return std::nullopt;
-  } else {
-    reportUndefinedUpper(type.name.name, index.low->range, UpperUse::Values);
-    return std::nullopt;
-  }
-  for (auto [position, label] : enumerate(labels))
-    if (Value value = Value::ofLabel(label, *model->labels); value.isNumber())
-      domain.listed.push_back({DataTyper::constantInt(DynamicAPInt(value.number()), {})});
-    else
-      domain.listed.push_back(
-          {enumeration ? DataTyper::retyped(DataTyper::constantInt(DynamicAPInt(int64_t(position)), {}), *enumeration)
-                       : nullptr,
-           model->labels->text(label)});
-  return domain;
-}
-
-std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
-  DataType result;
-  StringRef name = type.name.name;
-  if (const Entry *range = lookup(ranges, name)) {
-    result.kind = DataType::Kind::Range;
-    result.low = DynamicAPInt(range->low);
-    result.high = DynamicAPInt(range->high);
-    if (range->low <= range->high)
-      return result;
-    diagnostics.error(type.range, "the range '" + name + "' is empty").note(range->range, "it is defined here");
-    return std::nullopt;
-  }
-  if (const Entry *record = lookup(records, name)) {
-    result.kind = DataType::Kind::Record;
-    result.named = record->type;
-    return result;
-  }
-  if (const Entry *set = lookup(sets, name)) {
-    NamedType enumeration{name.str(), {}, {}};
-    for (LabelId label : set->labels)
-      enumeration.members.push_back(model->labels->text(label).str());
-    if (!isEnumeration(set->labels, *model->labels)) {
-      diagnostics
-          .error(type.range,
-                 "the set '" + name + "' is no type: its members have to be plain names, without dots and indices")
-          .note(set->range, "it is defined here");
-      return std::nullopt;
-    }
-    if (!set->type)
-      set->type = std::make_shared<const NamedType>(std::move(enumeration));
-    result.kind = DataType::Kind::Enum;
-    result.high = DynamicAPInt(static_cast<int64_t>(set->labels.size()) - 1);
-    result.named = set->type;
-    return result;
-  }
-  if (lookup(constants, name))
-    diagnostics.error(type.range, "'" + name + "' is a constant, not a type")
-        .note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
-  else
-    reportUndefinedUpper(name, type.range, UpperUse::Values);
-  return std::nullopt;
-}
-
-std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, DataTyper &typer) {
-  std::optional<DynamicAPInt> low = typer.constant(*type.low, "the bound of a range");
-  std::optional<DynamicAPInt> high = typer.constant(*type.high, "the bound of a range");
-  if (!low || !high)
-    return std::nullopt;
-  if (*low > *high) {
-    diagnostics.error({type.low->range.Start, type.high->range.End}, "this range is empty: it has no values");
-    return std::nullopt;
-  }
-  DataType result;
-  result.kind = DataType::Kind::Range;
-  result.low = *low;
-  result.high = *high;
-  return result;
-}
-
-std::optional<DataType> Analyzer::resolveSet(const ast::TypeName &type, DataTyper &typer) {
-  std::optional<DataType> member = resolveType(*type.member, typer);
-  return member ? setTypeOf(*member, type.member->range, "a set", diagnostics) : std::nullopt;
-}
-
-std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, DataTyper &typer) {
-  std::optional<DataType> result = DataType();
-  switch (type.kind) {
-  case ast::TypeName::Kind::Void:
-  case ast::TypeName::Kind::Int:
-    break;
-  case ast::TypeName::Kind::Real:
-    result->kind = DataType::Kind::Real;
-    break;
-  case ast::TypeName::Kind::Bool:
-    result->kind = DataType::Kind::Bool;
-    break;
-  case ast::TypeName::Kind::Bits: {
-    std::optional<DynamicAPInt> width = typer.constant(*type.width, "the width of 'bits'");
-    if (!width)
-      return std::nullopt;
-    if (*width < 1 || *width > 4096) {
-      diagnostics.error(type.width->range, "the width of 'bits' is a number from 1 to 4096");
-      return std::nullopt;
-    }
-    result->kind = DataType::Kind::Bits;
-    result->width = static_cast<unsigned>(int64fromDynamicAPInt(*width));
-    break;
-  }
-  case ast::TypeName::Kind::Set:
-    result = resolveSet(type, typer);
-    break;
-  case ast::TypeName::Kind::Named:
-    result = resolveNamedType(type);
-    break;
-  case ast::TypeName::Kind::Range:
-    result = resolveRange(type, typer);
-    break;
-  }
-  return arrayOf(result, type.sizes, typer);
-}
-
-bool Analyzer::checkScalars(size_t count, SMRange where) {
-  if (count > MaxScalars)
-    diagnostics.error(where, "this makes " + Twine(count) +
-                                 " single values; a record, an array of records or arrays, or a buffer can have " +
-                                 Twine(MaxScalars));
-  return count <= MaxScalars;
-}
-
-std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, ArrayRef<const ast::Expr *> sizes,
-                                          DataTyper &typer) {
-  for (const ast::Expr *written : reverse(sizes)) {
-    std::optional<uint32_t> size = element ? arraySize(*written, typer) : std::nullopt;
-    if (!size ||
-        (element->arrayOf(*size).isCompound() && !checkScalars(element->scalars().size() * *size, written->range)))
-      return std::nullopt;
-    element = element->arrayOf(*size);
-  }
-  return element;
-}
-
-/// Constants are all that a channel's type can mention.
-class ConstantNames final : public DataNames {
-public:
-  explicit ConstantNames(Analyzer &analyzer) : analyzer(analyzer) {}
-  DataExprRef name(const ast::Identifier &name) override {
-    bool found = false;
-    DataExprRef value = analyzer.constantNamed(name, found);
-    if (!found)
-      analyzer.diagnostics.error(name.range,
-                                 analyzer.isShared(name.name)
-                                     ? "'" + name.name + "' is a shared variable, and only constants can be used here"
-                                     : "no constant named '" + name.name + "'");
-    return value;
-  }
-  DataExprRef path(const ast::PathExpr &path, DataTyper &) override { return refuse(path); }
-  DataExprRef call(const ast::CallExpr &call, DataTyper &typer) override {
-    if (!analyzer.macroNames.contains(call.callee.name))
-      return refuse(call);
-    const Expression *body = analyzer.macroOf(call);
-    return body ? typer.macro(call, *body) : nullptr;
-  }
-  std::optional<IndexDomain> domain(const ast::IndexSpec &index) override { return analyzer.domainOf(index); }
-  DataExprRef sizeOf(const ast::SetSizeExpr &size) override { return analyzer.sizeOf(size); }
-  std::optional<StringRef> member(StringRef name) override { return analyzer.memberNamed(name); }
-  const DataType &declaredType(const VariableRef &) const override { return type; }
-
-private:
-  DataExprRef refuse(const ast::Expr &e) {
-    analyzer.diagnostics.error(e.range, "only numbers and constants can be used here");
-    return nullptr;
-  }
-  Analyzer &analyzer;
-  DataType type;
-};
-
-void Analyzer::withConstants(function_ref<void(DataTyper &)> use) {
-  ConstantNames names(*this);
-  DataTyper typer(names, diagnostics);
-  use(typer);
-}
-
-void Analyzer::defineRecord(const ast::StructDefinition &definition) {
-  Entry &entry = records[definition.name.name];
-  if (entry.order != order)
-    return;
-  unsigned errors = diagnostics.errorCount();
-  NamedType record{definition.name.name.str(), {}, {}};
-  if (ranges.contains(record.name) || sets.contains(record.name))
-    diagnostics.error(definition.name.range,
-                      "'" + record.name + "' is the name of a range or set, too; choose another name");
-  if (definition.members.empty())
-    diagnostics.error(definition.name.range, "a record needs a member");
-  size_t count = 0;
-  withConstants([&](DataTyper &typer) {
-    for (const ast::Declaration &declaration : definition.members)
-      for (const ast::Declarator &item : declaration.items) {
-        if (declaration.type.name.name == record.name)
-          diagnostics.error(declaration.type.range, "a record cannot contain itself");
-        if (record.find(item.name.name))
-          diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
-        if (item.initial)
-          diagnostics.error(item.initial->range, "a member has no initial value")
-              .note("a variable can have one: `" + record.name + " v = {…};`");
-        record.members.push_back(item.name.name.str());
-        record.types.push_back(arrayOf(resolveType(declaration.type, typer), item.sizes, typer).value_or(DataType()));
-        count += record.types.back().scalars().size();
-      }
-  });
-  entry.valid = checkScalars(count, definition.name.range) && diagnostics.errorCount() == errors;
-  entry.type = std::make_shared<const NamedType>(std::move(record));
+  return model->labels->lookup(name, label) ? findChannel(label) : nullptr;
 }
 
 void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
@@ -420,10 +96,10 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
   std::vector<DataType> parameters;
   std::optional<DataType> result;
   bool isGood = true;
-  withConstants([&](DataTyper &typer) {
+  withConstants([&](ExprChecker &checker) {
     auto resolved = [&](const ast::TypeName &name) {
-      std::optional<DataType> type = resolveType(name, typer);
-      isGood &= type && checkScalars(type->scalars().size(), name.range);
+      std::optional<DataType> type = resolveType(name, checker);
+      isGood &= type && checkScalars(type->scalarCount(), name.range);
       return type.value_or(DataType());
     };
     for (const ast::Formal &formal : operation.formals)
@@ -473,7 +149,7 @@ void Analyzer::addChannel(LabelId label, const DataType &type, SMRange range) {
     diagnostics.error(range, "duplicate channel '" + text + "'")
         .note(model->channels[entry->second].range, "it is declared here already");
   model->channels.push_back({label, text, type, range});
-  if (type.named || type.isCompound())
+  if (!type.isNumeric())
     model->channels.back().message = std::make_shared<const MessageType>(false, std::vector{type}, std::nullopt);
 }
 
@@ -481,18 +157,20 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
   constexpr int64_t MaxCapacity = 256;
   DataType type;
   uint32_t capacity = 0;
-  withConstants([&](DataTyper &typer) {
-    type = resolveType(definition.type, typer).value_or(type);
+  withConstants([&](ExprChecker &checker) {
+    type = resolveType(definition.type, checker).value_or(type);
     std::optional<DynamicAPInt> size =
-        definition.capacity ? typer.constant(*definition.capacity, "the size of a buffer") : std::nullopt;
+        definition.capacity ? checker.constant(*definition.capacity, "the size of a buffer") : std::nullopt;
     if (size && (*size < 1 || *size > MaxCapacity))
       diagnostics.error(definition.capacity->range, "the size of a buffer is a number from 1 to " + Twine(MaxCapacity))
           .note("without `buffer`, the writer and the reader meet");
-    else if (size && checkScalars(type.scalars().size() * static_cast<int64_t>(*size), definition.capacity->range))
+    else if (size && checkScalars(type.scalarCount() * static_cast<int64_t>(*size), definition.capacity->range))
       capacity = static_cast<uint32_t>(static_cast<int64_t>(*size));
   });
+  DataType queue =
+      DataType::queue(type, std::max(capacity, 1U), {definition.lossy, definition.duplicating, definition.reordering});
   if (hasQueues(definition))
-    return defineQueues(definition, type, capacity);
+    return capacity == 0 ? void() : defineQueues(definition, queue);
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
     if (!expandLabels(*name, "a channel has no variables but its own indices", labels))
@@ -506,7 +184,7 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
         continue;
       addChannel(model->labels->extended(label, PathPart(model->channels[input].bufferWord("out"))), type, name->range);
       model->channels[input].buffer = model->channels.back().buffer =
-          makeBuffer(*model, input, input + 1, capacity, definition);
+          makeBuffer(*model, input, input + 1, queue, definition, diagnostics);
       model->hasIdle = true;
     }
   }
@@ -528,8 +206,8 @@ void Analyzer::defineComponent(const ast::ComponentDefinition &definition) {
   model->addComponent(std::move(component));
 }
 
-void Analyzer::elaborate(const ast::ComponentDefinition &definition, ArrayRef<Value> arguments,
-                         ComponentModel &result) {
+std::unique_ptr<ComponentChecker> Analyzer::check(const ast::ComponentDefinition &definition, ArrayRef<Value> arguments,
+                                                  ComponentModel &result) {
   scope = Scope();
   environment.clear();
   size_t outerOrder = std::exchange(order, orders.lookup(&definition));
@@ -539,8 +217,10 @@ void Analyzer::elaborate(const ast::ComponentDefinition &definition, ArrayRef<Va
     environment[i] = arguments.empty() ? parameters[i].defaultValue : arguments[i];
     result.arguments.push_back(environment[i]);
   }
-  ComponentElaborator(*this, definition, result).run();
+  auto checker = std::make_unique<ComponentChecker>(*this, definition, result);
+  checker->run();
   order = outerOrder;
+  return checker;
 }
 
 /// With actual parameters; made when it is needed first. Null after an error, which says what the parameters are.
@@ -553,10 +233,8 @@ const ComponentModel *Analyzer::componentInstance(const Name &name, ArrayRef<Val
   component.range = definition.name.range;
   component.definitionRange = definition.range;
   component.name = instanceName(name.text, arguments, *model->labels);
-  unsigned errors = diagnostics.errorCount();
   size_t mark = diagnostics.all().size();
-  elaborate(definition, arguments, component);
-  if (diagnostics.errorCount() != errors) {
+  if (!check(definition, arguments, component)->compile()) {
     for (Diagnostic &problem : diagnostics.takeSince(mark))
       diagnostics.add(problem.note(name.range, "this is of '" + component.name + "', which is composed here"));
     return nullptr;

@@ -145,7 +145,7 @@ void Analyzer::defineFormula(const ast::FormulaDefinition &definition) {
 
 /// Assertions may refer to later ones, and to each other; each sees the constants in front of itself.
 const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &definition) {
-  auto [entry, isNew] = declarations.try_emplace(&definition);
+  auto [entry, isNew] = formulaDeclarations.try_emplace(&definition);
   if (!isNew)
     return entry->second;
   auto *declaration = model->create<FormulaDeclaration>();

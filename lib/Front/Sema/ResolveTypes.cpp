@@ -13,7 +13,8 @@ static constexpr int64_t MaxScalars = 1 << 16;
 
 bool Analyzer::isInSomeSet(StringRef name) const {
   LabelId label = LabelTable::Tau;
-  return model->labels->lookup(name, label) && any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
+  return model->labels->lookup(name, label) &&
+         any_of(sets, [&](const auto &set) { return is_contained(set.second.labels, label); });
 }
 
 /// A set is a type if it has members, and only plain names.
@@ -68,9 +69,11 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
   if (value && !value->isLabel())
     return ir::number(DynamicAPInt(value->number()), name.range);
   if (value)
-    diagnostics.error(name.range, "'" + name.name + "' is the label '" + model->labels->text(value->label()) + "', and no member of a set is expected here");
+    diagnostics.error(name.range, "'" + name.name + "' is the label '" + model->labels->text(value->label()) +
+                                      "', and no member of a set is expected here");
   else if (lookup(ranges, name.name) || lookup(sets, name.name))
-    diagnostics.error(name.range, "'" + name.name + "' is a " + (lookup(ranges, name.name) ? "range" : "set") + ", not a value");
+    diagnostics.error(name.range,
+                      "'" + name.name + "' is a " + (lookup(ranges, name.name) ? "range" : "set") + ", not a value");
   else if (found)
     reportUndefinedUpper(name.name, name.range, UpperUse::Value);
   return nullptr;
@@ -79,10 +82,14 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
 /// Whether a set or an index, which is the `user`, can have all values of a type.
 static bool checkEnumerable(DataType type, SMRange where, StringRef user, DiagnosticEngine &diagnostics) {
   DynamicAPInt count(1);
-  if (type.isFinite() && all_of(type.scalars(), [&](DataType scalar) { return (count *= scalar.valueCount()) <= MaxScalars; }))
+  if (type.isFinite() &&
+      all_of(type.scalars(), [&](DataType scalar) { return (count *= scalar.valueCount()) <= MaxScalars; }))
     return true;
-  diagnostics.error(where, "the type '" + type.name() + "' has too many values for " + user + "; the limit is " + Twine(MaxScalars))
-      .note(type.isFinite() ? "use smaller ranges, or a record and a set for each kind of message" : "use a range, such as `0..3`");
+  diagnostics
+      .error(where,
+             "the type '" + type.name() + "' has too many values for " + user + "; the limit is " + Twine(MaxScalars))
+      .note(type.isFinite() ? "use smaller ranges, or a record and a set for each kind of message"
+                            : "use a range, such as `0..3`");
   return false;
 }
 
@@ -106,7 +113,8 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
       return std::nullopt;
     return IndexDomain{ir::make({ir::Op::Every, record->type})};
   } else if (Slot slot; lookup(constants, name) || scope.find(name, slot)) {
-    diagnostics.error(index.low->range, "'" + name + "' is one value, not a range or a set").note("a range is written `0.." + name + "-1`");
+    diagnostics.error(index.low->range, "'" + name + "' is one value, not a range or a set")
+        .note("a range is written `0.." + name + "-1`");
     return std::nullopt;
   } else {
     reportUndefinedUpper(name, index.low->range, UpperUse::Values);
@@ -132,9 +140,13 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
   } else if (const Entry *set = lookup(sets, name)) {
     if (std::optional<DataType> enumeration = enumerationOf(name, *set))
       return enumeration;
-    diagnostics.error(type.range, "the set '" + name + "' is no type: its members have to be plain names, without dots and indices").note(set->range, "it is defined here");
+    diagnostics
+        .error(type.range,
+               "the set '" + name + "' is no type: its members have to be plain names, without dots and indices")
+        .note(set->range, "it is defined here");
   } else if (lookup(constants, name)) {
-    diagnostics.error(type.range, "'" + name + "' is a constant, not a type").note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
+    diagnostics.error(type.range, "'" + name + "' is a constant, not a type")
+        .note("the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
   } else {
     reportUndefinedUpper(name, type.range, UpperUse::Values);
   }
@@ -171,7 +183,8 @@ std::optional<DataType> Analyzer::resolveBits(const ast::Expr &width, ExprChecke
 std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChecker &checker) {
   std::optional<DataType> base;
   switch (type.kind) {
-  case ast::TypeName::Kind::Void: case ast::TypeName::Kind::Int:
+  case ast::TypeName::Kind::Void:
+  case ast::TypeName::Kind::Int:
     base = DataType();
     break;
   case ast::TypeName::Kind::Real:
@@ -184,7 +197,8 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
     base = resolveBits(*type.width, checker);
     break;
   case ast::TypeName::Kind::Set:
-    if (std::optional<DataType> member = resolveType(*type.member, checker); member && checkEnumerable(*member, type.member->range, "a set", diagnostics))
+    if (std::optional<DataType> member = resolveType(*type.member, checker);
+        member && checkEnumerable(*member, type.member->range, "a set", diagnostics))
       base = DataType::set(*member);
     break;
   case ast::TypeName::Kind::Named:
@@ -199,11 +213,13 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
 
 bool Analyzer::checkScalars(uint64_t count, SMRange where) {
   if (count > MaxScalars)
-    diagnostics.error(where, "this makes " + Twine(count) + " single values; a variable or a buffer can have " + Twine(MaxScalars));
+    diagnostics.error(where, "this makes " + Twine(count) + " single values; a variable or a buffer can have " +
+                                 Twine(MaxScalars));
   return count <= MaxScalars;
 }
 
-std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, ArrayRef<const ast::Expr *> sizes, ExprChecker &checker) {
+std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, ArrayRef<const ast::Expr *> sizes,
+                                          ExprChecker &checker) {
   if (!element)
     return std::nullopt;
   DataType type = *element;
@@ -237,9 +253,13 @@ void Analyzer::defineRecord(const ast::StructDefinition &definition) {
         if (is_contained(members, item.name.name))
           diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
         if (item.initial)
-          diagnostics.error(item.initial->range, "a member has no initial value").note("a variable can have one: `" + name + " v = {…};`");
+          diagnostics.error(item.initial->range, "a member has no initial value")
+              .note("a variable can have one: `" + name + " v = {…};`");
         members.push_back(item.name.name.str());
-        count += types.emplace_back(arrayOf(resolveType(declaration.type, checker), item.sizes, checker).value_or(DataType())).scalarCount();
+        count +=
+            types
+                .emplace_back(arrayOf(resolveType(declaration.type, checker), item.sizes, checker).value_or(DataType()))
+                .scalarCount();
       }
   });
   entry.valid = checkScalars(count, definition.name.range) && diagnostics.errorCount() == errors;

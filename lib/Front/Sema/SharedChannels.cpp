@@ -1,7 +1,9 @@
 //===- SharedChannels.cpp - The buffers of shared channels as shared variables -===//
 
 #include "Analyzer.h"
-#include "DataValues.h"
+#include "ExprChecker.h"
+
+#include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
 
@@ -32,8 +34,8 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
     if (!index.high)
       written.name = {cast<ast::NameExpr>(index.low)->name, index.range};
     std::optional<DataType> type;
-    withConstants([&](DataTyper &typer) { type = resolveType(written, typer); });
-    if (!type || (type->hasBounds() && type->low >= 0 && type->high < UINT16_MAX))
+    withConstants([&](ExprChecker &checker) { type = resolveType(written, checker); });
+    if (!type || (type->hasBounds() && type->low() >= 0 && type->high() < UINT16_MAX))
       return type;
   }
   diagnostics.error(part.range, "a shared channel with a buffer has one name, and indices like those of an array")
@@ -41,34 +43,23 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
   return std::nullopt;
 }
 
-void Analyzer::defineQueues(const ast::ChannelDefinition &definition, const DataType &message, uint32_t capacity) {
-  DataType length, queue;
-  length.kind = DataType::Kind::Range;
-  length.high = DynamicAPInt(capacity);
-  NamedType record{"channel", {"length", "item"}, {length, message.arrayOf(capacity)}, {}, /*isQueue=*/true};
-  if (definition.duplicating) {
-    record.members.emplace_back("twice");
-    record.types.push_back(truthValue(true)->type.arrayOf(capacity));
-  }
-  queue.kind = DataType::Kind::Record;
-  queue.named = std::make_shared<const NamedType>(std::move(record));
+void Analyzer::defineQueues(const ast::ChannelDefinition &definition, DataType queue) {
   for (const ast::LabelElement *label : definition.names) {
     const ast::LabelPart &root = label->parts.front();
-    if (capacity == 0 || root.name.empty() || shared->at(root.name).range.Start != root.range.Start ||
+    if (root.name.empty() || shared->at(root.name).range.Start != root.range.Start ||
         !checkSharedName({root.name, root.range}))
       return;
-    SharedDeclaration &declared = (*shared)[root.name];
-    DataType type = queue;
+    std::shared_ptr<ir::Variable> variable = ir::newVariable(root.name, queue, ir::Storage::Shared, root.range);
     for (const ast::LabelPart &part : reverse(label->parts.drop_front())) {
       std::optional<DataType> index = indexOfQueue(part);
-      uint32_t size = index ? static_cast<uint32_t>(static_cast<int64_t>(index->high)) + 1 : 0;
-      if (!index || !checkScalars(type.scalars().size() * size, label->range))
+      uint32_t size = index ? static_cast<uint32_t>(static_cast<int64_t>(index->high())) + 1 : 0;
+      if (!index || !checkScalars(variable->type.scalarCount() * size, label->range))
         return;
-      declared.indices.insert(declared.indices.begin(), *index);
-      type = type.arrayOf(size);
+      variable->indexTypes.insert(variable->indexTypes.begin(), *index);
+      variable->type = DataType::array(variable->type, size);
     }
-    declared.variables = variablesFor(root.name.str(), type, root.range);
-    initialize(declared.variables, wholeOf(0, type, root.range), leastOf(type));
+    variable->initial = ir::leastOf(variable->type)->constant;
+    (*shared)[root.name].variable = variable;
   }
 }
 
@@ -84,30 +75,24 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
 }
 
 /// Adds the channels that every way through a part of a step uses. Returns false if some way may leave it early.
-static bool addSureChannels(const Statement &statement, bool isSure, std::vector<uint32_t> &channels) {
-  using Kind = Statement::Kind;
-  const DataAction &action = statement.action;
-  if (isSure && (action.kind == DataAction::Kind::Read || action.kind == DataAction::Kind::Write))
-    channels.push_back(action.channel);
-  isSure &= statement.kind != Kind::If && statement.kind != Kind::Loop &&
-            (statement.kind != Kind::Select || statement.children.size() == 1);
+static bool addSureChannels(const ir::Stmt &statement, bool isSure, std::vector<uint32_t> &channels) {
+  using Kind = ir::Stmt::Kind;
+  if (isSure && (statement.kind == Kind::Receive || statement.kind == Kind::Send))
+    channels.push_back(statement.channel);
+  bool branches = (statement.kind == Kind::Select || statement.kind == Kind::Confined) && statement.children.size() > 1;
+  isSure &= statement.kind != Kind::If && !statement.isLoop() && !branches;
   return !is_contained({Kind::Break, Kind::Continue, Kind::Return}, statement.kind) &&
-         (!action.body || addSureChannels(*action.body, isSure, channels)) &&
          all_of(statement.children,
-                [&](const StatementRef &child) { return addSureChannels(*child, isSure, channels); });
+                [&](const ir::StmtRef &child) { return addSureChannels(*child, isSure, channels); });
 }
 
-void Analyzer::findSharedByUse(const Statement &statement) {
-  findSharedByUse(statement.action);
-  for (const StatementRef &child : statement.children)
-    findSharedByUse(*child);
-}
-
-void Analyzer::findSharedByUse(const DataAction &action) {
-  if (action.kind != DataAction::Kind::Atomic)
-    return action.body ? findSharedByUse(*action.body) : void();
+void Analyzer::findSharedByUse(const ir::Stmt &action) {
   std::vector<uint32_t> channels;
-  addSureChannels(*action.body, true, channels);
+  if (action.isAtomic())
+    addSureChannels(action, true, channels);
+  else
+    for (const ir::StmtRef &child : action.children)
+      findSharedByUse(*child);
   if (channels.size() > 1 &&
       all_of(channels, [&](uint32_t number) { return model->channels[number].buffer != nullptr; }))
     for (uint32_t number : channels)
@@ -116,13 +101,9 @@ void Analyzer::findSharedByUse(const DataAction &action) {
 
 /// A prefix would give each user its own channel, and sharing must not undo that unasked.
 void Analyzer::checkSharedByUse() {
-  for (const ComponentModel &component : model->components) {
-    if (component.body)
-      findSharedByUse(*component.body);
-    for (const ComponentState &state : component.states)
-      for (const ComponentTransition &transition : state.transitions)
-        findSharedByUse(transition.action);
-  }
+  for (const ComponentModel &component : model->components)
+    for (const ir::StmtRef &statement : statementsOf(*component.code))
+      findSharedByUse(*statement);
   for (const ast::Definition *channel : model->source.queues) {
     SMRange step = sharedByUse.lookup(channel->range.Start.getPointer());
     if (!step.isValid())

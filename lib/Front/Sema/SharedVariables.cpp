@@ -3,8 +3,7 @@
 #include "SharedVariables.h"
 
 #include "Analyzer.h"
-#include "DataPlaces.h"
-#include "DataTyper.h"
+#include "ExprChecker.h"
 
 #include "llvm/ADT/IntEqClasses.h"
 #include "llvm/ADT/MapVector.h"
@@ -40,30 +39,32 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
 }
 
 void Analyzer::defineShared(const ast::SharedDefinition &definition) {
-  withConstants([&](DataTyper &typer) {
+  withConstants([&](ExprChecker &checker) {
     for (const ast::Declarator &item : definition.declaration.items) {
-      std::optional<DataType> type = arrayOf(resolveType(definition.declaration.type, typer), item.sizes, typer);
+      std::optional<DataType> type = arrayOf(resolveType(definition.declaration.type, checker), item.sizes, checker);
       SharedDeclaration &declared = (*shared)[item.name.name];
       if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
         continue;
-      declared.variables = variablesFor(item.name.name.str(), *type, item.name.range);
+      std::shared_ptr<ir::Variable> variable =
+          ir::newVariable(item.name.name, *type, ir::Storage::Shared, item.name.range);
+      declared.variable = variable;
       if (definition.isMutex) {
-        declared.variables.front().written.isMutex = true;
+        variable->isMutex = true;
         if (item.initial)
           diagnostics.error(item.initial->range, "a mutex has no initializer")
               .note("it is free at first; a component can take it with `lock()`");
-        initialize(declared.variables, wholeOf(0, *type, item.name.range), leastOf(*type));
+        variable->initial = ir::leastOf(*type)->constant;
         continue;
       }
       if (!item.initial)
         continue;
       size_t mark = diagnostics.all().size();
-      DataExprRef value = typer.initializer(*item.initial, *type, item.name.name);
+      ir::ExprRef value = checker.initializer(*item.initial, *type, item.name.name);
       for (Diagnostic &problem : diagnostics.takeSince(mark))
         diagnostics.add(problem.note("a shared variable starts with a constant of its type; a component can assign "
                                      "it another value"));
-      if (value && typer.checkInitial(value, *type, item, "a component can assign it"))
-        initialize(declared.variables, wholeOf(0, *type, item.name.range), value);
+      if (value)
+        variable->initial = checker.initialValue(value, *type, item, "a component can assign it");
     }
   });
 }
@@ -100,8 +101,8 @@ void addProviders(SystemModel &system) {
       provider->name = provider->declaredName = entry.first.str();
       provider->range = provider->definitionRange = provider->extended = entry.second.variables.front().range;
       provider->isAutomaton = provider->isShared = true;
-      provider->states.emplace_back().name = "Shared";
-      provider->states.front().isIdle = true;
+      provider->code = std::make_shared<const ir::Unit>(
+          ir::Unit{.name = provider->name, .stage = ir::Stage::Layout, .states = {{.name = "Shared", .isIdle = true}}});
       SystemLeaf &leaf = leaves[together[number]];
       leaf.definition = provider->name;
       leaf.name = taken.contains(provider->name) ? "shared " + provider->name : provider->name;

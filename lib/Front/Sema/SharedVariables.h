@@ -12,10 +12,9 @@ namespace tenon {
 
 struct SharedDeclaration {
   llvm::SMRange range;                             ///< Of its name.
-  std::vector<VariableModel> variables = {};       ///< There are none before it is defined, and after an error.
+  ir::VariableRef variable = {};                   ///< It is null before it is defined, and after an error.
   bool isMutex = false;                            ///< Its variable is a bool that is true while it is held.
-  const ast::ChannelDefinition *channel = nullptr; ///< Its variables are the queues of this shared channel,
-  std::vector<DataType> indices = {};              ///< whose indices have these types.
+  const ast::ChannelDefinition *channel = nullptr; ///< Its variable has the queues of this shared channel.
 };
 using SharedDeclarations = llvm::StringMap<SharedDeclaration>;
 

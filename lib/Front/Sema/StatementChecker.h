@@ -17,7 +17,8 @@ public:
   };
   using Declarer = llvm::function_ref<ir::StmtRef(const ast::Declaration &)>;
 
-  explicit StatementChecker(ExprChecker &values) : values(values) {}
+  explicit StatementChecker(ExprChecker &values, bool isInAutomaton = false)
+      : values(values), isInAutomaton(isInAutomaton) {}
 
   // CheckStatements.cpp
   /// The first parameters are given, and those of the source follow.
@@ -69,6 +70,7 @@ private:
   Flow synchronize(const ast::SynchronizedStatement &statement);
 
   ExprChecker &values;
+  bool isInAutomaton;
   UnitChecker &unit = values.unit;
   Analyzer &analyzer = values.analyzer;
   DiagnosticEngine &diagnostics = values.diagnostics;

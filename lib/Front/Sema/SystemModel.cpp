@@ -10,11 +10,6 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string SystemModel::variableName(const VariableRef &variable) const {
-  const SystemLeaf &leaf = leaves[variable.component];
-  return (leaf.component->isShared ? "" : leaf.name + ".") + leaf.component->variables[variable.variable].name;
-}
-
 std::string instanceName(StringRef name, ArrayRef<Value> arguments, const LabelTable &labels) {
   SmallString<64> text(name);
   for (size_t i = 0; i < arguments.size(); ++i) {

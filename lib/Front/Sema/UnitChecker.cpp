@@ -1,7 +1,7 @@
 //===- UnitChecker.cpp - The functions of one unit ------------------------===//
 
-#include "StatementChecker.h"
 #include "UnitChecker.h"
+#include "StatementChecker.h"
 
 #include "tenon/Support/NameSuggestion.h"
 
@@ -17,7 +17,7 @@ void Analyzer::withConstants(function_ref<void(ExprChecker &)> use) {
   use(checker);
 }
 
-ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name) {
+ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name, const Situation &) {
   diagnostics.error(name.range, "'" + name.name + "' is a shared variable, and only constants can be used here");
   return nullptr;
 }
@@ -34,14 +34,16 @@ void UnitChecker::reportUnknown(const ast::Identifier &name, StringRef, const Ex
 void UnitChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   const ast::LabelPart &name = callee.parts.back();
   analyzer.diagnostics
-      .wrongName(name.range, "a condition or a constant can call only a def or a function of the file, without a prefix",
+      .wrongName(name.range,
+                 "a condition or a constant can call only a def or a function of the file, without a prefix",
                  nearestName(analyzer.diagnostics, name.name, analyzer.functions.keys()))
       .note("define it outside of the components");
 }
 
 void UnitChecker::refuseEffect(SMRange where) {
   analyzer.diagnostics
-      .error(active.back().range, "a condition or a constant cannot call '" + active.back().function->name.name + "', which does more than compute a value")
+      .error(active.back().range, "a condition or a constant cannot call '" + active.back().function->name.name +
+                                      "', which does more than compute a value")
       .note(where, "it may change only its own variables, and cannot act, wait or choose");
 }
 
@@ -96,10 +98,8 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
     diagnostics.error(call, "the calls with prefixes expand to more than " + Twine(MaxChecks) + " statements");
   if (checks >= MaxChecks)
     return nullptr;
-  if (analyzer.functionOrders.contains(&function)) {
+  if (analyzer.functionOrders.contains(&function) && !situation.isUnused)
     borrowed.insert(&function);
-    extend(call);
-  }
 
   // Its names mean what they do where it is defined. It sees the constants before it, and those before the unit.
   SaveAndRestore indices(analyzer.scope, Scope());

@@ -42,6 +42,7 @@ struct Situation {
   /// constant condition rules the code out, or a guard may do so.
   bool defersFailures = false;
   bool isInChoose = false;
+  bool isUnused = false;    ///< The result of the check is dropped.
   bool lacksCaller = false; ///< A function is checked by itself, so the prefix of its call is unknown.
   ir::NameRef prefix = {};  ///< Within `m.f()`, all names begin with it.
 
@@ -58,7 +59,7 @@ public:
   /// The variables and functions of the component's outermost block, as far as they are declared.
   virtual const DataSymbol *ownVariable(llvm::StringRef) const { return nullptr; }
   virtual const ast::FunctionStatement *ownFunction(llvm::StringRef) const { return nullptr; }
-  virtual ir::ExprRef sharedVariable(const ast::Identifier &name);
+  virtual ir::ExprRef sharedVariable(const ast::Identifier &name, const Situation &situation);
   /// The member of a set that a name without a variable would mean.
   virtual std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const { return analyzer.memberNamed(name); }
   /// Whether a path that begins with no variable of the unit's code leads into a component of a system.
@@ -66,13 +67,15 @@ public:
   /// The value of a path that begins with no variable, or is foreign.
   virtual ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker);
   /// `what` is "variable" or "array", and `type` that of the values which it should hold.
-  virtual void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker, std::optional<DataType> type);
+  virtual void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
+                             std::optional<DataType> type);
   virtual void reportUnknownFunction(const ast::LabelElement &callee);
   /// It is null unless the unit is a component.
   virtual ComponentPorts *ports() { return nullptr; }
-  /// Notes the first use of more than the paper's programs have.
-  virtual void extend(llvm::SMRange) {}
-  virtual void noteMark(const ast::Statement &) {}
+  /// Reports an assignment to a path that begins with the name of a component or a prefix.
+  virtual void refuseForeignChange(llvm::SMRange where, llvm::StringRef) { refuseEffect(where); }
+  /// Whether a variable can be durable although its declaration is a step. If not, it says so.
+  virtual bool allowsLateDurable(const ast::Identifier &) { return true; }
 
   /// The function that a callee means where the innermost active function stands. It is null for an operation.
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
@@ -89,7 +92,6 @@ public:
 
   Analyzer &analyzer;
   DiagnosticEngine &diagnostics;
-  size_t instances = 0; ///< Of the quantifiers that have been checked for each value.
 
 protected:
   /// Puts the parameters into the analyzer's scope that a function sees.

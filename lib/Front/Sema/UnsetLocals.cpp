@@ -7,7 +7,8 @@
 
 #include "UnsetLocals.h"
 
-#include "tenon/Front/Sema/LockedBlock.h"
+#include "tenon/IR/Code/Unit.h"
+#include "tenon/IR/Code/Walk.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -35,17 +36,10 @@ public:
           locals.insert(static_cast<uint32_t>(number) + (variables == &component.variables ? 0 : FirstTemporary));
     if (locals.empty())
       return;
-    auto start = [&](const auto &part) {
+    for (const ir::StmtRef &statement : statementsOf(*component.code)) {
       unset = locals;
-      follow(part);
-    };
-    if (component.body)
-      start(*component.body);
-    for (const DataAction &operation : component.operations)
-      start(operation);
-    for (const ComponentState &state : component.states)
-      for (const ComponentTransition &transition : state.transitions)
-        start(transition.action);
+      follow(*statement);
+    }
   }
 
 private:
@@ -64,47 +58,41 @@ private:
         .note("give it an initializer, or let `select` choose its value");
   }
 
-  void read(const DataExprRef &root) {
-    SmallVector<const DataExpr *> pending{root.get()};
-    DenseSet<const DataExpr *> seen; // Inlined functions share their operands.
+  void read(const ir::ExprRef &root) {
+    SmallVector<const ir::Expr *> pending{root.get()};
+    DenseSet<const ir::Expr *> seen; // Inlined functions share their operands.
     while (!pending.empty() && !unset.empty()) {
-      const DataExpr *e = pending.pop_back_val();
+      const ir::Expr *e = pending.pop_back_val();
       if (!e || !seen.insert(e).second)
         continue;
-      if ((e->op == DataOp::Variable || e->op == DataOp::Element) && unset.contains(e->variable.variable))
-        warn(e->variable.variable, e->range);
-      for (const DataExprRef &operand : reverse(e->operands))
+      if (e->op == ir::Op::Variable && e->variable->storage != ir::Storage::Bound &&
+          unset.contains(e->variable->number))
+        warn(e->variable->number, e->range);
+      if (e->op == ir::Op::Tabulate) // It also reads the elements that an assignment leaves as they are.
+        continue;
+      if (e->body)
+        follow(*e->body);
+      for (const ir::ExprRef &operand : reverse(e->operands))
         pending.push_back(operand.get());
     }
   }
 
-  void store(const DataTarget &target) {
-    read(target.index);
-    for (const DataTarget &part : target.parts)
-      store(part);
-    if (target.parts.empty())
-      unset.erase(target.variable);
+  void store(const ir::Expr &target) {
+    if (const ir::Variable *root = rootOf(target))
+      unset.erase(root->number);
+    else
+      for (const ir::ExprRef &part : target.operands)
+        store(*part);
   }
 
-  /// Whether the action only gives a variable without an initializer its fixed value at the declaration.
-  bool isDefault(const DataAction &action) const {
-    return action.kind == DataAction::Kind::Assign && is_contained(declarations, action.range.Start);
+  /// Whether it only gives a variable without an initializer its fixed value at the declaration.
+  bool isDefault(const ir::Stmt &s) const {
+    return s.kind == ir::Stmt::Kind::Store && is_contained(declarations, s.range.Start);
   }
 
-  void follow(const DataAction &action) {
-    if (isDefault(action))
-      return;
-    read(action.value);
-    if (action.body)
-      follow(*action.body);
-    // A call without a result has no target.
-    if (action.kind == DataAction::Kind::Assign || action.target.range.isValid() || !action.target.parts.empty())
-      store(action.target);
-  }
-
-  void followEither(ArrayRef<StatementRef> branches, bool maySkip) {
-    Variables before = unset, after = maySkip ? unset : Variables();
-    for (const StatementRef &branch : branches) {
+  void followEither(ArrayRef<ir::StmtRef> branches) {
+    Variables before = unset, after;
+    for (const ir::StmtRef &branch : branches) {
       unset = before;
       follow(*branch);
       after.merge(unset);
@@ -113,71 +101,69 @@ private:
   }
 
   /// One round is enough, because later ones begin with more variables set.
-  void followLoop(const Statement &loop) {
+  void followLoop(const ir::Stmt &loop) {
     SaveAndRestore outerBreak(atBreak, Variables()), outerContinue(atContinue, Variables());
-    if (loop.testFirst)
-      test(loop);
-    if (loop.testFirst && loop.condition && !loop.hasStep)
+    bool testsFirst = loop.kind == ir::Stmt::Kind::While, isEndless = loop.child(0).isDecided(true);
+    if (testsFirst)
+      follow(loop.child(0));
+    if (testsFirst && !isEndless && !loop.child(2).range.isValid())
       for (uint32_t number : unset)
         if (!component.variable(number).type.isArray())
           atBreak.insert(number);
-    for (const StatementRef &part : loop.children) {
+    for (const ir::StmtRef &part : drop_begin(loop.children)) {
       follow(*part);
       set_union(unset, std::exchange(atContinue, {}));
     }
-    test(loop);
-    if (!loop.condition)
+    follow(loop.child(0));
+    if (isEndless)
       unset.clear();
     unset.merge(atBreak);
   }
 
   /// Only the ways that return from the body get to the step that stores the result.
-  void followHandOver(const LockedBlock &locked) {
+  void followHandOver(const ir::Stmt &locked) {
     Variables earlier = std::exchange(atReturn, {});
-    follow(*locked.body);
+    follow(locked.child(0));
     SaveAndRestore atEnd(unset, std::exchange(atReturn, std::move(earlier)));
-    follow(*locked.handOver);
+    follow(locked.child(2));
   }
 
-  void test(const Statement &statement) {
-    for (const StatementRef &steps : {statement.before, statement.test})
-      if (steps)
-        follow(*steps);
-    follow(statement.action);
-    read(statement.condition);
-  }
-
-  void follow(const Statement &statement) {
-    using Kind = Statement::Kind;
-    if (statement.kind == Kind::Loop)
+  void follow(const ir::Stmt &statement) {
+    using Kind = ir::Stmt::Kind;
+    if (statement.isLoop())
       return followLoop(statement);
-    if (std::optional<LockedBlock> locked = LockedBlock::of(statement); locked && locked->handOver)
-      return followHandOver(*locked);
-    test(statement);
+    if (statement.kind == Kind::Locked && statement.children.size() > 2)
+      return followHandOver(statement);
     switch (statement.kind) {
     case Kind::If:
+      follow(statement.child(0));
+      return followEither(ArrayRef(statement.children).drop_front());
     case Kind::Select:
-      return followEither(statement.children, statement.kind == Kind::If && statement.children.size() < 2);
+    case Kind::Confined:
+      return followEither(statement.children);
     case Kind::Break:
       return atBreak.merge(std::exchange(unset, {}));
     case Kind::Continue:
       return atContinue.merge(std::exchange(unset, {}));
     case Kind::Return:
       return atReturn.merge(std::exchange(unset, {}));
-    case Kind::Call: {
+    case Kind::Body: {
       SaveAndRestore outer(atReturn, Variables());
-      for (const StatementRef &child : statement.children)
+      for (const ir::StmtRef &child : statement.children)
         follow(*child);
       return unset.merge(atReturn);
     }
     default:
-      for (const StatementRef &child : statement.children)
+      for (const ir::StmtRef &child : statement.children)
         follow(*child);
     }
+    for (const ir::ExprRef &value : valuesOf(statement))
+      read(value);
+    if (statement.target && !isDefault(statement))
+      store(*statement.target);
     // Nothing follows `assert(false)` or `assume(false)`.
-    const DataExprRef &claim =
-        statement.action.kind == DataAction::Kind::Constraint ? statement.action.value : statement.condition;
-    if (claim && claim->isConstant() && claim->constant.numerator == 0)
+    bool claims = statement.kind == Kind::Assert || statement.kind == Kind::Assume;
+    if (statement.kind == Kind::Fail || (claims && statement.value()->isSurely(false)))
       unset.clear();
   }
 
@@ -191,7 +177,13 @@ private:
 
 } // namespace
 
-void warnOfUnsetLocals(const ComponentModel &component, ArrayRef<SMLoc> declarations, DiagnosticEngine &diagnostics) {
+void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics) {
+  std::vector<SMLoc> declarations;
+  auto note = [&](const ir::Stmt &s) {
+    if (s.kind == ir::Stmt::Kind::Declare && s.operands.empty() && s.target->variable->storage == ir::Storage::Local)
+      declarations.push_back(s.range.Start);
+  };
+  walk(*component.checked, {.statement = note, .entersCalls = true});
   UnsetLocals(component, declarations, diagnostics).run();
 }
 

@@ -8,10 +8,8 @@
 
 namespace tenon {
 
-/// Warns of each local variable that some path reads before setting it. `declarations` are the names of those without
-/// an initializer. It takes one pass over the statements.
-void warnOfUnsetLocals(const ComponentModel &component, llvm::ArrayRef<llvm::SMLoc> declarations,
-                       DiagnosticEngine &diagnostics);
+/// Warns of each local variable that some path reads before setting it. It takes one pass over the statements.
+void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -17,13 +17,18 @@ namespace tenon::ir {
 using Bounds = std::optional<Interval>;
 
 const Variable *rootOf(const Expr &e) {
-  return e.op == Op::Element || e.op == Op::Member ? rootOf(e.operand(0)) : e.op == Op::Variable ? e.variable.get() : nullptr;
+  return e.op == Op::Element || e.op == Op::Member ? rootOf(e.operand(0))
+         : e.op == Op::Variable                    ? e.variable.get()
+                                                   : nullptr;
 }
 
 /// The type that the value has been checked against, if it comes from a variable or a call.
 static std::optional<DataType> checkedType(const Expr &e) {
   if (e.op != Op::Element && e.op != Op::Member)
-    return e.op == Op::Variable ? e.variable->type : e.function ? e.function->result : e.name ? e.name->signature->result : std::nullopt;
+    return e.op == Op::Variable ? e.variable->type
+           : e.function         ? e.function->result
+           : e.name             ? e.name->signature->result
+                                : std::nullopt;
   std::optional<DataType> whole = checkedType(e.operand(0));
   return whole ? std::optional(whole->part(e.field)) : std::nullopt;
 }
@@ -36,7 +41,8 @@ DataType storedType(const Expr &e) {
 
 bool staysWithin(const Expr &e, DataType type) {
   if (type.isScalar())
-    return !type.is(DataType::Kind::Range) || (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
+    return !type.is(DataType::Kind::Range) ||
+           (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
   if (e.constant)
     return type.holds(*e.constant);
   if (e.op == Op::Aggregate)
@@ -50,13 +56,16 @@ DataType memberType(const Expr &domain) {
 
 std::optional<DynamicAPInt> capacityOf(const Expr &domain) {
   if (domain.op == Op::Span)
-    if (const Bounds &low = domain.operand(0).bounds, &high = domain.operand(1).bounds; low && high && high->high < low->low)
+    if (const Bounds &low = domain.operand(0).bounds, &high = domain.operand(1).bounds;
+        low && high && high->high < low->low)
       return DynamicAPInt(0);
   DataType type = memberType(domain);
   return type.isFinite() ? std::optional(type.valueCount()) : std::nullopt;
 }
 
-static DynamicAPInt magnitudeOf(const Interval &a) { return std::max(abs(a.low), abs(a.high)); }
+static DynamicAPInt magnitudeOf(const Interval &a) {
+  return std::max(abs(a.low), abs(a.high));
+}
 
 static Interval productOf(const Interval &a, const Interval &b) {
   auto [least, most] = std::minmax({a.low * b.low, a.low * b.high, a.high * b.low, a.high * b.high});
@@ -108,7 +117,8 @@ static Bounds boundsOfRemainder(const Bounds &a, const Bounds &b) {
 static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds &b) {
   const DynamicAPInt zero(0), two(2);
   switch (e.op) {
-  case Op::ToInt: case Op::Present:
+  case Op::ToInt:
+  case Op::Present:
     return a;
   case Op::Negate:
     return Interval{-a.high, -a.low};
@@ -159,23 +169,32 @@ Bounds boundsOf(const Expr &e) {
     return std::nullopt;
   const Bounds &a = e.operand(0).bounds, &b = e.operands[e.operands.size() > 1]->bounds;
   switch (e.op) {
-  case Op::Element: case Op::Member:
+  case Op::Element:
+  case Op::Member:
     return boundsOfScalars(e);
   case Op::Conditional:
     if (e.operand(0).constant)
       return e.operand(e.operand(0).isSurely(true) ? 1 : 2).bounds;
     return boundsOfEither(e.operand(1), e.operand(2));
-  case Op::Lesser: case Op::Larger:
+  case Op::Lesser:
+  case Op::Larger:
     return boundsOfEither(e.operand(0), e.operand(1));
-  case Op::Min: case Op::Max: case Op::Let: case Op::Then: case Op::Do:
+  case Op::Min:
+  case Op::Max:
+  case Op::Let:
+  case Op::Then:
+  case Op::Do:
     return b;
   case Op::Size:
     return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
   case Op::Sum: {
     std::optional<DynamicAPInt> count = capacityOf(e.operand(0));
-    return count && b ? Bounds(productOf({isFixed(e.operand(0)) ? *count : DynamicAPInt(0), *count}, *b)) : std::nullopt;
+    return count && b ? Bounds(productOf({isFixed(e.operand(0)) ? *count : DynamicAPInt(0), *count}, *b))
+                      : std::nullopt;
   }
-  case Op::BitAnd: case Op::BitOr: case Op::BitXor:
+  case Op::BitAnd:
+  case Op::BitOr:
+  case Op::BitXor:
     return boundsOfBits(e.op, a, b);
   case Op::Remainder:
     return boundsOfRemainder(a, b);
@@ -193,13 +212,16 @@ bool mayLackValue(const Expr &e) {
   if (e.constant)
     return e.constant->empty();
   switch (e.op) {
-  case Op::Min: case Op::Max:
+  case Op::Min:
+  case Op::Max:
     return !isFixed(e.operand(0)) || mayLackValue(e.operand(1));
-  case Op::Lesser: case Op::Larger:
+  case Op::Lesser:
+  case Op::Larger:
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
   case Op::Conditional: // Only the test whether a domain has a value makes such an arm.
     return e.operand(2).constant && e.operand(2).constant->empty();
-  case Op::Let: case Op::Then:
+  case Op::Let:
+  case Op::Then:
     return mayLackValue(e.operand(1));
   default:
     return false;
@@ -214,9 +236,12 @@ bool failsByItself(const Expr &e) {
   }
   case Op::SetOf:
     return !all_of(e.operands, [&](const ExprRef &member) { return staysWithin(*member, e.type.element()); });
-  case Op::Divide: case Op::Remainder:
+  case Op::Divide:
+  case Op::Remainder:
     return !e.operand(1).constant || e.operand(1).number() == 0;
-  case Op::ShiftLeft: case Op::ShiftRight: case Op::Power: {
+  case Op::ShiftLeft:
+  case Op::ShiftRight:
+  case Op::Power: {
     const Bounds &count = e.operand(1).bounds;
     return !count || count->low < 0;
   }

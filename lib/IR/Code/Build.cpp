@@ -37,24 +37,37 @@ std::shared_ptr<Variable> newVariable(StringRef name, DataType type, Storage sto
 }
 
 ExprRef literal(DataType type, std::vector<Rational> value, SMRange range) {
-  return make(Expr{.type = type, .range = range, .constant = std::make_shared<const std::vector<Rational>>(std::move(value))});
+  return make(
+      Expr{.type = type, .range = range, .constant = std::make_shared<const std::vector<Rational>>(std::move(value))});
 }
 
-ExprRef number(const DynamicAPInt &value, SMRange range) { return literal({}, {Rational(value)}, range); }
+ExprRef number(const DynamicAPInt &value, SMRange range) {
+  return literal({}, {Rational(value)}, range);
+}
 
-ExprRef number(int64_t value) { return number(DynamicAPInt(value)); }
+ExprRef number(int64_t value) {
+  return number(DynamicAPInt(value));
+}
 
-ExprRef truth(bool value, SMRange range) { return literal(DataType::boolean(), {Rational(DynamicAPInt(value))}, range); }
+ExprRef truth(bool value, SMRange range) {
+  return literal(DataType::boolean(), {Rational(DynamicAPInt(value))}, range);
+}
 
-ExprRef leastOf(DataType type) { return literal(type, type.leastValue()); }
+ExprRef leastOf(DataType type) {
+  return literal(type, type.leastValue());
+}
 
-ExprRef use(const VariableRef &variable, SMRange range) { return make({Op::Variable, variable->type, {}, range, variable}); }
+ExprRef use(const VariableRef &variable, SMRange range) {
+  return make({Op::Variable, variable->type, {}, range, variable});
+}
 
 ExprRef temporary(StringRef name, DataType type, SMRange range) {
   return use(newVariable(name, type, Storage::Temporary, range), range);
 }
 
-ExprRef scratch(DataType type, SMRange range) { return use(newVariable("_value", type, Storage::Scratch, range), range); }
+ExprRef scratch(DataType type, SMRange range) {
+  return use(newVariable("_value", type, Storage::Scratch, range), range);
+}
 
 ExprRef elementOf(const ExprRef &array, const ExprRef &index) {
   return make({Op::Element, array->type.element(), {array, index}, array->range});
@@ -78,7 +91,9 @@ ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &bo
   return make({Op::Let, body->type, {value, body}, body->range, variable});
 }
 
-ExprRef failure(DataType type, StringRef why) { return make(Expr{.op = Op::Fail, .type = type, .text = why}); }
+ExprRef failure(DataType type, StringRef why) {
+  return make(Expr{.op = Op::Fail, .type = type, .text = why});
+}
 
 ExprRef placed(const ExprRef &e, SMRange range) {
   if (e->range.Start == range.Start && e->range.End == range.End)
@@ -107,7 +122,8 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
   // An index is a constant for each of its values, and a guard may rule out those that do not fit.
   if (!e->constant && e->effects.accesses == 0 && !e->effects.has(Effects::ReadsOwn) && e->op != Op::Complement &&
       !mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
-    return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}), failure(type));
+    return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
+                    failure(type));
   if (e->op != Op::Conditional && e->op != Op::Complement && (e->op != Op::ShiftLeft || e->constant))
     return nullptr;
   Expr copy = *e;
@@ -140,7 +156,8 @@ ExprRef negation(const ExprRef &condition) {
 }
 
 ExprRef folded(const ExprRef &e) {
-  return e->constant && e->op != Op::Constant ? make(Expr{.type = e->type, .range = e->range, .constant = e->constant}) : e;
+  return e->constant && e->op != Op::Constant ? make(Expr{.type = e->type, .range = e->range, .constant = e->constant})
+                                              : e;
 }
 
 ExprRef bothOf(const ExprRef &a, const ExprRef &b) {
@@ -176,7 +193,9 @@ ExprRef neutralOf(Op binder) {
   return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : truth(binder == Op::Forall);
 }
 
-bool decides(Op binder, const Expr &instance) { return binder < Op::Sum && instance.isSurely(binder == Op::Exists); }
+bool decides(Op binder, const Expr &instance) {
+  return binder < Op::Sum && instance.isSurely(binder == Op::Exists);
+}
 
 ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range) {
   ExprRef neutral = neutralOf(binder);
@@ -185,18 +204,22 @@ ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range) {
           [&](const ExprRef &part) { return !part->constant || *part->constant != *neutral->constant; });
   // The whole has a node of its own, so that a single instance keeps its place in the source.
   parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
-  return placed(joinAll(parts,
-                        [&](const ExprRef &a, const ExprRef &b) {
-                          return make(Expr{.op = joinOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
-                        }),
-                range);
+  return placed(
+      joinAll(
+          parts,
+          [&](const ExprRef &a, const ExprRef &b) {
+            return make(Expr{.op = joinOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
+          }),
+      range);
 }
 
 StmtRef compound(Stmt::Kind kind, SMRange range, std::vector<StmtRef> children) {
   return make({kind, range, std::move(children)});
 }
 
-StmtRef block(SMRange range, std::vector<StmtRef> children) { return compound(Stmt::Kind::Block, range, std::move(children)); }
+StmtRef block(SMRange range, std::vector<StmtRef> children) {
+  return compound(Stmt::Kind::Block, range, std::move(children));
+}
 
 StmtRef atomic(SMRange range, std::vector<StmtRef> children, StringRef remark) {
   return make(Stmt{.kind = Stmt::Kind::Atomic, .range = range, .children = std::move(children), .remark = remark});
@@ -210,7 +233,9 @@ StmtRef assign(const ExprRef &target, const ExprRef &value, SMRange range) {
   return simple(Stmt::Kind::Assign, range, target, value);
 }
 
-StmtRef assume(const ExprRef &condition) { return simple(Stmt::Kind::Assume, condition->range, nullptr, condition); }
+StmtRef assume(const ExprRef &condition) {
+  return simple(Stmt::Kind::Assume, condition->range, nullptr, condition);
+}
 
 StmtRef ifElse(SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse) {
   return compound(Stmt::Kind::If, range, {simple(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});

@@ -47,24 +47,66 @@ static unsigned ownEffectsOf(const Stmt &s) {
   switch (s.kind) {
   case Kind::Declare:
     return effectsOfDeclaring(s.target->variable->type) | (s.operands.empty() ? Varies : 0);
-  case Kind::Assign: case Kind::Store: case Kind::Update: case Kind::Reset: case Kind::Insert: case Kind::Remove:
+  case Kind::Assign:
+  case Kind::Store:
+  case Kind::Update:
+  case Kind::Reset:
+  case Kind::Insert:
+  case Kind::Remove:
     return effectsOfChanging(s);
-  case Kind::Receive: case Kind::Dequeue:
+  case Kind::Receive:
+  case Kind::Dequeue:
     return Effects::Acts | Effects::MayVary;
-  case Kind::Action: case Kind::Send: case Kind::Invoke: case Kind::Reply: case Kind::Enqueue: case Kind::Clear:
-  case Kind::Lock: case Kind::Unlock: case Kind::Idle: case Kind::Unfair: case Kind::Accept: case Kind::Synchronized:
+  case Kind::Action:
+  case Kind::Send:
+  case Kind::Invoke:
+  case Kind::Reply:
+  case Kind::Enqueue:
+  case Kind::Clear:
+  case Kind::Lock:
+  case Kind::Unlock:
+  case Kind::Idle:
+  case Kind::Unfair:
+  case Kind::Accept:
+  case Kind::Synchronized:
     return Effects::Acts;
-  case Kind::Assume: case Kind::Await: case Kind::Rounds: case Kind::Select: case Kind::Choose: case Kind::Pick:
+  case Kind::Assume:
+  case Kind::Await:
+  case Kind::Rounds:
+  case Kind::Select:
+  case Kind::Choose:
+  case Kind::Pick:
     return Varies | Effects::Waits;
-  case Kind::While: case Kind::DoWhile:
+  case Kind::While:
+  case Kind::DoWhile:
     return Varies | Effects::Loops;
-  case Kind::Atomic: case Kind::Retest:
+  case Kind::Atomic:
+  case Kind::Retest:
     return Varies;
-  case Kind::Evaluate: case Kind::Assert: case Kind::Fail: case Kind::Break: case Kind::Continue:
+  case Kind::Evaluate:
+  case Kind::Assert:
+  case Kind::Fail:
+  case Kind::Break:
+  case Kind::Continue:
     return Effects::HasSteps;
-  case Kind::Block: case Kind::Branch: case Kind::If: case Kind::Return: case Kind::Test: case Kind::All: case Kind::Any:
-  case Kind::Not: case Kind::Note: case Kind::Confined: case Kind::Instance: case Kind::Prelude: case Kind::Access:
-  case Kind::Unreached: case Kind::Call: case Kind::Arguments: case Kind::Body: case Kind::Locked:
+  case Kind::Block:
+  case Kind::Branch:
+  case Kind::If:
+  case Kind::Return:
+  case Kind::Test:
+  case Kind::All:
+  case Kind::Any:
+  case Kind::Not:
+  case Kind::Note:
+  case Kind::Confined:
+  case Kind::Instance:
+  case Kind::Prelude:
+  case Kind::Access:
+  case Kind::Unreached:
+  case Kind::Call:
+  case Kind::Arguments:
+  case Kind::Body:
+  case Kind::Locked:
     return 0;
   }
   llvm_unreachable("all kinds of statement are covered");

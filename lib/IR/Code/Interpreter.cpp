@@ -125,7 +125,8 @@ private:
       return valueOf(*(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value()));
     ExprRef changed = binary(s.kind == Kind::Insert ? Op::Union : Op::Difference, s.target,
                              make({Op::SetOf, s.target->type, s.operands}));
-    return valueOf(*(s.kind == Kind::Insert ? changed : choiceOf(binary(Op::In, s.value(), s.target), changed, s.target)));
+    return valueOf(
+        *(s.kind == Kind::Insert ? changed : choiceOf(binary(Op::In, s.value(), s.target), changed, s.target)));
   }
 
   Kind runLoop(const Stmt &loop) {
@@ -144,14 +145,20 @@ private:
   /// Returns the jump by which the statement is left, or Block if it gets to its end.
   Kind run(const Stmt &s) {
     switch (isTired() ? Kind::Fail : s.kind) {
-    case Kind::Block: case Kind::Atomic:
+    case Kind::Block:
+    case Kind::Atomic:
       for (const StmtRef &child : s.children)
         if (Kind exit = run(*child); exit != Kind::Block)
           return exit;
       return Kind::Block;
-    case Kind::Declare: case Kind::Assign: case Kind::Update: case Kind::Insert: case Kind::Remove:
+    case Kind::Declare:
+    case Kind::Assign:
+    case Kind::Update:
+    case Kind::Insert:
+    case Kind::Remove:
       return store(*s.target, assigned(s)) ? Kind::Block : Kind::Fail;
-    case Kind::Evaluate: case Kind::Assert: {
+    case Kind::Evaluate:
+    case Kind::Assert: {
       ConstantRef value = valueOf(*s.value());
       return value && (s.kind == Kind::Evaluate || isTrue(value->front())) ? Kind::Block : Kind::Fail;
     }
@@ -159,7 +166,8 @@ private:
       ConstantRef outcome = valueOf(*s.child(0).value());
       return outcome ? run(s.child(isTrue(outcome->front()) ? 1 : 2)) : Kind::Fail;
     }
-    case Kind::While: case Kind::DoWhile:
+    case Kind::While:
+    case Kind::DoWhile:
       return runLoop(s);
     case Kind::Return:
       returned = s.operands.empty() ? nullptr : valueOf(*s.value());
@@ -177,9 +185,13 @@ private:
 
 } // namespace
 
-ConstantRef constantOf(const Expr &e) { return Interpreter(/*runsAll=*/false).compute(e); }
+ConstantRef constantOf(const Expr &e) {
+  return Interpreter(/*runsAll=*/false).compute(e);
+}
 
-ConstantRef computeConstant(const Expr &e) { return Interpreter(/*runsAll=*/true).valueOf(e); }
+ConstantRef computeConstant(const Expr &e) {
+  return Interpreter(/*runsAll=*/true).valueOf(e);
+}
 
 void forEachCandidate(const Expr &domain, function_ref<bool(const ExprRef &)> visit) {
   DataType type = memberType(domain);
@@ -192,7 +204,8 @@ void forEachCandidate(const Expr &domain, function_ref<bool(const ExprRef &)> vi
 ExprRef isInDomain(const ExprRef &value, const ExprRef &domain) {
   if (domain->op != Op::Span)
     return domain->op == Op::Every ? truth(true) : binary(Op::In, value, domain);
-  return binary(Op::BitAnd, binary(Op::LessEqual, domain->operands[0], value), binary(Op::LessEqual, value, domain->operands[1]));
+  return binary(Op::BitAnd, binary(Op::LessEqual, domain->operands[0], value),
+                binary(Op::LessEqual, value, domain->operands[1]));
 }
 
 } // namespace tenon::ir

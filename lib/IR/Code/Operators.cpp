@@ -10,20 +10,37 @@ using namespace llvm;
 namespace tenon::ir {
 
 std::optional<TermOp> termOpOf(Op op) {
-  static constexpr std::pair<Op, TermOp> Same[] = {
-      {Op::ToReal, TermOp::IntToReal}, {Op::ToBits, TermOp::IntToBits}, {Op::Negate, TermOp::Negate}, {Op::Not, TermOp::Not},
-      {Op::Complement, TermOp::BitNot}, {Op::Or, TermOp::Or}, {Op::And, TermOp::And}, {Op::BitOr, TermOp::BitOr},
-      {Op::BitXor, TermOp::BitXor}, {Op::BitAnd, TermOp::BitAnd}, {Op::Equal, TermOp::Equal}, {Op::Less, TermOp::Less},
-      {Op::LessEqual, TermOp::LessEqual}, {Op::ShiftLeft, TermOp::ShiftLeft}, {Op::ShiftRight, TermOp::ShiftRight},
-      {Op::Add, TermOp::Add}, {Op::Multiply, TermOp::Multiply}, {Op::Divide, TermOp::Divide},
-      {Op::Remainder, TermOp::Remainder}, {Op::Power, TermOp::Power}};
+  static constexpr std::pair<Op, TermOp> Same[] = {{Op::ToReal, TermOp::IntToReal},
+                                                   {Op::ToBits, TermOp::IntToBits},
+                                                   {Op::Negate, TermOp::Negate},
+                                                   {Op::Not, TermOp::Not},
+                                                   {Op::Complement, TermOp::BitNot},
+                                                   {Op::Or, TermOp::Or},
+                                                   {Op::And, TermOp::And},
+                                                   {Op::BitOr, TermOp::BitOr},
+                                                   {Op::BitXor, TermOp::BitXor},
+                                                   {Op::BitAnd, TermOp::BitAnd},
+                                                   {Op::Equal, TermOp::Equal},
+                                                   {Op::Less, TermOp::Less},
+                                                   {Op::LessEqual, TermOp::LessEqual},
+                                                   {Op::ShiftLeft, TermOp::ShiftLeft},
+                                                   {Op::ShiftRight, TermOp::ShiftRight},
+                                                   {Op::Add, TermOp::Add},
+                                                   {Op::Multiply, TermOp::Multiply},
+                                                   {Op::Divide, TermOp::Divide},
+                                                   {Op::Remainder, TermOp::Remainder},
+                                                   {Op::Power, TermOp::Power}};
   const auto *found = find_if(Same, [&](const auto &pair) { return pair.first == op; });
   return found == std::end(Same) ? std::nullopt : std::optional(found->second);
 }
 
-static ConstantRef constantFrom(ArrayRef<Rational> scalars) { return std::make_shared<const std::vector<Rational>>(scalars.vec()); }
+static ConstantRef constantFrom(ArrayRef<Rational> scalars) {
+  return std::make_shared<const std::vector<Rational>>(scalars.vec());
+}
 
-static ConstantRef countConstant(int64_t value) { return constantFrom(Rational(DynamicAPInt(value))); }
+static ConstantRef countConstant(int64_t value) {
+  return constantFrom(Rational(DynamicAPInt(value)));
+}
 
 /// A set is at most another if each of its flags is, so one rule orders both sets and scalars.
 static bool compareConstants(Op op, ArrayRef<Rational> a, ArrayRef<Rational> b) {
@@ -33,6 +50,18 @@ static bool compareConstants(Op op, ArrayRef<Rational> a, ArrayRef<Rational> b) 
     std::swap(a, b);
   return equal(a, b, [](const Rational &x, const Rational &y) { return !(y < x); }) &&
          (op == Op::LessEqual || op == Op::GreaterEqual || a != b);
+}
+
+/// Constants may be larger than the numbers that applyScalar() computes while a model runs.
+static Rational constantPower(Rational base, int64_t exponent) {
+  Rational result(DynamicAPInt(1));
+  for (; exponent != 0; exponent /= 2) {
+    if (exponent % 2 != 0)
+      result = result * base;
+    if (exponent > 1)
+      base = base * base;
+  }
+  return result;
 }
 
 static ConstantRef applyToNumbers(const Expr &e, const Rational &a, Rational b) {
@@ -45,6 +74,9 @@ static ConstantRef applyToNumbers(const Expr &e, const Rational &a, Rational b) 
       return nullptr;
     b = b.numerator % 2 + (MaxConstantExponent - 2);
   }
+  if (counts && e.op != Op::ShiftRight && !e.type.is(DataType::Kind::Bits))
+    return constantFrom(e.op == Op::Power ? constantPower(a, int64_t(b.numerator))
+                                          : a * powerOfTwo(int64_t(b.numerator)));
   if (e.op == Op::Subtract)
     b = -b;
   return constantFrom(applyScalar(termOpOf(e.op).value_or(TermOp::Add), sortOf(e.type), {&a, &b}));
@@ -76,22 +108,29 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
     return constantFrom(a.slice(e.operand(0).type.offsetOf(int64_t(b.front().numerator)), e.type.scalarCount()));
   case Op::Member:
     return constantFrom(a.slice(e.operand(0).type.offsetOf(e.field), e.type.scalarCount()));
-  case Op::ToInt: case Op::ToEnum: case Op::Then:
+  case Op::ToInt:
+  case Op::ToEnum:
+  case Op::Then:
     return operands.back();
   case Op::Present:
     return a.empty() ? nullptr : operands.front();
-  case Op::Lesser: case Op::Larger:
-    return b.empty() || (!a.empty() && (a.front() < b.front()) == (e.op == Op::Lesser)) ? operands.front() : operands.back();
+  case Op::Lesser:
+  case Op::Larger:
+    return b.empty() || (!a.empty() && (a.front() < b.front()) == (e.op == Op::Lesser)) ? operands.front()
+                                                                                        : operands.back();
   case Op::In: {
     std::optional<DynamicAPInt> position = e.operand(1).type.element().positionOf(a);
     return countConstant(position && isTrue(b[static_cast<int64_t>(*position)]));
   }
   case Op::Size:
     return countConstant(count_if(a, isTrue));
-  case Op::Union: case Op::Intersection: case Op::Difference: {
+  case Op::Union:
+  case Op::Intersection:
+  case Op::Difference: {
     std::vector<Rational> flags;
     for (auto [x, y] : zip(a, b))
-      flags.emplace_back(DynamicAPInt(e.op == Op::Union ? isTrue(x) || isTrue(y) : isTrue(x) && isTrue(y) == (e.op == Op::Intersection)));
+      flags.emplace_back(DynamicAPInt(e.op == Op::Union ? isTrue(x) || isTrue(y)
+                                                        : isTrue(x) && isTrue(y) == (e.op == Op::Intersection)));
     return constantFrom(flags);
   }
   default:

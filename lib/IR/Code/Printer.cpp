@@ -57,10 +57,12 @@ private:
   }
 
   std::string declarationOf(const Variable &variable) {
-    static constexpr const char *Words[] = {"own", "shared", "local", "scratch", "temporary", "bound", "prefix", "observed"};
+    static constexpr const char *Words[] = {"own",       "shared", "local",  "scratch",
+                                            "temporary", "bound",  "prefix", "observed"};
     bool showsValue = variable.initial && variable.storage != Storage::Scratch;
-    return line(std::string(variable.isDurable ? "durable" : Words[static_cast<int>(variable.storage)]) + " " + nameOf(&variable, {}) + ": " +
-                variable.type.name() + (showsValue ? " = " + text(variable.type, *variable.initial) : ""));
+    return line(std::string(variable.isDurable ? "durable" : Words[static_cast<int>(variable.storage)]) + " " +
+                nameOf(&variable, {}) + ": " + variable.type.name() +
+                (showsValue ? " = " + text(variable.type, *variable.initial) : ""));
   }
 
   static std::string text(DataType type, ArrayRef<Rational> value) {
@@ -123,9 +125,12 @@ private:
       return tight[0] + "[" + plain[1] + "]";
     case Op::Member:
       return tight[0] + "." + e.operand(0).type.members()[e.field];
-    case Op::Aggregate: case Op::SetOf:
+    case Op::Aggregate:
+    case Op::SetOf:
       return "{" + join(plain, ", ") + "}";
-    case Op::Negate: case Op::Not: case Op::Complement:
+    case Op::Negate:
+    case Op::Not:
+    case Op::Complement:
       return word + tight[0];
     case Op::Span:
       return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isSurely(true) ? " if " + plain[2] : "");
@@ -165,7 +170,10 @@ private:
     std::string head = shapeOf(s.kind).word.str();
     auto add = [&](const std::string &more) { head += more.empty() ? "" : " " + more; };
     if (s.name || s.meetsPartner())
-      add(s.name ? text(*s.name) : s.kind == Kind::Action ? text(s.labels) : given.channel ? given.channel(s.channel) : std::to_string(s.channel));
+      add(s.name                   ? text(*s.name)
+          : s.kind == Kind::Action ? text(s.labels)
+          : given.channel          ? given.channel(s.channel)
+                                   : std::to_string(s.channel));
     add(s.target ? text(*s.target) : s.kind == Kind::Instance ? s.text : "");
     if (s.target && (!s.operands.empty() || s.function))
       add(s.kind == Kind::Update ? shapeOf(s.op).word.str() + "=" : s.kind <= Kind::Store || s.function ? "=" : "<-");
@@ -182,7 +190,8 @@ private:
     switch (s.kind) {
     case Kind::If:
       return {"then", "else"};
-    case Kind::While: case Kind::DoWhile:
+    case Kind::While:
+    case Kind::DoWhile:
       return {"repeat", "next"};
     case Kind::Await:
       return {"or"};
@@ -211,7 +220,8 @@ private:
     if (joints.empty())
       return line(s.children.empty() ? all : all + (s.kind == Kind::Test ? " after " : " ") + braces(s.children));
     const Stmt &first = s.child(0);
-    all += " " + (first.kind == Kind::Test && first.children.empty() ? text(*first.value()) : braces(s.children.front()));
+    all +=
+        " " + (first.kind == Kind::Test && first.children.empty() ? text(*first.value()) : braces(s.children.front()));
     for (auto [joint, child] : zip(joints, drop_begin(s.children)))
       if (std::string part = braces(child); part != "{}" || joint == "or")
         all.append(" ").append(joint).append(" ").append(part);
@@ -223,7 +233,8 @@ private:
                            (state.isIdle ? " idle" : "") + (state.accepting ? "" : " reject"));
     SaveAndRestore deeper(depth, depth + 1);
     for (const State::Transition &step : state.transitions)
-      all += line("to " + (step.target == ErrorTarget ? "ERROR" : std::to_string(step.target)) + " " + braces(step.action));
+      all += line("to " + (step.target == ErrorTarget ? "ERROR" : std::to_string(step.target)) + " " +
+                  braces(step.action));
     return all;
   }
 
@@ -237,6 +248,12 @@ private:
 
 } // namespace
 
-std::string print(const Unit &unit, const PrintNames &names) { return UnitPrinter(names).run(unit); }
+StringRef spellingOf(Op op) {
+  return shapeOf(op).word;
+}
+
+std::string print(const Unit &unit, const PrintNames &names) {
+  return UnitPrinter(names).run(unit);
+}
 
 } // namespace tenon::ir

@@ -1,7 +1,7 @@
 //===- Rewriter.cpp - Making new code from old ----------------------------===//
 
-#include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Unit.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -39,7 +39,8 @@ ExprRef Rewriter::rewriteParts(const ExprRef &e) {
   for (ExprRef &operand : copy.operands)
     operand = expression(operand);
   if (e->body) {
-    SaveAndRestore within(isWithinStep, isWithinStep || e->op == Op::Do || e->function->form() == Function::Form::Computes);
+    SaveAndRestore within(isWithinStep,
+                          isWithinStep || e->op == Op::Do || e->function->form() == Function::Form::Computes);
     copy.body = statement(e->body);
   }
   return copy.name == e->name && copy.operands == e->operands && copy.body == e->body ? e : make(std::move(copy));
@@ -57,7 +58,8 @@ StmtRef Rewriter::rewriteParts(const StmtRef &s) {
   isWithinStep = within.get() || s->isAtomic();
   for (StmtRef &child : copy.children)
     child = statement(child);
-  bool isSame = copy.name == s->name && copy.target == s->target && copy.operands == s->operands && copy.children == s->children;
+  bool isSame =
+      copy.name == s->name && copy.target == s->target && copy.operands == s->operands && copy.children == s->children;
   return isSame ? s : make(std::move(copy));
 }
 
@@ -75,7 +77,8 @@ void Rewriter::run(Unit &unit) {
 }
 
 bool isConstantArgument(const Variable &parameter, const Expr &argument) {
-  return argument.constant && !parameter.isAssigned && parameter.type.isScalar() && parameter.type.holds(*argument.constant);
+  return argument.constant && !parameter.isAssigned && parameter.type.isScalar() &&
+         parameter.type.holds(*argument.constant);
 }
 
 namespace {
@@ -130,9 +133,13 @@ private:
 
 } // namespace
 
-ExprRef substitute(const ExprRef &e, const Bindings &values) { return values.empty() ? e : Substitution(values).expression(e); }
+ExprRef substitute(const ExprRef &e, const Bindings &values) {
+  return values.empty() ? e : Substitution(values).expression(e);
+}
 
-StmtRef substitute(const StmtRef &s, const Bindings &values) { return values.empty() ? s : Substitution(values).statement(s); }
+StmtRef substitute(const StmtRef &s, const Bindings &values) {
+  return values.empty() ? s : Substitution(values).statement(s);
+}
 
 void substitute(Unit &unit, const Bindings &values) {
   if (values.empty())

@@ -33,7 +33,8 @@ std::vector<VariableRef> stateVariablesOf(const Unit &unit) {
   std::vector<VariableRef> all;
   DenseSet<const Variable *> seen;
   walk(unit, {.expression = [&](const Expr &e) {
-         if (e.op == Op::Variable && is_contained({Storage::Own, Storage::Local, Storage::Scratch}, e.variable->storage) &&
+         if (e.op == Op::Variable &&
+             is_contained({Storage::Own, Storage::Local, Storage::Scratch}, e.variable->storage) &&
              seen.insert(e.variable.get()).second)
            all.push_back(e.variable);
        }});

@@ -14,9 +14,12 @@ using namespace llvm;
 namespace tenon::ir {
 
 static bool hasFittingTypes(const Expr &e) {
-  auto areOwn = [&](ArrayRef<ExprRef> operands) { return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; }); };
+  auto areOwn = [&](ArrayRef<ExprRef> operands) {
+    return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; });
+  };
   auto areOf = [&](const auto &types) {
-    return equal(e.operands, types, [](const ExprRef &operand, DataType type) { return operand->type == type.valueType(); });
+    return equal(e.operands, types,
+                 [](const ExprRef &operand, DataType type) { return operand->type == type.valueType(); });
   };
   if (isComparison(e.op))
     return e.type == DataType::boolean() && e.operand(0).type == e.operand(1).type;
@@ -25,26 +28,44 @@ static bool hasFittingTypes(const Expr &e) {
     return e.constant && (e.constant->empty() || e.constant->size() == e.type.scalarCount());
   case Op::Variable:
     return e.variable && e.variable->type.valueType() == e.type;
-  case Op::Element: case Op::Member:
+  case Op::Element:
+  case Op::Member:
     return e.field < e.operand(0).type.partCount() && e.operand(0).type.part(e.field).valueType() == e.type &&
            (e.op == Op::Member || e.operand(1).type == DataType());
   case Op::Aggregate:
     return areOf(e.type.parts());
-  case Op::Fill: case Op::SetOf:
+  case Op::Fill:
+  case Op::SetOf:
     return areOf(std::vector(e.operands.size(), e.type.element()));
   case Op::In:
     return e.operand(1).type.isSet() && e.operand(1).type.element().valueType() == e.operand(0).type;
-  case Op::Call: case Op::Inlined:
+  case Op::Call:
+  case Op::Inlined:
     return areOf(map_range(e.function->parameters, [](const VariableRef &parameter) { return parameter->type; }));
   case Op::Conditional:
     return e.operand(0).type == DataType::boolean() && areOwn(ArrayRef(e.operands).drop_front());
-  case Op::ShiftLeft: case Op::ShiftRight: case Op::Power: case Op::Span:
+  case Op::ShiftLeft:
+  case Op::ShiftRight:
+  case Op::Power:
+  case Op::Span:
     return areOwn(e.operands.front());
-  case Op::Forall: case Op::Exists: case Op::Sum: case Op::Min: case Op::Max: case Op::Let: case Op::Then:
+  case Op::Forall:
+  case Op::Exists:
+  case Op::Sum:
+  case Op::Min:
+  case Op::Max:
+  case Op::Let:
+  case Op::Then:
     return areOwn(e.operands.back());
-  case Op::ToReal: case Op::ToBits: case Op::ToEnum:
+  case Op::ToReal:
+  case Op::ToBits:
+  case Op::ToEnum:
     return e.operand(0).type == DataType();
-  case Op::ToInt: case Op::Size: case Op::Tabulate: case Op::Invoke: case Op::Tuple:
+  case Op::ToInt:
+  case Op::Size:
+  case Op::Tabulate:
+  case Op::Invoke:
+  case Op::Tuple:
     return true;
   default:
     return areOwn(e.operands);
@@ -103,12 +124,14 @@ private:
   bool checkShape(const NodeShape &shape, size_t operands, size_t children) {
     auto fits = [](int wanted, size_t count) { return wanted == NodeShape::Any || size_t(wanted) == count; };
     return require(shape.first <= stage && stage <= shape.last, shape, "does not belong to this stage") &&
-           require(fits(shape.operands, operands) && fits(shape.children, children), shape, "has the wrong number of parts");
+           require(fits(shape.operands, operands) && fits(shape.children, children), shape,
+                   "has the wrong number of parts");
   }
 
   void checkParts(const Stmt &s, const NodeShape &shape) {
     bool changes = s.kind >= Kind::Declare && s.kind <= Kind::Remove;
-    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !changes, shape, "has no place as its target"))
+    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !changes, shape,
+                 "has no place as its target"))
       return;
     if (changes && s.kind <= Kind::Store && !s.operands.empty())
       require(s.target->type == s.value()->type, shape, "has a value of the wrong type");
@@ -123,7 +146,9 @@ private:
   void checkPlace(const Stmt &s, const NodeShape &shape, Context context) {
     require(context.isInLoop || (s.kind != Kind::Break && s.kind != Kind::Continue), shape, "stands in no loop");
     if (context.isWithinStep)
-      require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All, Kind::Any, Kind::Prelude}, s.kind),
+      require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All,
+                             Kind::Any, Kind::Prelude},
+                            s.kind),
               shape, "stands within one step");
     else if (stage >= Stage::Order && shape.last > Stage::Labels && s.kind != Kind::Test)
       require(none_of(expressionsOf(s), [](const ExprRef &e) { return e->effects.has(Effects::ReadsShared); }), shape,

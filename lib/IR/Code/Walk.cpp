@@ -1,7 +1,7 @@
 //===- Walk.cpp - Reading all nodes ---------------------------------------===//
 
-#include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Code/Unit.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -79,9 +79,13 @@ struct NodeWalker {
 
 } // namespace
 
-void walk(const Expr &e, const Visitor &visitor) { NodeWalker{visitor}.visit(e); }
+void walk(const Expr &e, const Visitor &visitor) {
+  NodeWalker{visitor}.visit(e);
+}
 
-void walk(const Stmt &s, const Visitor &visitor) { NodeWalker{visitor}.visit(s); }
+void walk(const Stmt &s, const Visitor &visitor) {
+  NodeWalker{visitor}.visit(s);
+}
 
 void walk(const Unit &unit, const Visitor &visitor) {
   NodeWalker walker{visitor};
@@ -93,7 +97,9 @@ void walk(const Unit &unit, const Visitor &visitor) {
 
 bool mentions(const Expr &e, function_ref<bool(const Variable &)> isSought) {
   bool found = false;
-  walk(e, {.expression = [&](const Expr &part) { found = found || (part.op == Op::Variable && isSought(*part.variable)); }});
+  walk(e, {.expression = [&](const Expr &part) {
+         found = found || (part.op == Op::Variable && isSought(*part.variable));
+       }});
   return found;
 }
 

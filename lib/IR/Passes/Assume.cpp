@@ -22,7 +22,8 @@ namespace {
 
 class AssumeLowering final : public Rewriter {
 public:
-  AssumeLowering(const Unit &unit, const PassContext &context) : context(context), isProvider(!unit.operations.empty()) {}
+  AssumeLowering(const Unit &unit, const PassContext &context)
+      : context(context), isProvider(!unit.operations.empty()) {}
 
   ExprRef expression(const ExprRef &e) override {
     if (isWithinStep || !e->effects.has(Effects::Waits))
@@ -44,7 +45,8 @@ public:
     if (acts && needsOldValues(*condition))
       return rounds(*s, test);
     bool retests = !acts && condition->effects.has(Effects::ReadsShared);
-    return compound(Kind::Await, s->range, {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
+    return compound(Kind::Await, s->range,
+                    {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
   }
 
 private:
@@ -67,7 +69,8 @@ private:
 
   bool isRepeatable(const Expr &condition) const {
     Effects effects = condition.effects;
-    bool varies = effects.has(Effects::MayVary) || (effects.has(Effects::ReadsOwn) && (isProvider || effects.has(Effects::WritesOwn)));
+    bool varies = effects.has(Effects::MayVary) ||
+                  (effects.has(Effects::ReadsOwn) && (isProvider || effects.has(Effects::WritesOwn)));
     DenseSet<const Expr *> dropped;
     auto noteDropped = [&](const Stmt &s) {
       if (s.kind == Kind::Evaluate)
@@ -89,7 +92,8 @@ private:
           .remark(Warning::StuckThread, s.range,
                   "if this `assume` finds its condition false after its first step, it repeats its calls at once, so "
                   "its waiting is no deadlock")
-          .note("`check stuckfree` finds a thread that spins for ever; to call only once, keep the result in a variable");
+          .note(
+              "`check stuckfree` finds a thread that spins for ever; to call only once, keep the result in a variable");
     return make(std::move(result));
   }
 

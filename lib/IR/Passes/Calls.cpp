@@ -25,12 +25,12 @@ namespace tenon::ir {
 static DataType returnedType(const Stmt &body, DataType declared) {
   std::optional<Interval> all;
   bool isUnbounded = declared != DataType() || contains(body, [&](const Stmt &s) {
-    if (s.kind != Kind::Return || s.operands.empty())
-      return false;
-    const std::optional<Interval> &own = s.value()->bounds;
-    all = all && own ? Interval{std::min(all->low, own->low), std::max(all->high, own->high)} : own;
-    return !own;
-  });
+                       if (s.kind != Kind::Return || s.operands.empty())
+                         return false;
+                       const std::optional<Interval> &own = s.value()->bounds;
+                       all = all && own ? Interval{std::min(all->low, own->low), std::max(all->high, own->high)} : own;
+                       return !own;
+                     });
   return isUnbounded ? declared : all ? DataType::range(all->low, all->high) : DataType::positions(1);
 }
 
@@ -39,7 +39,9 @@ namespace {
 /// Lowers the returns of one call. Those of the calls within it have no values any more.
 class ReturnLowering final : public Rewriter {
 public:
-  ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), type(type) { isWithinStep = isOneStep; }
+  ReturnLowering(Stmt call, DataType type, bool isOneStep) : call(std::move(call)), type(type) {
+    isWithinStep = isOneStep;
+  }
 
   ExprRef expression(const ExprRef &e) override { return e; }
 
@@ -97,7 +99,8 @@ public:
       StmtRef before = s->children.empty() ? nullptr : statement(s->children.front());
       return withChildren(rewriteParts(withChildren(s, {})), {before});
     }
-    bool defines = s->kind == Kind::Pick || (s->kind == Kind::Assign && rootOf(*s->target)->storage == Storage::Scratch);
+    bool defines =
+        s->kind == Kind::Pick || (s->kind == Kind::Assign && rootOf(*s->target)->storage == Storage::Scratch);
     if (ExprRef value = defines ? expression(s->value()) : nullptr; value && value->type == DataType())
       narrow(s->target, storedType(*value));
     return rewriteParts(s);
@@ -115,16 +118,20 @@ private:
   bool mayStandFor(const Variable &parameter, const Expr &argument, const Stmt &body) const {
     if (parameter.storage == Storage::Prefix)
       return true;
-    if (!parameter.type.isScalar() || parameter.isAssigned || argument.mayFail || !staysWithin(argument, parameter.type))
+    if (!parameter.type.isScalar() || parameter.isAssigned || argument.mayFail ||
+        !staysWithin(argument, parameter.type))
       return false;
     return argument.constant || !mentions(argument, [&](const Variable &variable) {
-      // Between steps, a temporary ends and an operation may come. Within one, a partner may store in shared variables.
-      if (!isWithinStep && (variable.storage == Storage::Temporary || (isProvider && variable.storage == Storage::Own)))
-        return true;
-      return contains(body, [&](const Stmt &s) {
-        return (s.target && rootOf(*s.target) == &variable) || (variable.storage == Storage::Shared && (s.meetsPartner() || s.usesQueue()));
-      });
-    });
+             // Between steps, a temporary ends and an operation may come. Within one, a partner may store in shared
+             // variables.
+             if (!isWithinStep &&
+                 (variable.storage == Storage::Temporary || (isProvider && variable.storage == Storage::Own)))
+               return true;
+             return contains(body, [&](const Stmt &s) {
+               return (s.target && rootOf(*s.target) == &variable) ||
+                      (variable.storage == Storage::Shared && (s.meetsPartner() || s.usesQueue()));
+             });
+           });
   }
 
   StmtRef lower(Stmt call) {
@@ -149,10 +156,16 @@ private:
       call.target = call.target ? expression(call.target) : nullptr;
       body = ReturnLowering(call, *function.result, isWithinStep).statement(body);
     }
-    bool areConstant = stores.empty() && all_of(call.operands, [](const ExprRef &value) { return value->constant != nullptr; });
-    StmtRef passing = stores.empty() ? nullptr : compound(isWithinStep ? Kind::Block : Kind::Prelude, call.range, stores);
-    body = make(Stmt{.kind = Kind::Body, .range = function.range, .children = {body}, .function = call.function,
-                     .onlyComputes = call.onlyComputes, .takesIdle = call.takesIdle});
+    bool areConstant =
+        stores.empty() && all_of(call.operands, [](const ExprRef &value) { return value->constant != nullptr; });
+    StmtRef passing =
+        stores.empty() ? nullptr : compound(isWithinStep ? Kind::Block : Kind::Prelude, call.range, stores);
+    body = make(Stmt{.kind = Kind::Body,
+                     .range = function.range,
+                     .children = {body},
+                     .function = call.function,
+                     .onlyComputes = call.onlyComputes,
+                     .takesIdle = call.takesIdle});
     return areConstant ? body : compound(Kind::Arguments, call.range, {passing, body});
   }
 

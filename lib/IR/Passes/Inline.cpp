@@ -66,7 +66,8 @@ private:
 
   bool spend(size_t more, SMRange where) {
     if (!hasFailed() && (size += more) > MaxSize)
-      context.diagnostics.error(where, "the functions of " + (unit.condition ? "this condition" : "'" + unit.name + "'") +
+      context.diagnostics.error(where, "the functions of " +
+                                           (unit.condition ? "this condition" : "'" + unit.name + "'") +
                                            " expand to more than " + Twine(MaxSize) + " statements");
     return !hasFailed();
   }
@@ -99,7 +100,7 @@ private:
     Formula formula = formulas.lookup(call.function.get());
     spend(formula.size, call.range);
     if (!formula.value) {
-      SaveAndRestore outer(renamed, {});
+      SaveAndRestore outer(renamed, Bindings());
       size_t before = size;
       ExprRef value = valueOf({call.function->body}, call.type);
       formulas[call.function.get()] = formula = {call.function, value, size - before};
@@ -128,7 +129,10 @@ private:
         SaveAndRestore before(renamed);
         return valueOf({branch, &rest}, type);
       };
-      return make({Op::Conditional, type, {expression(s.child(0).value()), follow(s.children[1]), follow(s.children[2])}, s.range});
+      return make({Op::Conditional,
+                   type,
+                   {expression(s.child(0).value()), follow(s.children[1]), follow(s.children[2])},
+                   s.range});
     }
     ExprRef value = expression(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value());
     renamed[s.target->variable.get()] = value;

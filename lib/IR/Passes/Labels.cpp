@@ -33,7 +33,10 @@ std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *wi
     }
     for (const LabelCase &start : std::exchange(cases, cases.empty() ? ends : std::vector<LabelCase>()))
       for (const LabelCase &end : ends) {
-        cases.push_back({{}, !start.condition ? end.condition : end.condition ? bothOf(start.condition, end.condition) : start.condition});
+        cases.push_back({{},
+                         !start.condition ? end.condition
+                         : end.condition  ? bothOf(start.condition, end.condition)
+                                          : start.condition});
         for (LabelId first : start.labels)
           for (LabelId second : end.labels)
             cases.back().labels.push_back(labels.extended(first, labels.path(second)));
@@ -60,14 +63,17 @@ private:
     ExprRef widest;
     std::vector<StmtRef> branches;
     for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest)) {
-      StmtRef own = s.kind == Kind::Action ? action(s, one.labels) : s.kind == Kind::Invoke ? call(s, one.labels) : communication(s, one.labels.front());
+      StmtRef own = s.kind == Kind::Action   ? action(s, one.labels)
+                    : s.kind == Kind::Invoke ? call(s, one.labels)
+                                             : communication(s, one.labels.front());
       if (!one.condition)
         return own;
       branches.push_back(block(s.range, {simple(Kind::Branch, {}, nullptr, one.condition), own}));
     }
     if (widest)
       context.diagnostics
-          .error(widest->range, "this index has too many values: a name can stand for " + Twine(MaxLabelCases) + " alternatives")
+          .error(widest->range,
+                 "this index has too many values: a name can stand for " + Twine(MaxLabelCases) + " alternatives")
           .note("give its variables a range, such as `0..3`; that of a counter includes the value that ends its loop");
     hasFailed |= widest != nullptr;
     return atomic(s.range, {compound(Kind::Select, s.range, std::move(branches))});
@@ -93,7 +99,8 @@ private:
       own.signature = s.name->signature;
       alternatives.push_back(onChannel(std::move(own), channel.value_or(0)));
     }
-    return atomic(s.range, {alternatives.size() == 1 ? alternatives.front() : compound(Kind::Select, s.range, alternatives)});
+    return atomic(s.range,
+                  {alternatives.size() == 1 ? alternatives.front() : compound(Kind::Select, s.range, alternatives)});
   }
 
   StmtRef communication(Stmt s, LabelId label) {
@@ -104,8 +111,9 @@ private:
     const ExprRef &own = s.target ? s.target : s.value();
     ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
     if (!passed)
-      context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(label)) + "' carries values of type " +
-                                                channel->type.name() + ", and this is of type " + own->type.name());
+      context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(label)) +
+                                                "' carries values of type " + channel->type.name() +
+                                                ", and this is of type " + own->type.name());
     else if (!s.target)
       s.operands = {passed};
     hasFailed |= !passed;

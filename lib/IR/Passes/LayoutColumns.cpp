@@ -14,7 +14,7 @@ ColumnTable::ColumnTable(Unit &unit) : columns(unit.columns) {
     if (variable->storage == Storage::Own) // Goals use these names.
       names[variable->name] = 1;
   for (const VariableRef &variable : concat<VariableRef>(state, unit.shared))
-    of(variable);
+    (void)of(variable);
 }
 
 std::string ColumnTable::freshName(const Variable &variable) {

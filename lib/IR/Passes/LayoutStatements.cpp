@@ -9,13 +9,17 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static ExprRef tupleOf(std::vector<ExprRef> parts, SMRange range) { return make({Op::Tuple, {}, std::move(parts), range}); }
+static ExprRef tupleOf(std::vector<ExprRef> parts, SMRange range) {
+  return make({Op::Tuple, {}, std::move(parts), range});
+}
 
 /// A column in which the `length` elements of one place have new values.
-static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRef &index, uint32_t length, ExprMapper valueAt) {
+static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRef &index, uint32_t length,
+                         ExprMapper valueAt) {
   ExprRef first = folded(binary(Op::Multiply, number(length), index));
   return layout.overPositions(Op::Tabulate, whole->type.size(), [&](const ExprRef &at) {
-    ExprRef isInside = bothOf(binary(Op::LessEqual, first, at), binary(Op::Less, at, binary(Op::Add, first, number(length))));
+    ExprRef isInside =
+        bothOf(binary(Op::LessEqual, first, at), binary(Op::Less, at, binary(Op::Add, first, number(length))));
     return choiceOf(isInside, valueAt(binary(Op::Remainder, at, number(length))), elementOf(whole, at));
   });
 }
@@ -37,7 +41,8 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
       continue;
     }
     ExprRef whole = places.emplace_back(use(place.columns[column], target->range));
-    ExprRef fresh = place.index ? withSlice(layout, whole, place.index, length, valueAt) : layout.columnOf(value, column);
+    ExprRef fresh =
+        place.index ? withSlice(layout, whole, place.index, length, valueAt) : layout.columnOf(value, column);
     values.push_back(kind == Kind::Assign ? layout.checked(target, fresh) : fresh);
   }
   values.front() = layout.checked(value, values.front());
@@ -51,12 +56,15 @@ static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
   auto [fits, position] = layout.positionOf(s.value(), type);
   bool adds = s.kind == Kind::Insert;
   // An addition has failed by now unless the value fits. To fall back on the first flag would hide symmetries.
-  ExprRef flag = layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
+  ExprRef flag =
+      layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
   if (!adds)
     return assign(flag, layout.checked(s.value(), bothOf(negation(fits), flag)), s.range);
   bool isSafe = fits->isSurely(true) && !s.value()->mayFail;
-  return block(s.range, {isSafe ? nullptr : layout.statement(assign(temporary("member", type, s.value()->range), s.value(), s.range)),
-                         assign(flag, truth(true), s.range)});
+  return block(
+      s.range,
+      {isSafe ? nullptr : layout.statement(assign(temporary("member", type, s.value()->range), s.value(), s.range)),
+       assign(flag, truth(true), s.range)});
 }
 
 static StmtRef layOutPick(ValueLayout &layout, const Stmt &s) {
@@ -77,13 +85,15 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, bool areValue
       own.front() = layout.checked(part, own.front());
     append_range(row, own);
   }
-  return tupleOf(std::move(row), parts.empty() ? SMRange() : SMRange(parts.front()->range.Start, parts.back()->range.End));
+  return tupleOf(std::move(row),
+                 parts.empty() ? SMRange() : SMRange(parts.front()->range.Start, parts.back()->range.End));
 }
 
 static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {
   if (value->type.isScalar())
     return layout.scalar(value);
-  return value->type.isFlat() ? placed(layout.checked(value, layout.columnOf(value, 0)), value->range) : rowOf(layout, value, /*areValues=*/true);
+  return value->type.isFlat() ? placed(layout.checked(value, layout.columnOf(value, 0)), value->range)
+                              : rowOf(layout, value, /*areValues=*/true);
 }
 
 static ExprRef layOutReceiver(ValueLayout &layout, const ExprRef &target) {
@@ -97,11 +107,13 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
   switch (s->kind) {
   case Kind::Declare:
     return block({});
-  case Kind::Assign: case Kind::Store:
+  case Kind::Assign:
+  case Kind::Store:
     return layOutStore(*this, s->kind, s->range, s->target, s->value());
   case Kind::Reset:
     return layOutStore(*this, Kind::Store, s->range, s->target, leastOf(storedType(*s->target)));
-  case Kind::Insert: case Kind::Remove:
+  case Kind::Insert:
+  case Kind::Remove:
     return layOutMemberChange(*this, *s);
   case Kind::Evaluate:
     return simple(s->kind, s->range, nullptr, checked(s->value(), truth(true)));

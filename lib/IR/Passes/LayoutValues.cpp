@@ -33,7 +33,8 @@ static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &str
   ExprRef digit = digitOf(position, std::exchange(stride, stride * type.valueCount()), type.valueCount());
   if (type.is(DataType::Kind::Range))
     return flatPosition(DynamicAPInt(1), number(type.low()), digit);
-  return type == DataType::boolean() ? binary(Op::Equal, digit, number(1)) : make({type.isEnum() ? Op::ToEnum : Op::ToBits, type, {digit}});
+  return type == DataType::boolean() ? binary(Op::Equal, digit, number(1))
+                                     : make({type.isEnum() ? Op::ToEnum : Op::ToBits, type, {digit}});
 }
 
 /// The alternative with this index among those from `first` on. An index outside gives any of them.
@@ -43,7 +44,9 @@ static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, f
   ExprRef isLow = binary(Op::Less, index, number(first + count / 2));
   ExprRef low = isLow->isSurely(false) ? nullptr : pickAmong(index, first, count / 2, at);
   ExprRef high = isLow->isSurely(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
-  return low && high && low->constant && high->constant && *low->constant == *high->constant ? low : choiceOf(isLow, low, high);
+  return low && high && low->constant && high->constant && *low->constant == *high->constant
+             ? low
+             : choiceOf(isLow, low, high);
 }
 
 static ExprRef providedThat(const ExprRef &condition, const ExprRef &value, StringRef why = {}) {
@@ -72,14 +75,18 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   ExprRef index = scalar(e->operands.back());
   // An index outside of its own row must not reach another one, so it becomes one outside of all.
   if (place->index)
-    index = choiceOf(isWithin(index, DataType::positions(whole.size())), flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
+    index = choiceOf(isWithin(index, DataType::positions(whole.size())),
+                     flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
   return Place{place->columns, index};
 }
 
 ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &position) {
   const Column &shape = e.type.columns()[column];
-  std::vector<uint32_t> offsets = e.type.columns().size() == 1 ? std::vector<uint32_t>() : scalarsByColumn(e.type)[column];
-  auto at = [&](uint32_t i) { return literal(shape.type.innermost(), {(*e.constant)[offsets.empty() ? i : offsets[i]]}, e.range); };
+  std::vector<uint32_t> offsets =
+      e.type.columns().size() == 1 ? std::vector<uint32_t>() : scalarsByColumn(e.type)[column];
+  auto at = [&](uint32_t i) {
+    return literal(shape.type.innermost(), {(*e.constant)[offsets.empty() ? i : offsets[i]]}, e.range);
+  };
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
   if (!e.type.isSet())
@@ -107,8 +114,9 @@ ExprRef ValueLayout::aggregateAt(const Expr &e, uint32_t column, const ExprRef &
 ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
   std::vector<ExprRef> flags;
   for (const ExprRef &operand : set.operands)
-    flags.push_back(set.op == Op::SetOf ? folded(binary(Op::Equal, position, positionOf(operand, set.type.element()).second))
-                                        : elementAt(operand, 0, position));
+    flags.push_back(set.op == Op::SetOf
+                        ? folded(binary(Op::Equal, position, positionOf(operand, set.type.element()).second))
+                        : elementAt(operand, 0, position));
   if (set.op == Op::SetOf || set.op == Op::Union)
     return joinAll(flags, eitherOf);
   return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
@@ -129,7 +137,9 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
     return constantAt(*e, column, position);
   if (std::optional<Place> place = placeOf(e)) {
     ExprRef whole = use(place->columns[column], e->range);
-    return whole->type.isArray() ? elementOf(whole, place->index ? flatPosition(length, place->index, position) : position) : whole;
+    return whole->type.isArray()
+               ? elementOf(whole, place->index ? flatPosition(length, place->index, position) : position)
+               : whole;
   }
   if (e->op == Op::Member)
     return elementAt(e->operands[0], e->operand(0).type.columnOf(e->field) + column, position);
@@ -138,10 +148,12 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
   if (e->type.isScalar())
     return scalar(e);
   switch (e->op) {
-  case Op::Aggregate: case Op::Fill:
+  case Op::Aggregate:
+  case Op::Fill:
     return aggregateAt(*e, column, position);
   case Op::Conditional:
-    return choiceOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position), elementAt(e->operands[2], column, position));
+    return choiceOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position),
+                    elementAt(e->operands[2], column, position));
   case Op::Then:
     return elementAt(e->operands[1], column, position);
   case Op::Do:
@@ -168,7 +180,8 @@ ExprRef ValueLayout::columnOf(const ExprRef &e, uint32_t column) {
     return literal(type, std::move(elements), e->range);
   }
   if (e->op == Op::Conditional)
-    return placed(choiceOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)), e->range);
+    return placed(choiceOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
+                  e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
   if (type.size() > ShortColumn)
@@ -194,14 +207,17 @@ ExprRef ValueLayout::checked(const ExprRef &e, const ExprRef &value) {
   if (rootOf(*e) || e->op == Op::Do || (e->type.isScalar() && !isPart && e->op != Op::Span))
     return after(elementAt(e, 0, number(0)), value);
   if (e->op == Op::Conditional)
-    return after(choiceOf(scalar(e->operands[0]), checked(e->operands[1], truth(true)), checked(e->operands[2], truth(true))), value);
+    return after(
+        choiceOf(scalar(e->operands[0]), checked(e->operands[1], truth(true)), checked(e->operands[2], truth(true))),
+        value);
   std::vector<ExprRef> checks{e->op == Op::Fail ? failure(DataType::boolean(), e->text) : truth(true)};
   for (const ExprRef &operand : e->operands) {
     ExprRef fits = e->op == Op::SetOf ? positionOf(operand, e->type.element()).first : truth(true);
     checks.push_back(checked(operand, providedThat(fits, truth(true), "a value does not fit into its set")));
   }
   if (e->op == Op::Element)
-    checks.push_back(providedThat(isWithin(scalar(e->operands[1]), DataType::positions(e->operand(0).type.size())), truth(true)));
+    checks.push_back(
+        providedThat(isWithin(scalar(e->operands[1]), DataType::positions(e->operand(0).type.size())), truth(true)));
   return after(joinAll(checks, after), value);
 }
 
@@ -222,7 +238,8 @@ std::pair<ExprRef, ExprRef> ValueLayout::positionOf(const ExprRef &value, DataTy
 ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprMapper filter) {
   ExprRef index = newIndex("at", DataType::positions(count), Storage::Bound), value = body(index);
   ExprRef span = make({Op::Span, {}, {number(0), number(count - 1), filter ? filter(index) : truth(true)}});
-  return make({op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
+  return make(
+      {op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
 }
 
 ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name, Storage storage) {
@@ -235,7 +252,8 @@ ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name,
   ExprRef index = newIndex(name, positions, storage);
   ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(domain, 0, scalar(index));
   DynamicAPInt stride(1);
-  return {make({Op::Span, {}, {checked(domain, number(0)), number(positions.high()), counts}}), scalar(index), decoded(type, index, stride)};
+  return {make({Op::Span, {}, {checked(domain, number(0)), number(positions.high()), counts}}), scalar(index),
+          decoded(type, index, stride)};
 }
 
 std::pair<ValueLayout::Domain, ExprRef> ValueLayout::opened(const Expr &e) {
@@ -260,7 +278,8 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
   ExprRef second = hasValue(e->operands[1]);
   if (e->op == Op::Then)
     return checked(e->operands[0], second);
-  return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second) : binary(Op::BitOr, hasValue(e->operands[0]), second);
+  return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second)
+                                  : binary(Op::BitOr, hasValue(e->operands[0]), second);
 }
 
 //===----------------------------------------------------------------------===//
@@ -271,33 +290,41 @@ ExprRef ValueLayout::comparison(const Expr &e) {
   const ExprRef &a = e.operands[0], &b = e.operands[1];
   auto anywhere = [&](uint32_t length, ExprMapper holds) {
     if (length > ShortColumn)
-      return overPositions(Op::Exists, length, [](const ExprRef &) { return truth(true); }, holds);
+      return overPositions(
+          Op::Exists, length, [](const ExprRef &) { return truth(true); }, holds);
     std::vector<ExprRef> all;
     for (uint32_t i = 0; i < length; ++i)
       all.push_back(folded(holds(number(i))));
     return joinAll(all, eitherOf);
   };
   auto exceeds = [&](const ExprRef &x, const ExprRef &y) {
-    return anywhere(x->type.size(), [&](const ExprRef &at) { return bothOf(elementAt(x, 0, at), negation(elementAt(y, 0, at))); });
+    return anywhere(x->type.size(),
+                    [&](const ExprRef &at) { return bothOf(elementAt(x, 0, at), negation(elementAt(y, 0, at))); });
   };
   if (e.op != Op::Equal && e.op != Op::NotEqual) {
     auto [less, more] = e.op <= Op::LessEqual ? std::pair(a, b) : std::pair(b, a);
-    return bothOf(negation(exceeds(less, more)), e.op == Op::Less || e.op == Op::Greater ? exceeds(more, less) : truth(true));
+    return bothOf(negation(exceeds(less, more)),
+                  e.op == Op::Less || e.op == Op::Greater ? exceeds(more, less) : truth(true));
   }
   if (a->type.isFlat() && a->op == Op::Variable && b->op == Op::Variable)
     return binary(e.op, columnOf(a, 0), columnOf(b, 0));
   std::vector<ExprRef> parts;
   for (uint32_t column = 0; column < a->type.columns().size(); ++column) {
     uint32_t length = a->type.columns()[column].length();
-    auto at = [&](Op op, const ExprRef &i) { return folded(binary(op, elementAt(a, column, i), elementAt(b, column, i))); };
+    auto at = [&](Op op, const ExprRef &i) {
+      return folded(binary(op, elementAt(a, column, i), elementAt(b, column, i)));
+    };
     for (uint32_t i = 0; length <= ShortColumn && i < length; ++i)
       parts.push_back(at(e.op, number(i)));
     if (length <= ShortColumn)
       continue;
-    ExprRef differs = a->type.isSet() ? eitherOf(exceeds(a, b), exceeds(b, a)) : anywhere(length, [&](const ExprRef &i) { return at(Op::NotEqual, i); });
+    ExprRef differs = a->type.isSet() ? eitherOf(exceeds(a, b), exceeds(b, a))
+                                      : anywhere(length, [&](const ExprRef &i) { return at(Op::NotEqual, i); });
     parts.push_back(e.op == Op::Equal ? negation(differs) : differs);
   }
-  return joinAll(parts, [&](const ExprRef &x, const ExprRef &y) { return binary(e.op == Op::Equal ? Op::BitAnd : Op::BitOr, x, y); });
+  return joinAll(parts, [&](const ExprRef &x, const ExprRef &y) {
+    return binary(e.op == Op::Equal ? Op::BitAnd : Op::BitOr, x, y);
+  });
 }
 
 ExprRef ValueLayout::computeScalar(const ExprRef &e) {
@@ -311,16 +338,19 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (isComparison(e->op) && !a->type.isScalar())
     return checked(a, checked(b, comparison(*e)));
   switch (e->op) {
-  case Op::Element: case Op::Member:
+  case Op::Element:
+  case Op::Member:
     return checked(e, elementAt(e, 0, number(0)));
   case Op::In: {
     auto [fits, position] = positionOf(a, b->type.element());
     return checked(a, checked(b, bothOf(fits, elementAt(b, 0, position))));
   }
   case Op::Size:
-    return checked(a, overPositions(Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
-                                    [&](const ExprRef &at) { return elementAt(a, 0, at); }));
-  case Op::Lesser: case Op::Larger: {
+    return checked(a, overPositions(
+                          Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
+                          [&](const ExprRef &at) { return elementAt(a, 0, at); }));
+  case Op::Lesser:
+  case Op::Larger: {
     ExprRef wins = binary(e->op == Op::Lesser ? Op::LessEqual : Op::GreaterEqual, scalar(a), scalar(b));
     return choiceOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
   }

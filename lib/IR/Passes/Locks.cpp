@@ -19,7 +19,8 @@ static StmtRef takeMutex(const ExprRef &mutex, SMRange range, const StmtRef &rem
 }
 
 static StmtRef releaseMutex(const ExprRef &mutex, SMRange range) {
-  return atomic(range, {simple(Kind::Assert, range, nullptr, mutex), assign(mutex, truth(false), range)}, "releases the lock");
+  return atomic(range, {simple(Kind::Assert, range, nullptr, mutex), assign(mutex, truth(false), range)},
+                "releases the lock");
 }
 
 namespace {
@@ -53,15 +54,19 @@ private:
     };
     StmtRef take, release;
     if (s.target) {
-      auto position = [&](const ExprRef &index, DataType array) { return remember(index, DataType::positions(array.size())); };
+      auto position = [&](const ExprRef &index, DataType array) {
+        return remember(index, DataType::positions(array.size()));
+      };
       release = releaseMutex(mapIndices(s.target, position), s.range);
       take = takeMutex(s.target, s.range, block(s.range, stores));
     } else {
-      auto unlock = std::make_shared<Name>(*mapIndices(s.name, [&](const ExprRef &index) { return remember(index, storedType(*index)); }));
+      auto unlock = std::make_shared<Name>(
+          *mapIndices(s.name, [&](const ExprRef &index) { return remember(index, storedType(*index)); }));
       unlock->parts.back().labels = {labels->intern("unlock")};
       ++unlock->site;
       release = make(Stmt{.kind = Kind::Invoke, .range = s.range, .name = unlock});
-      take = atomic(s.range, {make(Stmt{.kind = Kind::Invoke, .range = s.range, .name = s.name}), block(s.range, stores)});
+      take =
+          atomic(s.range, {make(Stmt{.kind = Kind::Invoke, .range = s.range, .name = s.name}), block(s.range, stores)});
     }
     StmtRef handOver = s.children.size() > 1 ? s.children.back() : nullptr;
     return block(s.range, {take, compound(Kind::Locked, s.range, {s.children.front(), release, handOver})});

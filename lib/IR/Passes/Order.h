@@ -18,10 +18,10 @@ namespace tenon::ir {
 
 /// Where a statement stands.
 struct Surroundings {
-  bool isProvider = false;    ///< Operations can change the variables of the component between its steps.
+  bool isProvider = false; ///< Operations can change the variables of the component between its steps.
   bool isWithinStep = false;
-  bool followsAccess = false; ///< Its step may have had an access before it.
-  bool notesReads = false;    ///< It is a part of Rounds that do so.
+  bool followsAccess = false;     ///< Its step may have had an access before it.
+  bool notesReads = false;        ///< It is a part of Rounds that do so.
   llvm::SMRange libraryCall = {}; ///< In a function of the library, this is the call that the user has written.
 };
 
@@ -43,7 +43,8 @@ enum class Use {
 class Prelude {
 public:
   /// `range` is what its steps show. The parts of expressions that never run are added to `unreached`.
-  Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const Surroundings &around, std::vector<StmtRef> &unreached);
+  Prelude(llvm::SMRange range, llvm::ArrayRef<ExprRef> values, Use use, const Surroundings &around,
+          std::vector<StmtRef> &unreached);
 
   /// Each of the values is passed here once, in order.
   ExprRef next(const ExprRef &value);

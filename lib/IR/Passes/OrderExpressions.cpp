@@ -41,7 +41,8 @@ private:
       call.operands.push_back(expression(argument));
     call.function = e->function;
     call.isInExpression = true;
-    return make(Expr{.op = Op::Do, .type = e->type, .operands = {result}, .range = e->range, .body = make(std::move(call))});
+    return make(
+        Expr{.op = Op::Do, .type = e->type, .operands = {result}, .range = e->range, .body = make(std::move(call))});
   }
 
   DenseMap<const Expr *, ExprRef> done;
@@ -49,7 +50,9 @@ private:
 
 } // namespace
 
-ExprRef settled(const ExprRef &e) { return Settler().expression(e); }
+ExprRef settled(const ExprRef &e) {
+  return Settler().expression(e);
+}
 
 static bool hasCall(ArrayRef<ExprRef> values, function_ref<bool(const Expr &)> isSought) {
   return any_of(values, [&](const ExprRef &e) {
@@ -61,9 +64,12 @@ static size_t countWithAccesses(ArrayRef<ExprRef> values) {
   return count_if(values, [](const ExprRef &e) { return e->effects.accesses != 0; });
 }
 
-Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroundings &around, std::vector<StmtRef> &unreached)
+Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroundings &around,
+                 std::vector<StmtRef> &unreached)
     : range(range), use(use), around(around), unreached(unreached), pendingValues(countWithAccesses(values)) {
-  bool callsActing = use == Use::Call || hasCall(values, [](const Expr &e) { return e.function && e.function->effects.has(Effects::Acts); });
+  bool callsActing = use == Use::Call || hasCall(values, [](const Expr &e) {
+                       return e.function && e.function->effects.has(Effects::Acts);
+                     });
   if (callsActing || (around.isProvider && !around.isWithinStep))
     unstable = Effects::ReadsOwn;
   size_t count = use == Use::Local ? 0 : use == Use::Access || use == Use::Arguments ? 1 : 2;
@@ -71,7 +77,9 @@ Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroun
     count += value->effects.accesses;
   if (around.isWithinStep) {
     unstable |= Effects::ReadsShared;
-    isSplit = use == Use::Call || hasCall(values, [](const Expr &e) { return e.name || (e.function && e.function->form() == Function::Form::Steps); });
+    isSplit = use == Use::Call || hasCall(values, [](const Expr &e) {
+                return e.name || (e.function && e.function->form() == Function::Form::Steps);
+              });
   } else {
     isSplit = marksAccesses = count > (around.followsAccess ? 0 : 1);
   }
@@ -87,7 +95,9 @@ void Prelude::markAccess() {
     parts.push_back(compound(Kind::Access, range));
 }
 
-ExprRef Prelude::newScratch(DataType type, SMRange where) { return scratches.emplace_back(scratch(type, where)); }
+ExprRef Prelude::newScratch(DataType type, SMRange where) {
+  return scratches.emplace_back(scratch(type, where));
+}
 
 void Prelude::failNow(const ExprRef &value) {
   if (isSplit && value->mayFail)
@@ -99,7 +109,8 @@ ExprRef Prelude::keep(const ExprRef &value) {
     failNow(value);
     return value;
   }
-  ExprRef kept = around.isWithinStep ? temporary("value", storedType(*value), value->range) : newScratch(storedType(*value), value->range);
+  ExprRef kept = around.isWithinStep ? temporary("value", storedType(*value), value->range)
+                                     : newScratch(storedType(*value), value->range);
   parts.push_back(assign(kept, value, range));
   return kept;
 }
@@ -114,7 +125,8 @@ ExprRef Prelude::load(const ExprRef &place, bool isLast) {
   // Where a read is left out, the statement shares its step with an earlier access, and must not name this variable.
   if (isLast && !(isConditional && marksAccesses))
     return place;
-  ExprRef kept = isLast ? temporary("value", storedType(*place), place->range) : newScratch(storedType(*place), place->range);
+  ExprRef kept =
+      isLast ? temporary("value", storedType(*place), place->range) : newScratch(storedType(*place), place->range);
   parts.push_back(atomic(range, {assign(kept, place, range)}));
   return kept;
 }
@@ -123,7 +135,9 @@ bool Prelude::hasWork(const Expr &e) const {
   return e.effects.has(Effects::Calls) || (!around.isWithinStep && e.effects.accesses != 0);
 }
 
-ExprRef Prelude::next(const ExprRef &value) { return lowerNext(value, use == Use::Local && !around.isWithinStep, pendingValues); }
+ExprRef Prelude::next(const ExprRef &value) {
+  return lowerNext(value, use == Use::Local && !around.isWithinStep, pendingValues);
+}
 
 ExprRef Prelude::lowerNext(const ExprRef &e, bool isTail, size_t &pending) {
   pending -= e->effects.accesses != 0;
@@ -135,7 +149,8 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
     return atOnce(e);
   if (const Variable *root = rootOf(*e); root && !bound.contains(root)) {
     size_t pending = countWithAccesses(indicesOf(*e)) + isSharedPlace(*e);
-    return load(mapIndices(e, [&](const ExprRef &index, DataType) { return lowerNext(index, isTail, pending); }), isTail);
+    return load(mapIndices(e, [&](const ExprRef &index, DataType) { return lowerNext(index, isTail, pending); }),
+                isTail);
   }
   if (isBinder(e->op))
     return keep(withOperands(e, {lower(e->operands[0], isTail), atOnce(e->operands[1])}));
@@ -144,11 +159,14 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
     return atOnce(e);
   case Op::Then: // It is a part of a formula.
     return keep(atOnce(e));
-  case Op::And: case Op::Or: case Op::Conditional:
+  case Op::And:
+  case Op::Or:
+  case Op::Conditional:
     return lowerLazily(e, isTail);
   case Op::Let:
     return lowerLet(*e, isTail);
-  case Op::Inlined: case Op::Invoke:
+  case Op::Inlined:
+  case Op::Invoke:
     return lowerCall(*e, isTail);
   default:
     break;
@@ -253,9 +271,11 @@ StmtRef Prelude::finishCall(Stmt call) const {
 ExprRef Prelude::lowerCall(const Expr &call, bool isTail) {
   bool isAccess = call.name || call.function->form() != Function::Form::Computes, isLast = isTail && isAccess;
   size_t pending = countWithAccesses(expressionsOf(call)) + isAccess;
-  Stmt steps = callOf(call, isLast && call.name ? range : call.range, [&](const ExprRef &value) { return lowerNext(value, isTail, pending); });
+  Stmt steps = callOf(call, isLast && call.name ? range : call.range,
+                      [&](const ExprRef &value) { return lowerNext(value, isTail, pending); });
   isSplit &= !isLast;
-  ExprRef result = isSplit && !around.isWithinStep ? newScratch(storedType(call), call.range) : temporary("result", storedType(call), call.range);
+  ExprRef result = isSplit && !around.isWithinStep ? newScratch(storedType(call), call.range)
+                                                   : temporary("result", storedType(call), call.range);
   steps.target = result;
   steps.isInExpression = true;
   if (call.name)

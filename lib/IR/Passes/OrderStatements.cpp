@@ -33,7 +33,9 @@ static Use useOfCall(const Stmt &s) {
   return s.target || hasPrefix ? Use::Call : Use::Arguments;
 }
 
-static StmtRef behind(const StmtRef &before, const StmtRef &own) { return before ? block(own->range, {before, own}) : own; }
+static StmtRef behind(const StmtRef &before, const StmtRef &own) {
+  return before ? block(own->range, {before, own}) : own;
+}
 
 namespace {
 
@@ -52,11 +54,13 @@ private:
     switch (s->kind) {
     case Kind::Declare:
       return declare(s);
-    case Kind::Assume: case Kind::Assert:
+    case Kind::Assume:
+    case Kind::Assert:
       return claim(*s);
     case Kind::If:
       return branch(s);
-    case Kind::While: case Kind::DoWhile:
+    case Kind::While:
+    case Kind::DoWhile:
       return loop(s);
     case Kind::Choose:
       return choose(*s);
@@ -148,7 +152,11 @@ private:
   StmtRef singleTest(const ExprRef &condition, const Surroundings &where) {
     Prelude prelude(condition->range, condition, Use::Local, where, unreached);
     ExprRef value = prelude.next(condition);
-    return make(Stmt{.kind = Kind::Test, .range = condition->range, .children = {prelude.statement()}, .operands = {value}, .takesStep = !condition->constant});
+    return make(Stmt{.kind = Kind::Test,
+                     .range = condition->range,
+                     .children = {prelude.statement()},
+                     .operands = {value},
+                     .takesStep = !condition->constant});
   }
 
   /// In a condition with several accesses, the operators that can stop early become control. So `a && b` is two steps,
@@ -161,7 +169,8 @@ private:
     where.followsAccess = true;
     bool needsAll = inner->op == Op::And;
     StmtRef first = test(inner->operands[0], where), second = test(inner->operands[1], where);
-    StmtRef both = first->isDecided(needsAll) ? second : compound(needsAll ? Kind::All : Kind::Any, inner->range, {first, second});
+    StmtRef both =
+        first->isDecided(needsAll) ? second : compound(needsAll ? Kind::All : Kind::Any, inner->range, {first, second});
     return inner == condition ? both : compound(Kind::Not, condition->range, {both});
   }
 
@@ -176,7 +185,8 @@ private:
     StmtRef tested = test(s.value(), around);
     if (tested->kind != Kind::Test) { // The assertion fails in the step of its last access.
       StmtRef fails = atomic(s.range, {simple(Kind::Assert, s.range, nullptr, truth(false, s.value()->range))});
-      return behind(compound(Kind::Prelude, s.range, {compound(Kind::If, s.range, {tested, block(s.range), fails})}), atomic(s.range, {}));
+      return behind(compound(Kind::Prelude, s.range, {compound(Kind::If, s.range, {tested, block(s.range), fails})}),
+                    atomic(s.range, {}));
     }
     Stmt copy = s;
     copy.operands = tested->operands;
@@ -192,12 +202,15 @@ private:
     if (!tested->isDecided(true) && !tested->isDecided(false))
       return withChildren(s, {tested, ways[0], ways[1]});
     unreached.push_back(ways[tested->isDecided(true)]);
-    return behind(s->child(0).takesStep && !around.isWithinStep ? atomic(s->range, {}) : nullptr, ways[tested->isDecided(false)]);
+    return behind(s->child(0).takesStep && !around.isWithinStep ? atomic(s->range, {}) : nullptr,
+                  ways[tested->isDecided(false)]);
   }
 
   StmtRef loop(const StmtRef &s) {
-    StmtRef result = withChildren(s, {testOf(s->child(0)), orderStatement(s->children[1], around), orderStatement(s->children[2], around)});
-    return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result}) : result;
+    StmtRef result = withChildren(
+        s, {testOf(s->child(0)), orderStatement(s->children[1], around), orderStatement(s->children[2], around)});
+    return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result})
+                                                                       : result;
   }
 
   StmtRef choose(const Stmt &s) {
@@ -225,7 +238,9 @@ private:
 
 } // namespace
 
-StmtRef orderStatement(const StmtRef &s, const Surroundings &around) { return StatementOrder(around).run(s); }
+StmtRef orderStatement(const StmtRef &s, const Surroundings &around) {
+  return StatementOrder(around).run(s);
+}
 
 bool orderAccesses(Unit &unit, const PassContext &) {
   UnitOrder(unit).run(unit);

@@ -9,7 +9,9 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-static StmtRef storeSafely(const ExprRef &place, const ExprRef &value) { return simple(Kind::Store, {}, place, value); }
+static StmtRef storeSafely(const ExprRef &place, const ExprRef &value) {
+  return simple(Kind::Store, {}, place, value);
+}
 
 std::vector<QueueCode::Fate> QueueCode::fates() const {
   std::vector<Fate> all{Fate::Kept};
@@ -20,13 +22,21 @@ std::vector<QueueCode::Fate> QueueCode::fates() const {
   return all;
 }
 
-ExprRef QueueCode::isFilled(uint32_t place) const { return binary(Op::Less, number(place), fields[0]); }
+ExprRef QueueCode::isFilled(uint32_t place) const {
+  return binary(Op::Less, number(place), fields[0]);
+}
 
-ExprRef QueueCode::hasRoom() const { return binary(Op::Less, fields[0], number(queue.size())); }
+ExprRef QueueCode::hasRoom() const {
+  return binary(Op::Less, fields[0], number(queue.size()));
+}
 
-ExprRef QueueCode::messageAt(uint32_t place) const { return partOf(fields[1], place); }
+ExprRef QueueCode::messageAt(uint32_t place) const {
+  return partOf(fields[1], place);
+}
 
-StmtRef QueueCode::grow(int64_t by) const { return storeSafely(fields[0], binary(Op::Add, fields[0], number(by))); }
+StmtRef QueueCode::grow(int64_t by) const {
+  return storeSafely(fields[0], binary(Op::Add, fields[0], number(by)));
+}
 
 /// Whether `a` comes before `b` in the order of their scalars, or else is equal and `tie` holds.
 static ExprRef comesFirst(const ExprRef &a, const ExprRef &b, ExprRef tie) {
@@ -53,7 +63,8 @@ StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {
       stores.push_back(storeSafely(elementOf(fields[row], fields[0]), value));
     for (uint32_t i = isSorted ? queue.size() : 0; i-- > 0;) {
       ExprRef moved = i == 0 ? value : choiceOf(staysInFront(i - 1, message), value, partOf(fields[row], i - 1));
-      stores.push_back(storeSafely(partOf(fields[row], i), choiceOf(staysInFront(i, message), partOf(fields[row], i), moved)));
+      stores.push_back(
+          storeSafely(partOf(fields[row], i), choiceOf(staysInFront(i, message), partOf(fields[row], i), moved)));
     }
   }
   stores.push_back(grow(1));

@@ -29,7 +29,9 @@ static QueueCode codeOfQueue(const ExprRef &place, std::vector<StmtRef> &parts) 
   return {queue->type, std::move(fields), /*isSorted=*/queue->type.traits().reorders};
 }
 
-static StmtRef anyOfWays(const std::vector<StmtRef> &ways) { return ways.size() == 1 ? ways.front() : compound(Kind::Select, {}, ways); }
+static StmtRef anyOfWays(const std::vector<StmtRef> &ways) {
+  return ways.size() == 1 ? ways.front() : compound(Kind::Select, {}, ways);
+}
 
 static StmtRef lowerQueueUse(const Stmt &s) {
   std::vector<StmtRef> parts, ways;
@@ -44,10 +46,13 @@ static StmtRef lowerQueueUse(const Stmt &s) {
   } else {
     parts.push_back(s.target->mayFail ? simple(Kind::Evaluate, s.range, nullptr, s.target) : nullptr);
     ExprRef target = mapIndices(s.target, [&](const ExprRef &index, DataType) {
-      return index->constant ? index : parts.emplace_back(assign(temporary("index", storedType(*index), s.range), index, s.range))->target;
+      return index->constant
+                 ? index
+                 : parts.emplace_back(assign(temporary("index", storedType(*index), s.range), index, s.range))->target;
     });
     for (uint32_t i = 0; i < queue.readablePlaces(); ++i)
-      ways.push_back(block({}, {assume(queue.isFilled(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
+      ways.push_back(block(
+          {}, {assume(queue.isFilled(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
     parts.insert(parts.end(), {anyOfWays(ways), assign(target, converted(message, target->type), s.range)});
   }
   return atomic(s.range, std::move(parts));

@@ -19,7 +19,8 @@ static void pickAnyValue(const ExprRef &place, std::vector<StmtRef> &parts) {
     pickAnyValue(partOf(place, part), parts);
   if (type.isScalar())
     parts.push_back(simple(Kind::Pick, {}, place,
-                           place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high())) : make({Op::Every, type})));
+                           place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high()))
+                                                     : make({Op::Every, type})));
 }
 
 bool completeRestart(Unit &unit, const PassContext &context) {
@@ -37,7 +38,8 @@ bool completeRestart(Unit &unit, const PassContext &context) {
       pickAnyValue(use(variable), parts);
     } else {
       context.diagnostics
-          .error(variable->range, "'" + variable->name + "' has no initializer, so '" + unit.name + "' could restart in infinitely many ways")
+          .error(variable->range, "'" + variable->name + "' has no initializer, so '" + unit.name +
+                                      "' could restart in infinitely many ways")
           .note("give it an initializer or a range, or declare it `durable`");
       return false;
     }

@@ -1,7 +1,7 @@
 //===- Rounds.cpp - What an `assume` remembers between its rounds ---------===//
 //
-// Each read of a shared variable and each call with a result is a reading. A round remembers its readings. After a round
-// that has found the condition false, the thread waits until one of them would give another value.
+// Each read of a shared variable and each call with a result is a reading. A round remembers its readings. After a
+// round that has found the condition false, the thread waits until one of them would give another value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -71,7 +71,8 @@ struct RoundsLowering final : Rewriter {
     StmtRef test = readings.statement(s->children.front());
     if (readings.repeats.empty())
       readings.repeats.push_back(assume(truth(false, s->range)));
-    return withChildren(s, {test, compound(Kind::Prelude, s->range, readings.resets), compound(Kind::Select, s->range, readings.repeats)});
+    return withChildren(s, {test, compound(Kind::Prelude, s->range, readings.resets),
+                            compound(Kind::Select, s->range, readings.repeats)});
   }
 };
 

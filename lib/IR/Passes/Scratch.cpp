@@ -26,11 +26,11 @@ struct ScratchLifetimes {
     ends.push_back(0);
     for (const ExprRef &part : expressionsOf(s))
       walk(*part, {.expression = [&](const Expr &e) {
-             if (e.op != Op::Variable || e.variable->storage != Storage::Scratch)
-               return;
-             size_t &home = homes.insert({e.variable.get(), own}).first->second;
-             home = *std::prev(upper_bound(path, home));
-           }});
+        if (e.op != Op::Variable || e.variable->storage != Storage::Scratch)
+          return;
+        size_t &home = homes.insert({e.variable.get(), own}).first->second;
+        home = *std::prev(upper_bound(path, home));
+      }});
     for (const StmtRef &child : s.children)
       visit(*child);
     ends[own] = ends.size();
@@ -57,7 +57,9 @@ bool shareScratch(Unit &unit, const PassContext &) {
   Bindings places;
   for (const auto &entry : homes) {
     const Variable &variable = *entry.first;
-    auto slot = find_if(slots, [&](const Slot &one) { return one.freeFrom <= entry.second && one.place->variable->type == variable.type; });
+    auto slot = find_if(slots, [&](const Slot &one) {
+      return one.freeFrom <= entry.second && one.place->variable->type == variable.type;
+    });
     if (slot == slots.end())
       slot = slots.insert(slot, {placed(scratch(variable.type, variable.range), {})});
     slot->freeFrom = lifetimes.ends[entry.second];

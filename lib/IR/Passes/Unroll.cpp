@@ -1,7 +1,7 @@
 //===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
 //
-// A quantifier is copied if its values take steps or have effects, or if it is a part of a label. A `choose` of one step
-// stays a loop. One with labels or further steps is copied if it has few values, because reductions see more in
+// A quantifier is copied if its values take steps or have effects, or if it is a part of a label. A `choose` of one
+// step stays a loop. One with labels or further steps is copied if it has few values, because reductions see more in
 // constants, or if the steps or the alphabet depend on its variable being a constant. Otherwise it keeps its value in a
 // scratch variable.
 //
@@ -26,7 +26,10 @@ static bool isOneStep(const Stmt &s) {
   switch (s.kind) {
   case Kind::Atomic:
     return true;
-  case Kind::Block: case Kind::Idle: case Kind::Unfair: case Kind::Choose:
+  case Kind::Block:
+  case Kind::Idle:
+  case Kind::Unfair:
+  case Kind::Choose:
     return s.children.size() == 1 && isOneStep(s.child(0));
   case Kind::Select:
     return all_of(make_pointee_range(s.children), isOneStep);
@@ -45,7 +48,7 @@ public:
   }
 
   bool isInLabel = false;
-  bool decidesAlphabet = false; ///< Its bounds would give a label other values than its copies do.
+  bool decidesAlphabet = false; ///< Each value has a label of its own, or its bounds would allow other labels.
   bool decidesSteps = false;    ///< A test would take no step, or a loop have a bound, if it were a constant.
 
 private:
@@ -57,7 +60,7 @@ private:
     for (const Name::Part &part : name ? ArrayRef(name->parts) : ArrayRef<Name::Part>())
       if (depends(part.index)) {
         isInLabel = true;
-        decidesAlphabet |= rootOf(*part.index) != chosen || storedType(*part.index).valueCount() > MaxLabelCases ||
+        decidesAlphabet |= rootOf(*part.index) != chosen || part.index->op == Op::Variable ||
                            count_if(name->parts, [](const Name::Part &other) { return other.index != nullptr; }) > 1;
       }
   }
@@ -66,7 +69,8 @@ private:
     visit(s.name);
     if (s.kind == Kind::Choose && depends(s.value()))
       dependent.insert(s.target->variable.get());
-    decidesSteps |= (s.kind == Kind::Test && !s.takesStep && depends(s.value())) || (s.isAtomic() && s.effects.has(Effects::Loops));
+    decidesSteps |=
+        (s.kind == Kind::Test && !s.takesStep && depends(s.value())) || (s.isAtomic() && s.effects.has(Effects::Loops));
   }
 
   void visit(const Expr &e) {
@@ -97,7 +101,8 @@ public:
     if (!body.isPure() || (!isWithinStep && body.accesses != 0))
       return unroll(e);
     // Constants give a label exact bounds, and a loop in a function its bound.
-    bool gains = (isInLabel || body.has(Effects::Loops)) && isAtMost(e->operand(0), MaxLabelCases);
+    constexpr int64_t CheapCopies = 1024;
+    bool gains = (isInLabel || body.has(Effects::Loops)) && isAtMost(e->operand(0), CheapCopies);
     return gains ? unroll(e) : rewriteParts(e);
   }
 
@@ -114,7 +119,8 @@ public:
     if (isAtMost(domain, needsCopies ? MaxCopies : uses.isInLabel || !isSingle ? FewCopies : 0))
       return unroll(*s);
     const Variable &bound = *s->target->variable;
-    VariableRef kept = newVariable(bound.name, memberType(domain), isSingle ? Storage::Temporary : Storage::Scratch, bound.range);
+    VariableRef kept =
+        newVariable(bound.name, memberType(domain), isSingle ? Storage::Temporary : Storage::Scratch, bound.range);
     return rewriteParts(substitute(s, {{&bound, use(kept)}}));
   }
 
@@ -134,13 +140,16 @@ private:
     return count && *count * copies <= most;
   }
 
-  int64_t copiesWith(const Expr &domain) const { return copies * int64_t(capacityOf(domain).value_or(DynamicAPInt(1))); }
+  int64_t copiesWith(const Expr &domain) const {
+    return copies * int64_t(capacityOf(domain).value_or(DynamicAPInt(1)));
+  }
 
   ExprRef unroll(const ExprRef &e) {
     const ExprRef &written = e->operands.front();
     if (!isAtMost(*written, MaxCopies)) {
       context.diagnostics
-          .error(e->range, "each value of this quantifier takes steps of its own, and it can have more than " + Twine(MaxCopies))
+          .error(e->range,
+                 "each value of this quantifier takes steps of its own, and it can have more than " + Twine(MaxCopies))
           .note("give its bounds small ranges, or test it in one step, within `when` or `atomic`");
       hasFailed = true;
       return e;
@@ -151,7 +160,9 @@ private:
         return value;
       return use(kept.emplace_back(newVariable("domain", storedType(*value), Storage::Bound), expression(value)).first);
     };
-    ExprRef domain = written->op == Op::Span ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])}) : keep(written);
+    ExprRef domain = written->op == Op::Span
+                         ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])})
+                         : keep(written);
     ExprRef whole = joinInstances(e->op, instancesOf(*e, domain), e->range);
     for (const auto &[variable, value] : reverse(kept))
       whole = let(variable, value, whole);
@@ -187,13 +198,16 @@ private:
     const Variable &variable = *choice.target->variable;
     std::vector<StmtRef> branches;
     forEachCandidate(*choice.value(), [&](const ExprRef &value) {
-      Stmt instance{Kind::Instance, choice.range, {testOf(choice, value), statement(substitute(choice.children.front(), {{&variable, value}}))}};
+      Stmt instance{Kind::Instance,
+                    choice.range,
+                    {testOf(choice, value), statement(substitute(choice.children.front(), {{&variable, value}}))}};
       instance.text = variable.name + " = " + textOf(value->type, *value->constant);
       branches.push_back(make(std::move(instance)));
       return !hasFailed;
     });
     if (branches.empty())
-      return block(choice.range, {choice.value()->mayFail ? testOf(choice, number(0)) : nullptr, assume(truth(false, choice.range))});
+      return block(choice.range,
+                   {choice.value()->mayFail ? testOf(choice, number(0)) : nullptr, assume(truth(false, choice.range))});
     return compound(Kind::Confined, choice.range, std::move(branches));
   }
 

@@ -102,7 +102,8 @@ DataType DataType::enumeration(StringRef name, std::vector<std::string> members)
 }
 
 DataType DataType::record(StringRef name, std::vector<std::string> members, std::vector<DataType> types) {
-  return DataType({.kind = Kind::Record, .name = name.str(), .members = std::move(members), .fields = std::move(types)});
+  return DataType(
+      {.kind = Kind::Record, .name = name.str(), .members = std::move(members), .fields = std::move(types)});
 }
 
 DataType DataType::array(DataType element, uint32_t size) {
@@ -129,33 +130,51 @@ DataType DataType::queue(DataType message, uint32_t capacity, QueueTraits traits
   return DataType(std::move(queue));
 }
 
-DataType::Kind DataType::kind() const { return node->kind; }
+DataType::Kind DataType::kind() const {
+  return node->kind;
+}
 
-const std::string &DataType::name() const { return node->name; }
+const std::string &DataType::name() const {
+  return node->name;
+}
 
-unsigned DataType::width() const { return node->width; }
+unsigned DataType::width() const {
+  return node->width;
+}
 
-const DynamicAPInt &DataType::low() const { return node->low; }
+const DynamicAPInt &DataType::low() const {
+  return node->low;
+}
 
-const DynamicAPInt &DataType::high() const { return node->high; }
+const DynamicAPInt &DataType::high() const {
+  return node->high;
+}
 
 DataType DataType::element() const {
   assert(node->element && "the type is a container");
   return node->element.value_or(*this);
 }
 
-uint32_t DataType::size() const { return node->size; }
+uint32_t DataType::size() const {
+  return node->size;
+}
 
-QueueTraits DataType::traits() const { return node->traits; }
+QueueTraits DataType::traits() const {
+  return node->traits;
+}
 
-ArrayRef<std::string> DataType::members() const { return node->members; }
+ArrayRef<std::string> DataType::members() const {
+  return node->members;
+}
 
 std::optional<uint32_t> DataType::find(StringRef member) const {
   const auto *found = llvm::find(members(), member);
   return found == members().end() ? std::nullopt : std::optional(static_cast<uint32_t>(found - members().begin()));
 }
 
-uint32_t DataType::partCount() const { return hasFields() ? static_cast<uint32_t>(node->fields.size()) : size(); }
+uint32_t DataType::partCount() const {
+  return hasFields() ? static_cast<uint32_t>(node->fields.size()) : size();
+}
 
 DataType DataType::part(uint32_t number) const {
   return hasFields() ? node->fields[number] : isSet() ? boolean() : element();
@@ -174,7 +193,9 @@ uint64_t DataType::offsetOf(uint32_t number) const {
   return offset;
 }
 
-uint64_t DataType::scalarCount() const { return node->scalarCount; }
+uint64_t DataType::scalarCount() const {
+  return node->scalarCount;
+}
 
 std::vector<DataType> DataType::scalars() const {
   if (columns().size() == 1)
@@ -185,7 +206,9 @@ std::vector<DataType> DataType::scalars() const {
   return all;
 }
 
-ArrayRef<Column> DataType::columns() const { return node->columns; }
+ArrayRef<Column> DataType::columns() const {
+  return node->columns;
+}
 
 uint32_t DataType::columnOf(uint32_t field) const {
   uint32_t column = 0;
@@ -195,7 +218,8 @@ uint32_t DataType::columnOf(uint32_t field) const {
 }
 
 bool DataType::isFinite() const {
-  return none_of(columns(), [](const Column &column) { return column.item.is(Kind::Int) || column.item.is(Kind::Real); });
+  return none_of(columns(),
+                 [](const Column &column) { return column.item.is(Kind::Int) || column.item.is(Kind::Real); });
 }
 
 DynamicAPInt DataType::valueCount() const {

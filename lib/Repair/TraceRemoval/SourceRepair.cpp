@@ -5,6 +5,8 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include "tenon/IR/Code/Unit.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -66,18 +68,20 @@ StringRef ComponentText::codeBefore(size_t offset) const {
 }
 
 /// The first statement of what is done one after the other.
-static const Statement *firstOf(const Statement *statement) {
-  while (statement->kind == Statement::Kind::Block && !statement->children.empty())
+static const ir::Stmt *firstOf(const ir::Stmt *statement) {
+  while (statement->kind == ir::Stmt::Kind::Block && !statement->children.empty())
     statement = statement->children.front().get();
   return statement;
 }
 
 /// Whether a branch of a `select` begins with a statement at this position.
-static bool beginsBranch(const Statement &statement, SMLoc position) {
-  return any_of(statement.children, [&](const StatementRef &child) {
-    if (statement.kind == Statement::Kind::Select) {
-      const Statement *first = firstOf(child.get());
-      bool isStep = first->kind == Statement::Kind::Action || first->kind == Statement::Kind::If;
+static bool beginsBranch(const ir::Stmt &statement, SMLoc position) {
+  return any_of(statement.children, [&](const ir::StmtRef &child) {
+    if (statement.kind == ir::Stmt::Kind::Select) {
+      const ir::Stmt *first = firstOf(child.get());
+      bool isStep = first->meetsPartner() || is_contained({ir::Stmt::Kind::Assign, ir::Stmt::Kind::Assume,
+                                                           ir::Stmt::Kind::Atomic, ir::Stmt::Kind::If},
+                                                          first->kind);
       if (isStep && first->range.Start == position)
         return true;
     }
@@ -98,27 +102,27 @@ bool ComponentText::hasPlaceBefore(ArrayRef<ProgramTransition> actions) const {
     return false;
   if (component.isAutomaton)
     return true;
-  return beginsBranch(*component.body, range.Start);
+  return beginsBranch(*component.code->body, range.Start);
 }
 
 /// The outermost statement that begins at this position; null if none does.
-static const Statement *statementAt(const Statement &whole, SMLoc position) {
-  for (const StatementRef &child : whole.children) {
+static const ir::Stmt *statementAt(const ir::Stmt &whole, SMLoc position) {
+  for (const ir::StmtRef &child : whole.children) {
     if (child->range.Start == position)
       return child.get();
-    if (const Statement *found = statementAt(*child, position))
+    if (const ir::Stmt *found = statementAt(*child, position))
       return found;
   }
   return nullptr;
 }
 
 /// Behind the statement, with its bracket or semicolon.
-size_t ComponentText::endOf(const Statement &statement) const {
+size_t ComponentText::endOf(const ir::Stmt &statement) const {
   size_t end = offsetOf(statement.range.End);
-  if (statement.kind == Statement::Kind::If)
-    return endOf(*statement.children.back());
-  if (statement.kind == Statement::Kind::Loop && statement.testFirst)
-    return endOf(*statement.children.front());
+  if (statement.kind == ir::Stmt::Kind::If)
+    return endOf(statement.child(statement.child(2).range.isValid() ? 2 : 1));
+  if (statement.kind == ir::Stmt::Kind::While)
+    return endOf(statement.child(1));
   return buffer.take_front(end).ends_with("}") ? end : buffer.find(';', end - 1) + 1;
 }
 
@@ -132,7 +136,7 @@ std::vector<SourceEdit> ComponentText::assumeBefore(SMRange range, StringRef con
   bool isBody = code.ends_with(")") || code.ends_with("else") || code.ends_with("do");
   if (!isBody)
     return {{start, 0, std::move(assume)}};
-  const Statement *statement = statementAt(*component.body, range.Start);
+  const ir::Stmt *statement = statementAt(*component.code->body, range.Start);
   size_t end = statement ? endOf(*statement) : buffer.find(';', offsetOf(range.End) - 1) + 1;
   if (!isOnItsOwnLine)
     return {{start, 0, "{ " + assume}, {end, 0, " }"}};

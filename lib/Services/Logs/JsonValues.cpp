@@ -50,25 +50,17 @@ std::string plainText(const json::Value &value) {
   return value.getAsString() ? value.getAsString()->str() : jsonText(value);
 }
 
-static bool isScalar(const DataType &type) {
-  return !type.isArray() && type.kind != DataType::Kind::Record;
+static Error noMember(DataType type, StringRef name) {
+  return problem("'" + name + "' is no member of " + type.name() +
+                 suggestion(name, SmallVector<StringRef>(type.members().begin(), type.members().end())));
 }
 
-static std::vector<DataType> partTypes(const DataType &type) {
-  return type.isArray() ? std::vector(type.size, type.element()) : type.named->types;
-}
-
-static Error noMember(const NamedType &type, StringRef name) {
-  return problem("'" + name + "' is no member of " + type.name +
-                 suggestion(name, SmallVector<StringRef>(type.members.begin(), type.members.end())));
-}
-
-static Error readScalar(bool isBool, const NamedType *enumeration, const json::Value &value, Numbers &numbers) {
+static Error readScalar(bool isBool, DataType item, const json::Value &value, Numbers &numbers) {
   std::optional<int64_t> number = value.getAsInteger();
-  if (enumeration) {
-    number = enumeration->find(plainText(value));
+  if (item.isEnum()) {
+    number = item.find(plainText(value));
     if (!number)
-      return noMember(*enumeration, plainText(value));
+      return noMember(enumeration, plainText(value));
   } else if (isBool && number != 0 && number != 1) {
     number = value.getAsBoolean();
   }
@@ -82,45 +74,44 @@ static Error readScalar(bool isBool, const NamedType *enumeration, const json::V
 
 static Error readValue(const DataType &type, const json::Value &value, Numbers &numbers);
 
-static Error readSet(const NamedType &set, const json::Value &value, Numbers &numbers) {
+static Error readSet(DataType set, const json::Value &value, Numbers &numbers) {
   if (!value.getAsArray())
     return problem("a set is an array of its members, and not " + jsonText(value));
   size_t first = numbers.size();
-  numbers.append(set.types.front().size, 0);
-  std::vector<DataType> scalars = set.setOf->scalars();
+  numbers.append(set.size(), 0);
   for (const json::Value &member : *value.getAsArray()) {
     Numbers parts;
-    if (Error error = readValue(*set.setOf, member, parts))
+    if (Error error = readValue(set.element(), member, parts))
       return error;
-    DynamicAPInt flag(0);
-    for (auto [type, part] : zip(scalars, parts)) {
-      if (type.low > part || type.low + valueCountOf(type) <= part)
-        return problem(jsonText(member) + " cannot be in a set of " + toString(*set.setOf));
-      flag = flag * valueCountOf(type) + part - type.low;
-    }
-    numbers[first + static_cast<int64_t>(flag)] = 1;
+    std::vector<Rational> scalars;
+    for (int64_t part : parts)
+      scalars.emplace_back(DynamicAPInt(part));
+    std::optional<DynamicAPInt> flag = set.element().positionOf(scalars);
+    if (!flag)
+      return problem(jsonText(member) + " cannot be in a set of " + set.element().name());
+    numbers[first + static_cast<int64_t>(*flag)] = 1;
   }
   return Error::success();
 }
 
 static Error readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
   if (value.getAsNull()) {
-    numbers.append(type.scalars().size(), Open);
+    numbers.append(type.scalarCount(), Open);
     return Error::success();
   }
-  if (isScalar(type))
-    return readScalar(type.kind == DataType::Kind::Bool, type.named.get(), value, numbers);
+  if (type.isScalar())
+    return readScalar(type.kind() == DataType::Kind::Bool, type, value, numbers);
   if (type.isSet())
-    return readSet(*type.named, value, numbers);
-  std::vector<DataType> types = partTypes(type);
+    return readSet(type, value, numbers);
+  std::vector<DataType> types = type.parts();
   std::vector<json::Value> parts(types.size(), nullptr);
   if (const json::Array *array = value.getAsArray(); array && array->size() == types.size()) {
     copy(*array, parts.begin());
   } else if (value.getAsObject() && !type.isArray()) {
     for (const auto *member : json::sortedElements(*value.getAsObject())) {
-      std::optional<uint32_t> position = type.named->find(member->first);
+      std::optional<uint32_t> position = type.find(member->first);
       if (!position)
-        return noMember(*type.named, member->first);
+        return noMember(type, member->first);
       parts[*position] = member->second;
     }
   } else {
@@ -136,9 +127,9 @@ static Error readValue(const DataType &type, const json::Value &value, Numbers &
 static Error readSpread(const DataType &type, bool isSpread, ArrayRef<json::Value> &values, Numbers &numbers) {
   if (values.empty())
     return readValue(type, nullptr, numbers);
-  if (isScalar(type) || type.isSet() || !isSpread)
+  if (type.isScalar() || type.isSet() || !isSpread)
     return readValue(type, std::exchange(values, values.drop_front()).front(), numbers);
-  for (const DataType &part : partTypes(type))
+  for (const DataType &part : type.parts())
     if (Error error = readSpread(part, !values.empty() && values.front().kind() < json::Value::Array, values, numbers))
       return error;
   return Error::success();
@@ -159,49 +150,24 @@ Error readMessage(const MessageType &type, ArrayRef<json::Value> values, const j
 }
 
 json::Value takeJson(const DataType &type, ArrayRef<int64_t> &numbers) {
-  auto take = [&] { return std::exchange(numbers, numbers.drop_front()).front(); };
-  if (isScalar(type))
-    return type.named                          ? json::Value(type.named->members[take()])
-           : type.kind == DataType::Kind::Bool ? json::Value(take() != 0)
-                                               : json::Value(take());
-  json::Array elements;
-  if (type.isSet()) {
-    for (uint32_t flag = 0; flag < type.named->types.front().size; ++flag)
-      if (take() != 0) {
-        Numbers member;
-        for (const Rational &part : memberAt(*type.named, flag))
-          member.push_back(static_cast<int64_t>(part.numerator));
-        ArrayRef<int64_t> rest = member;
-        elements.push_back(takeJson(*type.named->setOf, rest));
-      }
-    return elements;
-  }
-  for (const DataType &part : partTypes(type))
-    elements.push_back(takeJson(part, numbers));
-  if (type.isArray())
-    return elements;
-  json::Object record;
-  for (auto [name, element] : zip(type.named->members, elements))
-    record[name] = std::move(element);
-  return record;
+  return jsonOf(type, std::exchange(numbers, numbers.drop_front(type.scalarCount())).take_front(type.scalarCount()));
 }
 
 static std::string takeOpenText(const DataType &type, ArrayRef<int64_t> &numbers) {
-  ArrayRef<int64_t> own = numbers.take_front(type.scalars().size());
+  ArrayRef<int64_t> own = numbers.take_front(type.scalarCount());
   numbers = numbers.drop_front(own.size());
   if (all_of(own, [](int64_t number) { return number == Open; }))
     return "_";
   if (is_contained(own, Open)) {
     std::vector<std::string> parts;
-    for (const DataType &part : partTypes(type))
+    for (const DataType &part : type.parts())
       parts.push_back(takeOpenText(part, own));
     return "{" + join(parts, ", ") + "}";
   }
   std::vector<Rational> scalars;
   for (int64_t number : own)
     scalars.emplace_back(DynamicAPInt(number));
-  ArrayRef<Rational> rest = scalars;
-  return takeText(type, rest);
+  return textOf(type, scalars);
 }
 
 std::string describeCall(const NamedAction &action, ArrayRef<int64_t> numbers) {
@@ -261,9 +227,9 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
     return Error::success();
   ArrayRef<ProgramVariable> variables = rules.system.variables;
   ArrayRef<VariableId> ids = find(name);
-  const NamedType *named = ids.empty() ? nullptr : variables[ids.front()].enumeration.get();
-  bool isSet = named && named->setOf;
-  uint64_t size = isSet ? named->types.front().size : 1;
+  DataType named = ids.empty() ? DataType() : variables[ids.front()].item;
+  bool isSet = named.isSet();
+  uint64_t size = isSet ? named.size() : 1;
   uint64_t length = ids.empty() ? 0 : std::max<uint64_t>(variables[ids.front()].sort.length, 1) / size;
   if (const json::Array *array = value.getAsArray(); array && !array->empty() && !(isSet && count == length)) {
     for (auto [position, element] : enumerate(*array))
@@ -285,7 +251,7 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
   Numbers numbers;
   const Sort &sort = variables[ids.front()].sort;
   if (Error error =
-          isSet ? readSet(*named, value, numbers)
+          isSet ? readSet(named, value, numbers)
                 : readScalar(sort.kind == SortKind::Bool || sort.element == SortKind::Bool, named, value, numbers))
     return problem("in '" + name + "', " + toString(std::move(error)));
   for (auto [offset, number] : enumerate(numbers))

@@ -73,12 +73,11 @@ void RefusalFinder::note(Nearness how, uint32_t component, SMRange statement, fu
 std::string RefusalFinder::valueText(unsigned slot, int64_t value) const {
   VariableId id = subject.stepper.variableAt(slot);
   const ProgramVariable &variable = programs.variables[id];
-  const NamedType *named = variable.enumeration.get();
+  DataType named = variable.item;
   unsigned element = slot - subject.rules.slots.slotOf(id);
-  if (named && named->setOf) {
-    std::vector<Rational> member = memberAt(*named, element % named->types.front().size);
-    ArrayRef<Rational> rest = member;
-    return takeText(*named->setOf, rest) + (value != 0 ? " in " : " not in ") + variable.name;
+  if (named.isSet()) {
+    std::vector<Rational> member = named.element().valueAt(DynamicAPInt(element % named.size()));
+    return textOf(named.element(), member) + (value != 0 ? " in " : " not in ") + variable.name;
   }
   bool isArray = variable.sort.kind == SortKind::Array;
   return variable.name + (isArray ? "[" + std::to_string(element) + "] = " : " = ") +
@@ -105,7 +104,7 @@ std::string RefusalFinder::valuesRead(const StepRule &rule) const {
   for (auto [id, variable] : enumerate(programs.variables))
     if (!variable.isScratch && !state.values[id].elements.empty() && texts.size() < Few &&
         rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) >= 0)
-      texts.push_back(variable.name + " = " + printValue(state.values[id], variable.enumeration.get()));
+      texts.push_back(variable.name + " = " + printValue(state.values[id], variable.item));
   return texts.empty() ? "" : ", with " + join(texts, ", ");
 }
 

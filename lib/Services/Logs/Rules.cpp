@@ -102,10 +102,8 @@ static std::shared_ptr<const MessageType> messageTypeOf(const ProgramAction &act
   std::vector<DataType> parameters;
   if (action.communicates() && action.sent.size() + action.inputs.size() != 0) {
     const Sort &sort = (action.sent.empty() ? action.inputs.front().name : action.sent.front())->sort();
-    DataType &type = parameters.emplace_back();
-    type.kind =
-        sort.kind == SortKind::Bool || sort.element == SortKind::Bool ? DataType::Kind::Bool : DataType::Kind::Int;
-    type.size = sort.length;
+    DataType type = sort.kind == SortKind::Bool || sort.element == SortKind::Bool ? DataType::boolean() : DataType();
+    parameters.push_back(sort.length == 0 ? type : DataType::array(type, sort.length));
   }
   return std::make_shared<const MessageType>(false, std::move(parameters), std::nullopt);
 }

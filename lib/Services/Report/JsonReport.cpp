@@ -51,24 +51,24 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<Run::Step> s
 }
 
 /// A number that JSON has, or text.
-static json::Value scalarOf(const Sort &sort, const Rational &value, const NamedType *enumeration) {
+static json::Value scalarOf(const Sort &sort, const Rational &value, DataType item) {
   if (sort.kind == SortKind::Bool)
     return value.numerator != 0;
-  std::string text = printValue({sort, {value}}, enumeration);
+  std::string text = printValue({sort, {value}}, item);
   int64_t number;
   if (to_integer(text, number, 10))
     return number;
   return text;
 }
 
-static json::Value valueOf(const DataValue &value, const NamedType *enumeration) {
+static json::Value valueOf(const DataValue &value, DataType item) {
   if (value.sort.kind != SortKind::Array)
-    return scalarOf(value.sort, value.scalar(), enumeration);
-  if (enumeration && enumeration->setOf)
-    return printValue(value, enumeration);
+    return scalarOf(value.sort, value.scalar(), item);
+  if (item.isSet())
+    return printValue(value, item);
   json::Array elements;
   for (const Rational &element : value.elements)
-    elements.push_back(scalarOf(value.sort.elementSort(), element, enumeration));
+    elements.push_back(scalarOf(value.sort.elementSort(), element, item));
   return elements;
 }
 
@@ -76,7 +76,7 @@ void writeJson(ArrayRef<Valuation> values, json::OStream &json) {
   json.object([&] {
     for (const Valuation &value : values)
       if (!value.isScratch)
-        json.attribute(value.variable, valueOf(value.value, value.enumeration.get()));
+        json.attribute(value.variable, valueOf(value.value, value.item));
   });
 }
 
@@ -140,7 +140,7 @@ void writeEnding(json::OStream &json, const Run &run) {
     static constexpr const char *Outcomes[] = {"true", "false", "undefined"};
     json::Object values;
     for (const Valuation &value : condition->values)
-      values[value.variable] = valueOf(value.value, value.enumeration.get());
+      values[value.variable] = valueOf(value.value, value.item);
     json.attribute("condition", withPlace(json::Object{{"text", utf8(condition->text)},
                                                        {"outcome", Outcomes[static_cast<size_t>(condition->outcome)]},
                                                        {"part", utf8(condition->part)},

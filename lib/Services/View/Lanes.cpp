@@ -12,6 +12,8 @@
 
 #include <set>
 
+#include "tenon/IR/Code/Walk.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -134,8 +136,8 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
     return nullptr;
   // A crash and an operation are possible everywhere, so they do not say where the component is.
   auto isEverywhere = [&](const ProgramTransition &transition) {
-    auto isThis = [&](const DataAction &action) { return action.range.Start == transition.range.Start; };
-    return any_of(component->operations, isThis) || (component->crash && isThis(*component->crash));
+    auto isThis = [&](SMRange action) { return action.Start == transition.range.Start; };
+    return any_of(component->operations, isThis) || (component->crash && isThis(component->crash->range));
   };
   StatementSpans spans(sources);
   json::Array next, done;
@@ -163,12 +165,11 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
 // Starvation
 //===----------------------------------------------------------------------===//
 
-static void markOwners(const DataExpr &expression, std::vector<bool> &owners) {
-  if ((expression.op == DataOp::Variable || expression.op == DataOp::Element) &&
-      expression.variable.component < owners.size())
-    owners[expression.variable.component] = true;
-  for (const DataExprRef &operand : expression.operands)
-    markOwners(*operand, owners);
+static void markOwners(const ir::Expr &expression, std::vector<bool> &owners) {
+  walk(expression, {.expression = [&](const ir::Expr &e) {
+         if (e.variable && e.variable->storage == ir::Storage::Observed && e.variable->leaf < owners.size())
+           owners[e.variable->leaf] = true;
+       }});
 }
 
 /// For each name of an action, the lanes that have it. The name of a channel stands for all its values.
@@ -207,7 +208,7 @@ std::vector<std::vector<std::string>> starvedIn(const Run &run, ArrayRef<std::st
         markAction(action);
     } else if (const SystemModel *data = fluent->condition && run.programs ? model.findSystem(system) : nullptr) {
       DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-      if (DataExprRef condition = bindCondition(*fluent->condition, *data, unheard))
+      if (ir::ExprRef condition = bindCondition(*fluent->condition, *data, unheard))
         markOwners(*condition, isConcerned);
     } else {
       for (LabelId label : fluent->starting)

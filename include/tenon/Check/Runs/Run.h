@@ -22,10 +22,10 @@ class Lowering;
 struct Valuation {
   std::string variable; ///< `Client.pw`
   DataValue value;
-  std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
-  bool isInner = false;                              ///< It belongs to a component of the library.
-  std::optional<size_t> filled = {};                 ///< In a buffer, only so many of its elements are in use.
-  bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
+  DataType item = {};                ///< The type of the scalars or the sets that it holds.
+  bool isInner = false;              ///< It belongs to a component of the library.
+  std::optional<size_t> filled = {}; ///< In a buffer, only so many of its elements are in use.
+  bool isScratch = false;            ///< The source has no such variable, so only a replay needs it.
   /// For the variables of a shared channel, people are shown these texts instead, one for each queue that matters.
   std::optional<std::vector<std::string>> queues = {};
   std::shared_ptr<const WrittenVariable> written = {}; ///< Without it, people see `variable` and text().
@@ -33,7 +33,7 @@ struct Valuation {
   /// After a step, this names the elements of an array or the members of a set that have changed.
   std::optional<std::vector<std::string>> changed = {};
 
-  std::string text() const { return printValue(value, enumeration.get()); }
+  std::string text() const { return printValue(value, item.get()); }
   /// The name in the words of the source. A member of all records of an array is `p[..].id`.
   std::string shownName() const;
   /// The name of the value or set that has this element of `value`: `m[1][2]`, `p[1].id`.

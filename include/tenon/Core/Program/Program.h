@@ -14,7 +14,9 @@
 
 #include "llvm/Support/SMLoc.h"
 
-#include "tenon/IR/Types/DataType.h"
+#include "tenon/IR/Types/MessageType.h"
+#include "tenon/IR/Types/ValueText.h"
+#include "tenon/IR/Types/VariableModel.h"
 #include <functional>
 #include <optional>
 #include <string>
@@ -30,11 +32,11 @@ struct ProgramVariable {
   Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
-  std::shared_ptr<const NamedType> enumeration; ///< Its values have names, or are the flags of sets.
+  DataType item = {};                ///< The type of the scalars or the sets that it holds.
   /// It is declared `shared`. A component by itself has these behind its own; in a system a memory owns them.
   bool isShared = false;
-  bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
-  std::shared_ptr<const DataType> queues; ///< The first variable of a shared channel has the type of all of them.
+  bool isScratch = false;         ///< It holds a value between the steps of one expression. People are not shown it.
+  std::optional<DataType> queues; ///< The first variable of a shared channel has the type of all of them.
   std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
 };
 
@@ -84,7 +86,7 @@ struct FailureCauses {
     llvm::SMRange range;
     Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
     Rational low = {}, high = {};
-    llvm::StringRef detail = {}; ///< For Undefined, this may be a DataExpr::failure.
+    llvm::StringRef detail = {}; ///< For Undefined, this may be the text of an ir::Op::Fail.
   };
   std::vector<Cause> all;
 
@@ -96,8 +98,8 @@ struct StepChoice {
   Term index = nullptr;
   Term low = nullptr, high = nullptr; ///< They may mention variables and earlier choices, but no inputs.
   std::string name = {};              ///< A trace does not show the choice if it is empty.
-  /// The index is the position among the values of this type. If it is null, the index is the number itself.
-  std::shared_ptr<const DataType> type = {};
+  /// The index is the position among the values of this type. If that is `int`, the index is the number itself.
+  DataType type = {};
 
   friend bool operator==(const StepChoice &a, const StepChoice &b) {
     return a.index == b.index && a.low == b.low && a.high == b.high;
@@ -236,8 +238,8 @@ DataValue leastValue(const ProgramVariable &variable);
 /// A value as a term.
 Term constantOf(TermContext &terms, const DataValue &value);
 
-/// As printValue(), with the names of an enumeration or the members of a set, unless that is null.
-std::string printValue(const DataValue &value, const NamedType *enumeration);
+/// As printValue(), with the names of an enumeration or the members of a set, if the items are such.
+std::string printValue(const DataValue &value, DataType item);
 
 /// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty
 /// (ProgramTransition::text).
@@ -251,7 +253,7 @@ struct ConditionReason {
   bool isTrue = false;
   std::vector<std::string> indices;
   std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {};                          ///< As in DataExpr.
+  llvm::StringRef failure = {};                          ///< As the detail of a cause.
 };
 
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over

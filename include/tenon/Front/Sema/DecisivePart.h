@@ -12,12 +12,12 @@ struct DecisivePart {
   llvm::SMRange range;
   std::optional<bool> value; ///< There is none if it cannot be computed.
   /// The part with the alternatives beside it, which had to fail as well. Its variables explain the whole.
-  DataExprRef context;
+  ir::ExprRef context;
   std::vector<std::string> indices = {}; ///< The values of the quantifiers and parameters around it, as in `i = 2`.
 };
 
 /// Gives the value of a condition in the state, or nothing if it is undefined there.
-using ConditionJudge = llvm::function_ref<std::optional<bool>(const DataExprRef &)>;
+using ConditionJudge = llvm::function_ref<std::optional<bool>(const ir::ExprRef &)>;
 
 /// Follows the condition of an invariant or a target that stands at `where` through its connectives and quantifiers,
 /// and into functions that only return an expression. It takes the first operand or instance that decides. The time is

@@ -40,6 +40,8 @@ struct SemaOptions {
   /// If there are any, the model is read only for these composites, so that a part can be looked at without its system.
   /// They are open, as a component by itself is. Other goals, invariants and the composites in `leftOut` are ignored.
   llvm::StringSet<> isolated = {}, leftOut = {};
+  /// If set, this sees each component when it has been checked, and after each pass.
+  std::function<void(const ir::Unit &, const Model &)> afterPass = {};
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

@@ -88,9 +88,6 @@ struct SystemModel {
   bool isFlat = false;    ///< It has operations or buffers.
   uint32_t scopes = 0;    ///< How many uses of composites hide something.
   uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
-
-  /// The name of a variable as a property writes it: `Client.pw`, `c[1].a`.
-  std::string variableName(const VariableRef &variable) const;
 };
 
 /// Composites may contain each other, and processes may run each other, this deep. Deeper is taken to be endless.
@@ -163,7 +160,7 @@ std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer,
 struct UnboundConstraint;
 
 /// Resolves one condition as bindObserver() does. Returns null after a problem.
-DataExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
+ir::ExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -19,7 +19,7 @@ namespace tenon::ir {
 using ConstantRef = std::shared_ptr<const std::vector<Rational>>;
 
 enum class Storage {
-  Own,       ///< It is declared in the outermost block of a component.
+  Own, ///< It is declared in the outermost block of a component.
   Shared,
   Local,     ///< It belongs to an inner block or a function, and is a part of the state.
   Scratch,   ///< A pass has made it, to hold a value between the steps of one statement.
@@ -47,17 +47,17 @@ struct Variable {
 /// What code may do, with all that it calls. Parts that never run count too.
 struct Effects {
   enum Kind : uint16_t {
-    Acts = 1 << 0,         ///< It communicates, has marks, or assigns an own or shared variable.
-    HasSteps = 1 << 1,     ///< It has more than initialized declarations, assignments, `if` and `return`.
+    Acts = 1 << 0,     ///< It communicates, has marks, or assigns an own or shared variable.
+    HasSteps = 1 << 1, ///< It has more than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
     ChecksRanges = 1 << 3, ///< It declares a variable whose type is a range, or no scalar.
     ReadsOwn = 1 << 4,
     WritesOwn = 1 << 5,
-    MayVary = 1 << 6,      ///< A second run may differ, although shared variables and calls give the same values.
-    Waits = 1 << 7,        ///< It may wait or choose.
+    MayVary = 1 << 6, ///< A second run may differ, although shared variables and calls give the same values.
+    Waits = 1 << 7,   ///< It may wait or choose.
     Loops = 1 << 8,
-    Calls = 1 << 9,        ///< An expression in it calls something, or has statements.
-    Binds = 1 << 10,       ///< It has a quantifier or an aggregate.
+    Calls = 1 << 9,  ///< An expression in it calls something, or has statements.
+    Binds = 1 << 10, ///< It has a quantifier or an aggregate.
   };
   uint16_t kinds = 0;
   /// How many reads of shared variables and calls with steps an expression has. The number 2 stands for several.
@@ -83,19 +83,19 @@ enum class Op : uint8_t {
   SetOf,     ///< The set of the operands. It fails if one does not fit.
   ToInt,     ///< From bits, a bool or an enumeration.
   ToReal,
-  ToBits,    ///< It wraps around.
-  ToEnum,    ///< The number is known to fit.
+  ToBits, ///< It wraps around.
+  ToEnum, ///< The number is known to fit.
   Negate,
   Not,
   Complement,
-  Or,        ///< It evaluates b only if needed, and so does And.
+  Or, ///< It evaluates b only if needed, and so does And.
   And,
-  BitOr,     ///< This and the next two also take bools, and evaluate both.
+  BitOr, ///< This and the next two also take bools, and evaluate both.
   BitXor,
   BitAnd,
   Equal,
   NotEqual,
-  Less,      ///< This and the next three compare sets by inclusion.
+  Less, ///< This and the next three compare sets by inclusion.
   LessEqual,
   Greater,
   GreaterEqual,
@@ -104,11 +104,11 @@ enum class Op : uint8_t {
   Add,
   Subtract,
   Multiply,
-  Divide,    ///< It truncates, except for reals. It fails if b is zero, and so does Remainder.
+  Divide, ///< It truncates, except for reals. It fails if b is zero, and so does Remainder.
   Remainder,
   Power,
   Conditional,
-  In,        ///< `a in b`
+  In, ///< `a in b`
   Size,
   Union,
   Intersection,
@@ -119,14 +119,14 @@ enum class Op : uint8_t {
   Forall,
   Exists,
   Sum,
-  Min,      ///< Min and Max may have no value, and pass over a b that has none. After the layout, they give 0 then.
+  Min, ///< Min and Max may have no value, and pass over a b that has none. After the layout, they give 0 then.
   Max,
   Tabulate, ///< The array of the values. Only the layout makes it.
   Span,     ///< The numbers from a to b. After the layout, c says which of them count.
   Every,    ///< All values of its type.
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
-  Present,  ///< The value of a. It fails if that has none.
+  Present, ///< The value of a. It fails if that has none.
 
   Let,     ///< b, where `variable` has the value of a.
   Then,    ///< b, after a has been evaluated for the sake of its failure.
@@ -138,9 +138,13 @@ enum class Op : uint8_t {
   Tuple,   ///< Several values or places side by side. Its type means nothing.
 };
 
-inline bool isBinder(Op op) { return op >= Op::Forall && op <= Op::Tabulate; }
+inline bool isBinder(Op op) {
+  return op >= Op::Forall && op <= Op::Tabulate;
+}
 
-inline bool isComparison(Op op) { return op >= Op::Equal && op <= Op::GreaterEqual; }
+inline bool isComparison(Op op) {
+  return op >= Op::Equal && op <= Op::GreaterEqual;
+}
 
 struct Interval {
   llvm::DynamicAPInt low, high;
@@ -156,7 +160,7 @@ struct Name {
   std::vector<Part> parts;
   llvm::SMRange range;
   std::shared_ptr<const MessageType> signature = {}; ///< Of an operation.
-  uint32_t site = 0;                   ///< The copies of one call of an operation have the same number.
+  uint32_t site = 0;                                 ///< The copies of one call of an operation have the same number.
 };
 
 struct Expr {
@@ -174,8 +178,8 @@ struct Expr {
   bool isLazy = false;
 
   // The attributes follow from the rest, except for the value of a Constant.
-  ConstantRef constant = {};            ///< Its value, if it is constant as docs/semantics.md defines that.
-  std::optional<Interval> bounds = {};  ///< What the types of its variables say about a finite scalar or a Span.
+  ConstantRef constant = {};           ///< Its value, if it is constant as docs/semantics.md defines that.
+  std::optional<Interval> bounds = {}; ///< What the types of its variables say about a finite scalar or a Span.
   Effects effects = {};
   bool mayFail = false;
 
@@ -188,7 +192,9 @@ struct Expr {
 /// The variable of which a path of elements and members names a part. It is null if the expression is no such *place*.
 const Variable *rootOf(const Expr &e);
 
-inline bool isSharedPlace(const Expr &e) { return rootOf(e) && rootOf(e)->storage == Storage::Shared; }
+inline bool isSharedPlace(const Expr &e) {
+  return rootOf(e) && rootOf(e)->storage == Storage::Shared;
+}
 
 /// A small type that is sure to hold the value: the declared one of a place or a call, or else a range if possible.
 DataType storedType(const Expr &e);

@@ -15,6 +15,9 @@ struct PrintNames {
   llvm::function_ref<std::string(uint32_t)> channel = {};
 };
 
+/// The sign or the word of an operator.
+llvm::StringRef spellingOf(Op op);
+
 /// The unit as docs/ir.md shows it. Variables and functions that have the same name get `'2` and so on behind it. An
 /// expression that is used twice is printed twice.
 std::string print(const Unit &unit, const PrintNames &names = {});

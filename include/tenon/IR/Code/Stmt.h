@@ -7,41 +7,41 @@
 
 namespace tenon::ir {
 
-/// A statement evaluates the indices of its name or queue, then those of its target, and then its operands. The comments
-/// call its first operand a, and its children x, y and z.
+/// A statement evaluates the indices of its name or queue, then those of its target, and then its operands. The
+/// comments call its first operand a, and its children x, y and z.
 struct Stmt {
   enum class Kind : uint8_t {
     Block,
-    Declare,  ///< The variable `target` comes into scope, with the initializer a if it has one.
-    Assign,   ///< It fails if a does not fit.
-    Store,    ///< An assignment whose target is known to exist, and whose value is known to fit.
-    Update,   ///< `target op= a`
-    Reset,    ///< The target gets the value nearest to zero.
-    Insert,   ///< `target += a` for a set.
+    Declare, ///< The variable `target` comes into scope, with the initializer a if it has one.
+    Assign,  ///< It fails if a does not fit.
+    Store,   ///< An assignment whose target is known to exist, and whose value is known to fit.
+    Update,  ///< `target op= a`
+    Reset,   ///< The target gets the value nearest to zero.
+    Insert,  ///< `target += a` for a set.
     Remove,
     Evaluate, ///< It drops the value of a.
     Action,   ///< It has a `name`, and later `labels`.
     Send,     ///< This, Receive and Invoke have a `name`, and later a `channel`.
     Receive,
-    Invoke,   ///< It calls an operation. The target is null if the result is dropped.
-    Reply,    ///< An operation gives its result. It has begun with a Receive of its parameters.
-    Enqueue,  ///< The queue is a, and the message the second operand.
+    Invoke,  ///< It calls an operation. The target is null if the result is dropped.
+    Reply,   ///< An operation gives its result. It has begun with a Receive of its parameters.
+    Enqueue, ///< The queue is a, and the message the second operand.
     Dequeue,
     Clear,
-    Lock,     ///< The target is a mutex.
+    Lock, ///< The target is a mutex.
     Unlock,
     Assume,
-    Branch,   ///< An assumption that only tells this way through a step from the others.
+    Branch, ///< An assumption that only tells this way through a step from the others.
     Assert,
     Fail,
-    If,       ///< x is a test, y and z are the branches.
-    While,    ///< x is a test and y the body. z follows the body, also after `continue`.
+    If,    ///< x is a test, y and z are the branches.
+    While, ///< x is a test and y the body. z follows the body, also after `continue`.
     DoWhile,
     Select,
-    Choose,   ///< x, for any value of the variable `target` in the domain a.
+    Choose, ///< x, for any value of the variable `target` in the domain a.
     Break,
     Continue,
-    Return,   ///< It leaves the innermost function, with the value a if there is one, or else the component.
+    Return, ///< It leaves the innermost function, with the value a if there is one, or else the component.
     Atomic,
     Idle,
     Unfair,
@@ -118,6 +118,7 @@ struct Function {
   std::vector<VariableRef> parameters = {};
   std::optional<DataType> result = {};
   StmtRef body = {};
+  bool mayReturn = true;  ///< Control can come back from it.
   bool isLibrary = false; ///< Its steps are shown where it is called.
   Effects effects = {};   ///< It follows from the rest.
 

@@ -22,7 +22,21 @@ struct State {
 };
 
 /// The last pass that has run, in their order. Each stage has invariants, which Verifier.h checks.
-enum class Stage { Checked, Assume, Inline, Unroll, Order, Calls, Locks, Queues, Labels, Rounds, Scratch, Restart, Layout };
+enum class Stage {
+  Checked,
+  Assume,
+  Inline,
+  Unroll,
+  Order,
+  Calls,
+  Locks,
+  Queues,
+  Labels,
+  Rounds,
+  Scratch,
+  Restart,
+  Layout
+};
 
 /// The variables of a component as engines see them.
 struct Columns {
@@ -39,7 +53,7 @@ struct Unit {
   std::vector<StmtRef> operations = {}; ///< These atomic steps are possible between any two others.
   StmtRef restart = {};                 ///< The same goes for this one, after which the component begins again.
   ExprRef condition = {};
-  Columns columns = {};                 ///< The layout fills them.
+  Columns columns = {}; ///< The layout fills them.
 };
 
 /// The columns of a variable, which gets this name.

@@ -11,7 +11,8 @@ namespace tenon::ir {
 ///
 /// - Each kind of node exists only from the pass that makes it to the one that lowers it.
 /// - Nodes have their operands, targets and children, and the types fit.
-/// - `break` and `continue` stand in a loop of their function. No mark, and nothing with several steps, stands within one.
+/// - `break` and `continue` stand in a loop of their function. No mark, and nothing with several steps, stands within
+/// one.
 /// - After `order`, only tests and atomic steps name shared variables, and locks and queues until their passes.
 /// - After `layout`, all types are flat.
 ///

@@ -59,10 +59,10 @@ struct LabelCase {
 };
 
 /// A name can stand for so many cases.
-constexpr int64_t MaxLabelCases = 1024;
+constexpr int64_t MaxLabelCases = 65536;
 
-/// A case for each combination of the values that the bounds of the indices allow. If they are too many, there are none,
-/// and `widest` becomes the index at which that shows.
+/// A case for each combination of the values that the bounds of the indices allow. If they are too many, there are
+/// none, and `widest` becomes the index at which that shows.
 std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr);
 
 } // namespace tenon::ir

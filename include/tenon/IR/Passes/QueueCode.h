@@ -14,7 +14,8 @@ public:
   enum class Fate { Kept, Duplicated, Lost };
 
   /// `fields` are the places of the fields of the type `queue`. A sorted queue keeps its messages in ascending order.
-  QueueCode(DataType queue, std::vector<ExprRef> fields, bool isSorted) : queue(queue), fields(std::move(fields)), isSorted(isSorted) {}
+  QueueCode(DataType queue, std::vector<ExprRef> fields, bool isSorted)
+      : queue(queue), fields(std::move(fields)), isSorted(isSorted) {}
 
   /// What may become of a message.
   std::vector<Fate> fates() const;

@@ -120,8 +120,8 @@ struct PartStep {
 /// A scalar or a row of scalars in a state. A record has the columns of all its fields. An array has those of its
 /// element, each so many times as long.
 struct Column {
-  DataType type;               ///< It is flat.
-  DataType item;               ///< The scalar or the set that the steps lead to.
+  DataType type; ///< It is flat.
+  DataType item; ///< The scalar or the set that the steps lead to.
   std::vector<PartStep> steps;
 
   uint32_t length() const { return type.isArray() ? type.size() : 1; }

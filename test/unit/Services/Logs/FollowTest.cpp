@@ -32,15 +32,15 @@ struct Line {
 std::string takeJson(const DataType &type, ArrayRef<Rational> &numbers) {
   auto take = [&] { return std::exchange(numbers, numbers.drop_front()).front(); };
   if (!type.isArray() && !type.isCompound())
-    return type.named ? '"' + toString(take(), type) + '"' : toString(take(), type);
+    return type.isEnum() ? '"' + toString(take(), type) + '"' : toString(take(), type);
   std::vector<std::string> parts;
-  for (uint32_t flag = 0; type.isSet() && flag < type.named->types.front().size; ++flag) {
-    std::vector<Rational> member = memberAt(*type.named, flag);
+  for (uint32_t flag = 0; type.isSet() && flag < type.size(); ++flag) {
+    std::vector<Rational> member = memberAt(type, flag);
     if (ArrayRef<Rational> rest = member; take() != Rational())
-      parts.push_back(takeJson(*type.named->setOf, rest));
+      parts.push_back(takeJson(type.element(), rest));
   }
   if (!type.isSet())
-    for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
+    for (const DataType &part : type.isArray() ? std::vector(type.size(), type.element()) : type.parts())
       parts.push_back(takeJson(part, numbers));
   return "[" + join(parts, ",") + "]";
 }
@@ -233,7 +233,7 @@ RandomLog randomLog(NaiveGraph &graph, Order order, std::mt19937 &random) {
       continue;
     VariableId id = random() % variables.size();
     auto isAlike = [&](const ProgramVariable &other) { return other.name.ends_with(variables[id].name); };
-    if (!variables[id].isScratch && !variables[id].enumeration && variables[id].sort.length == 0 &&
+    if (!variables[id].isScratch && !variables[id].item && variables[id].sort.length == 0 &&
         count_if(variables, isAlike) == 1)
       log.lines.back().state = {id, graph.states[state].own.values[id]};
   }
