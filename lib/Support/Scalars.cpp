@@ -117,6 +117,12 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
 } // namespace
 
 bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {
+  auto isLong = [](const Rational *factor) {
+    Integer size = std::max(abs(factor->numerator), factor->denominator);
+    return size > INT64_MAX && digitCountOf(size) > MaxComputedDigits;
+  };
+  if (op == TermOp::Multiply && result.kind != SortKind::Bits) // Repeated squaring makes a power.
+    return !llvm::all_of(operands, isLong);
   if ((op != TermOp::ShiftLeft && op != TermOp::Power) || result.kind == SortKind::Bits || operands[0]->numerator == 0)
     return true;
   const Rational &base = *operands[0];

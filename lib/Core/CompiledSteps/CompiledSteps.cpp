@@ -2,6 +2,8 @@
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 
+#include "tenon/Core/Program/ChosenMoves.h"
+
 #include "StepMemo.h"
 #include "StepReducers.h"
 #include "StepSampler.h"
@@ -89,6 +91,9 @@ private:
 template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
                                                                           const uint64_t *state) {
+  // Such a search is in vain, and the states that are left of its level may each take long.
+  if (!Records && table.plan.listLength != 0 && table.isIncomplete)
+    return {};
   StepOutcomes outcomes = runner.run(memo.rules, eager, state);
   if (Records || memo.isGivenUp)
     return outcomes;
@@ -274,19 +279,25 @@ void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t rando
   }
 }
 
-CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation)
-    : table(std::make_unique<StepTable>(system, std::move(plan), stopsAtViolation)),
-      reducers(std::make_unique<StepReducers>(*table)) {}
+CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation) : written(system) {
+  const ProgramSystem &planned = plan.copies ? *plan.copies : system;
+  table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
+  reducers = std::make_unique<StepReducers>(*table);
+  if (table->plan.copies && !reducers->facts && !getenv("COPIES"))
+    if (std::optional<StepPlan> same = planForLoops(system, table->plan))
+      loops = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
+}
 CompiledSteps::~CompiledSteps() = default;
 
 std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
+  StepTable &searched = loops ? *loops : *table;
   switch (table->layout.words()) {
   case 1:
-    return std::make_unique<StepGenerator<1>>(*table, *reducers);
+    return std::make_unique<StepGenerator<1>>(searched, *reducers);
   case 2:
-    return std::make_unique<StepGenerator<2>>(*table, *reducers);
+    return std::make_unique<StepGenerator<2>>(searched, *reducers);
   default:
-    return std::make_unique<StepGenerator<0>>(*table, *reducers);
+    return std::make_unique<StepGenerator<0>>(searched, *reducers);
   }
 }
 
@@ -312,7 +323,11 @@ bool CompiledSteps::reduces() const {
 }
 
 bool CompiledSteps::isIncomplete() const {
-  return table->isIncomplete;
+  return (loops ? loops : table)->isIncomplete;
+}
+
+bool CompiledSteps::hasLists() const {
+  return any_of(table->layout.flags, [](const PackedFlags &set) { return !set.list.empty(); });
 }
 
 uint64_t CompiledSteps::initialCount() const {
@@ -323,15 +338,16 @@ uint64_t CompiledSteps::initialCount() const {
 // Runs
 //===----------------------------------------------------------------------===//
 
+/// Unless `hasSameActions`, the path is one of another table with the same states.
 static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
-                                    RealSteps real) {
+                                    RealSteps real, bool hasSameActions) {
   StepRunner::Trail steps;
   for (auto [depth, action] : enumerate(path.actions)) {
     buffer.clear();
     generator.expand(path.states[depth].data(), buffer);
     const std::vector<uint64_t> *target = depth + 1 < path.states.size() ? &path.states[depth + 1] : nullptr;
     size_t i = 0;
-    while (buffer.action(i) != action || buffer.isError(i) != !target ||
+    while ((hasSameActions && buffer.action(i) != action) || buffer.isError(i) != !target ||
            (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
       ++i;
     real.append(generator.trails[i], generator.symmetries[i], steps);
@@ -339,31 +355,49 @@ static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true
   return steps;
 }
 
-/// The first choice of inputs for each step with which the last one ends as wanted. It searches depth first.
-static std::optional<std::vector<uint64_t>>
-leastChoices(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
-             function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, const Budget &budget) {
-  std::vector<uint64_t> choices{0}, states((steps.size() + 1) * words);
+namespace {
+
+/// The rows of inputs of one step of a run, and how many of them have been tried.
+struct InputCursor {
+  const int64_t *lastTried(StepRunner &runner) const {
+    return runner.inputsOf(*step, (tried - 1) % step->inputCount, chosen.row(*step, (tried - 1) / step->inputCount));
+  }
+
+  const PackedStep *step;
+  StepRunner::Chosen chosen = {};
+  uint64_t tried = 0;
+};
+
+} // namespace
+
+/// The first inputs for each step with which the last one ends as wanted. It searches depth first.
+static std::optional<std::vector<InputCursor>>
+leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
+            function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, const Budget &budget) {
+  std::vector<uint64_t> states((steps.size() + 1) * words);
+  std::vector<InputCursor> cursors;
+  auto descend = [&] {
+    size_t depth = cursors.size();
+    cursors.push_back({steps[depth]});
+    runner.listChoices(*steps[depth], &states[depth * words], cursors.back().chosen);
+  };
   std::set<std::pair<size_t, std::vector<uint64_t>>> seen;
-  for (uint64_t tries = 1; !choices.empty(); ++tries) {
-    size_t depth = choices.size() - 1;
+  descend();
+  for (uint64_t tries = 1; !cursors.empty(); ++tries) {
     if (tries % 4096 == 0 && !is_contained({Budget::Limit::None, Budget::Limit::States}, budget.exceeded()))
       break;
-    if (choices.back() == steps[depth]->inputCount) {
-      choices.pop_back();
-    } else {
-      uint64_t *after = &states[(depth + 1) * words];
-      StepRunner::Result result = runner.take(*steps[depth], choices.back(), after - words, after);
-      if (choices.size() == steps.size() && isFault(result, after))
-        return choices;
-      if (choices.size() < steps.size() && result == StepRunner::Result::Taken &&
-          seen.emplace(depth, std::vector(after, after + words)).second) {
-        choices.push_back(0);
-        continue;
-      }
+    InputCursor &last = cursors.back();
+    if (last.tried++ == last.chosen.count * last.step->inputCount) {
+      cursors.pop_back();
+      continue;
     }
-    if (!choices.empty())
-      ++choices.back();
+    uint64_t *after = &states[cursors.size() * words];
+    StepRunner::Result result = runner.takeWith(*last.step, last.lastTried(runner), after - words, after);
+    if (cursors.size() == steps.size() && isFault(result, after))
+      return cursors;
+    if (cursors.size() < steps.size() && result == StepRunner::Result::Taken &&
+        seen.emplace(cursors.size(), std::vector(after, after + words)).second)
+      descend();
   }
   return std::nullopt;
 }
@@ -373,23 +407,22 @@ std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const B
   size_t words = table->layout.words();
   StepGenerator<0, true> recorder(*table, *reducers);
   SuccessorBuffer buffer(words);
-  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table));
+  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table), !loops);
   auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
     if (path.states.size() == path.actions.size())
       return result == StepRunner::Result::Failed;
     if (result != StepRunner::Result::Taken)
       return false;
     buffer.clear();
+    table->isIncomplete = false; // The search may not have got to this state.
     recorder.expand(state, buffer);
-    return buffer.size() == 0;
+    return buffer.size() == 0 && !table->isIncomplete;
   };
   StepRunner runner(*table, false);
-  std::optional<std::vector<uint64_t>> choices = leastChoices(trail, runner, words, isFault, budget);
-  if (!choices)
+  std::optional<std::vector<InputCursor>> inputs = leastInputs(trail, runner, words, isFault, budget);
+  if (!inputs)
     return std::nullopt;
-  auto inputsOf = [&](size_t depth) {
-    return trail[depth]->code.inputValues(runner.choose(*trail[depth], (*choices)[depth]));
-  };
+  auto inputsOf = [&](size_t depth) { return trail[depth]->code.inputValues((*inputs)[depth].lastTried(runner)); };
 
   Place place = initialPlace(system);
   std::vector<DataValue> values, initial = inputsOf(0);
@@ -405,7 +438,7 @@ std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const B
     steps.emplace_back(trail[depth]->source).target = place;
     append_range(values, inputsOf(depth));
   }
-  return runOf(system, steps, TraceFormula(system), values);
+  return sameRunIn(written, system, runOf(system, steps, TraceFormula(system), values));
 }
 
 } // namespace tenon

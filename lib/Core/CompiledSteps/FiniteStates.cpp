@@ -2,6 +2,8 @@
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 
+#include "tenon/Core/Search/Walkable.h"
+
 #include "StepRunner.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -92,11 +94,18 @@ uint32_t FiniteStates::numberOfNext() {
 // Steps
 //===----------------------------------------------------------------------===//
 
-const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs) {
+std::vector<DataValue> FiniteStates::Offer::withChosen(std::vector<DataValue> sent) const {
+  for (int64_t value : chosen)
+    sent.push_back({Sort::integer(), {DynamicAPInt(value)}});
+  return sent;
+}
+
+const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs, ArrayRef<int64_t> chosen) {
   sent.clear();
   for (const DataValue &input : inputs)
     for (const Rational &number : input.elements)
       sent.push_back(static_cast<int64_t>(number.numerator));
+  append_range(sent, chosen);
   return sent.data();
 }
 
@@ -132,6 +141,22 @@ bool FiniteStates::take(const PackedStep &step, ArrayRef<DataValue> inputs) {
   return result != StepRunner::Result::Disabled;
 }
 
+void FiniteStates::addChoices(Offer offer, std::vector<Offer> &list) {
+  if (offer.step->choices.empty())
+    return list.push_back(std::move(offer));
+  StepRunner::Chosen rows;
+  runner->listChoices(*offer.step, present.data(), rows);
+  offer.isFiltered &= !offer.inputs.empty();
+  for (uint64_t number = 0; number < rows.count; ++number) {
+    offer.chosen = SmallVector<int64_t, 2>(rows.row(*offer.step, number));
+    if (offer.inputs.empty() && !admits(offer, {}))
+      continue;
+    uint64_t &name = list.emplace_back(offer).name;
+    for (int64_t value : offer.chosen)
+      name = scramble(scramble(name) + value + 1) >> 1;
+  }
+}
+
 uint32_t FiniteStates::listOffers(std::vector<Offer> &list) {
   list.clear();
   uint32_t position = 0;
@@ -141,8 +166,9 @@ uint32_t FiniteStates::listOffers(std::vector<Offer> &list) {
     for (uint32_t rule : table->stations[table->stationOf(component, present.data())].rules)
       for (auto [variant, step] : enumerate(runner->stepsOf(rule, present.data()))) {
         if (step.inputCount != 0 && runner->guardHolds(step, position, present.data()))
-          list.push_back({&table->rules[rule].transition->action, uint64_t(rule) << 32 | variant, position,
-                          step.source.inputs, step.source.movers, step.filter.term != nullptr, step.fails, &step});
+          addChoices({&table->rules[rule].transition->action, uint64_t(rule) << 32 | variant, position, step.received(),
+                      step.source.movers, step.filter.term != nullptr, step.fails, &step},
+                     list);
         ++position;
       }
   return position;
@@ -170,6 +196,9 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<v
       return false;
     maxSteps -= step.inputCount;
     forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) {
+      std::vector<DataValue> all;
+      if (!offer.chosen.empty())
+        inputs = all = offer.withChosen(inputs);
       terms.setInputs(inputs);
       if (take(step, inputs))
         visit({*offer.action, offer.position, inputs, step.source.message, step.source.delivery, numberOfNext()});
@@ -213,11 +242,11 @@ uint32_t FiniteStates::offers(const Loose &state, std::vector<Offer> &list) {
 }
 
 bool FiniteStates::admits(const Offer &offer, ArrayRef<DataValue> inputs) {
-  return runner->holds(*offer.step, offer.step->filter, numbersOf(inputs), present.data());
+  return runner->holds(*offer.step, offer.step->filter, numbersOf(inputs, offer.chosen), present.data());
 }
 
 bool FiniteStates::follow(const Offer &offer, ArrayRef<DataValue> inputs, Loose &state) {
-  if (!take(*offer.step, inputs))
+  if (!take(*offer.step, offer.withChosen(inputs)))
     return false;
   unpack(next, state);
   return true;

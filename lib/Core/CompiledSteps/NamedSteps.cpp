@@ -45,10 +45,7 @@ Location CompiledSteps::locationIn(const uint64_t *state, uint32_t component) co
 std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableId variable) const {
   if (!table->isLive(table->layout.placeOf(state), variable))
     return std::nullopt;
-  DataValue value{table->system.variables[variable].sort, {}};
-  for (const BitField &field : table->layout.cellsOf(variable))
-    value.elements.emplace_back(DynamicAPInt(field.get(state)));
-  return value;
+  return PackedMachine(table->layout).variableIn(variable, state);
 }
 
 std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) const {

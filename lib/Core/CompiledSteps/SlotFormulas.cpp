@@ -82,8 +82,9 @@ SlotFormulas::Formula SlotFormulas::fold(Node node) {
   for (Formula operand : node.operands)
     values.emplace_back(DynamicAPInt(nodes[operand].number));
   Sort sort = node.number != 0 ? Sort::bits(node.number) : Sort::integer();
+  SmallVector<const Rational *, 2> operands(make_pointer_range(values));
   DynamicAPInt result =
-      applyScalar(node.op, sort, SmallVector<const Rational *, 2>(make_pointer_range(values))).numerator;
+      isComputable(node.op, sort, operands) ? applyScalar(node.op, sort, operands).numerator : DynamicAPInt(INT64_MAX);
   // The greatest numbers are the special keys of the table.
   if (abs(result) < INT64_MAX - 2)
     return constant(static_cast<int64_t>(result));

@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/TermInterpreter.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MathExtras.h"
@@ -35,6 +36,8 @@ static bool isConstantOrCounter(const Program &program, Term variable) {
     for (const ProgramAction::Store &store : transition.action.general().stores) {
       if (store.variable != variable->variable())
         continue;
+      if (needsInterpreter(store.value))
+        return false;
       std::vector<Term> used = variableTermsOf(store.value);
       if (used.empty())
         isSet = true;

@@ -6,6 +6,7 @@
 #include "StepReductions.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 
@@ -60,6 +61,9 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
     std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
     for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
       markVariables(term, own.front());
+    for (const StepChoice &choice : action.choices)
+      for (Term bound : {choice.low, choice.high})
+        markVariables(bound, own.front());
     for (Term term : action.sent)
       markVariables(term, own.front());
     for (VariableId id : action.halves.empty() ? std::vector<VariableId>() : action.variablesRead())
@@ -253,6 +257,8 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
   const ProgramAction &action = transition.action;
   if (!transition.memories.empty() && !calls.contains({component, position}))
     return std::nullopt;
+  if (!action.choices.empty()) // An eager step is tried behind each successor, with all its values.
+    return std::nullopt;
   SafeStep step{component, position};
   for (const ProgramAction::Store &store : action.general().stores) {
     if (system.variables[store.variable].component != component) // The private call accounts for it.
@@ -351,7 +357,7 @@ bool Planner::cutCycles() {
 /// A condition under which an action waits, and which nobody else can change.
 static Term waitsByItself(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
-  if (!action.guard || mentionsShared(action.defined, system.variables))
+  if (!action.guard || !action.choices.empty() || mentionsShared(action.defined, system.variables))
     return terms.boolean(false);
   return terms.andOf({action.defined ? action.defined : terms.boolean(true),
                       terms.notOf(divideCondition(action.guard, system.variables, terms).own)});
@@ -368,7 +374,8 @@ void Planner::addConditions(uint32_t component) {
     for (const ProgramTransition &transition : program.from(location)) {
       Term waits = waitsByItself(transition.action.general(), system);
       if (rest.empty() || &transitionOf(rest.front()) != &transition) {
-        if (auto call = calls.find({component, &transition - program.transitions.data()}); call != calls.end())
+        if (auto call = calls.find({component, &transition - program.transitions.data()});
+            call != calls.end() && !mentionsInputs(call->second.enabled))
           waits = terms.orOf({waits, terms.andOf({call->second.condition, terms.notOf(call->second.enabled)})});
         conditions.push_back(waits);
         continue;
@@ -412,7 +419,6 @@ void Planner::findEager() {
 }
 
 void Planner::reduce() {
-  constexpr size_t MaxPersistentSteps = 1000; // Each state takes a pass over all of them.
   for (const StaticStep &step : reductions->steps) {
     const StaticStep::Part &last = step.parts.back();
     reductions->canFail |=
@@ -425,7 +431,7 @@ void Planner::reduce() {
   }
   if (passes.persistentSets && mayReorder() && reductions->steps.size() <= MaxPersistentSteps)
     reductions->advances = findAdvancingSteps(system, *reductions);
-  if (passes.symmetry)
+  if (passes.symmetry && !needsExpansion(system))
     reductions->symmetries = findSymmetries(system, plan, *reductions->slots, reductions->steps);
   plan.reduces |= !reductions->symmetries.empty();
   if (reductions->advances || !reductions->symmetries.empty())
@@ -433,12 +439,11 @@ void Planner::reduce() {
 }
 
 StepPlan Planner::run() {
-  constexpr size_t MaxSteps = 5000;
   for (uint32_t component = 0; component < system.components.size(); ++component)
     keepVariables(component);
   if (system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry)) {
     auto slots = std::make_unique<StepSlots>(system);
-    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxSteps); steps && !steps->empty()) {
+    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxListedSteps); steps && !steps->empty()) {
       reductions = std::make_shared<StepReductions>();
       reductions->slots = std::move(slots);
       reductions->steps = std::move(*steps);

@@ -30,6 +30,11 @@ struct StepSymmetry {
   std::string description;
 };
 
+/// With more steps, none are listed.
+constexpr size_t MaxListedSteps = 5000;
+/// With more, there are no persistent sets, because each state takes a pass over all steps.
+constexpr size_t MaxPersistentSteps = 1000;
+
 struct StepReductions {
   std::unique_ptr<StepSlots> slots;
   std::vector<StaticStep> steps;
@@ -41,6 +46,10 @@ struct StepReductions {
   std::optional<llvm::BitVector> advances;
   std::vector<StepSymmetry> symmetries;
 };
+
+/// What a plan with copies means for the system with its loops. There is none if some copy is eager. Of its reductions,
+/// only the images of the symmetries apply.
+std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan);
 
 /// The values of each slot.
 std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);

@@ -34,12 +34,47 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *known[node];
 }
 
-const int64_t *StepRunner::choose(const PackedStep &step, uint64_t choice) {
-  ArrayRef<SmallDomain> domains = step.code.inputDomains();
-  sent.resize(domains.size());
+/// A step is left out of a state in which it has more rows of inputs to try.
+static constexpr uint64_t MaxInputs = 3'000'000;
+
+/// The first `settled` choices have their values in `sent`. It is false if there are too many values, or too large
+/// ones.
+bool StepRunner::addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries) {
+  MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(step.choices.size());
+  if (settled == row.size()) {
+    append_range(rows.values, row);
+    ++rows.count;
+    return true;
+  }
+  auto [scan, values] = step.choices[settled];
+  for (int64_t value = machine.nextCandidate(scan, values.low, values.high); value <= values.high;
+       value = machine.nextCandidate(scan, value + 1, values.high)) {
+    row[settled] = value;
+    machine.resend(sent.data());
+    if (++tries > MaxInputs || std::abs(value) == PackedMachine::Reach || !addRows(step, settled + 1, rows, tries))
+      return false;
+  }
+  return true;
+}
+
+void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows) {
+  rows.values.clear();
+  rows.count = 0;
+  sent.resize(step.code.inputDomains().size());
+  machine.load(step.code, state, sent.data());
+  if (uint64_t tries = 0; !addRows(step, 0, rows, tries)) {
+    table.isIncomplete = true;
+    rows.count = 0;
+  }
+}
+
+const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, ArrayRef<int64_t> chosenValues) {
+  ArrayRef<SmallDomain> domains = step.code.inputDomains().drop_back(chosenValues.size());
+  sent.resize(domains.size() + chosenValues.size());
+  llvm::copy(chosenValues, sent.begin() + std::ssize(domains));
   for (size_t i = domains.size(); i-- > 0;) {
     uint64_t size = domains[i].size();
-    auto digit = static_cast<int64_t>(std::exchange(choice, choice / size) % size);
+    auto digit = static_cast<int64_t>(std::exchange(sending, sending / size) % size);
     int64_t upwards = std::max<int64_t>(domains[i].low, 0) + digit;
     sent[i] = upwards <= domains[i].high ? upwards : domains[i].high - digit;
   }
@@ -64,10 +99,6 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
   for (const BitField &field : table.layout.locations)
     machine.read(field, after);
   return isViolation(table.system, table.layout.placeOf(after)) ? Result::Failed : Result::Taken;
-}
-
-StepRunner::Result StepRunner::take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after) {
-  return takeWith(step, choose(step, choice), state, after);
 }
 
 StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
@@ -101,29 +132,36 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
   return last.holds;
 }
 
+/// The step is loaded with its inputs, and its guard holds.
+void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  size_t at = into.steps.size() * (words + 1);
+  if (into.data.size() < at + words + 1)
+    into.data.resize(2 * (at + words + 1));
+  Result result = complete(step, state, &into.data[at + 1]);
+  if (result == Result::Disabled)
+    return;
+  if (table.plan.namesSteps)
+    action = nameOf(step, state, &into.data[at + 1]);
+  into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
+  into.steps.push_back(&step);
+}
+
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
-  constexpr uint64_t MaxInputs = 3'000'000;
   machine.load(step.code, state, nullptr);
   if (!machine.holds(step.guard))
     return;
-  if (step.inputCount > MaxInputs) {
+  if (step.source.inputs.empty())
+    return addOutcome(step, action, state, into);
+  listChoices(step, state, chosen);
+  if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
     table.isIncomplete = true;
     return;
   }
-  for (uint64_t choice = 0; choice < step.inputCount; ++choice) {
-    if (!step.source.inputs.empty())
-      machine.load(step.code, state, choose(step, choice));
-    size_t at = into.steps.size() * (words + 1);
-    if (into.data.size() < at + words + 1)
-      into.data.resize(2 * (at + words + 1));
-    Result result = complete(step, state, &into.data[at + 1]);
-    if (result == Result::Disabled)
-      continue;
-    if (table.plan.namesSteps)
-      action = nameOf(step, state, &into.data[at + 1]);
-    into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
-    into.steps.push_back(&step);
-  }
+  for (uint64_t row = 0; row < chosen.count; ++row)
+    for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
+      machine.resend(inputsOf(step, sending, chosen.row(step, row)));
+      addOutcome(step, action, state, into);
+    }
 }
 
 uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,

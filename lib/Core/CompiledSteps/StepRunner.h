@@ -24,7 +24,9 @@ public:
 
   StepRunner(StepTable &steps, bool records)
       : table(steps), machine(steps.layout), words(steps.layout.words()), keepsTrails(records),
-        known(steps.rules.size()) {}
+        known(steps.rules.size()) {
+    machine.isIncomplete = &steps.isIncomplete;
+  }
 
   /// The outcomes of the rules, with the local eager steps that follow. With a station, there are none unless it is
   /// eager. They are good until the next call.
@@ -37,8 +39,7 @@ public:
   const Trail &trail(size_t outcome) const { return trails[outcome]; }
 
   enum class Result { Disabled, Taken, Failed };
-  /// Takes a step with the inputs of this number. They are counted in the order of CompiledSteps::runAlong().
-  Result take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after);
+
   Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
   /// Whether a condition of a step holds.
   bool holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs, const uint64_t *state);
@@ -47,8 +48,20 @@ public:
   bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
   /// There are none unless the partners of the rule are ready.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
-  /// The numbers that the environment sends with this choice. They are good until the next call.
-  const int64_t *choose(const PackedStep &step, uint64_t choice);
+  /// Rows with a value for each choice of a step. Without choices, there is one empty row.
+  struct Chosen {
+    std::vector<int64_t> values;
+    uint64_t count = 0;
+
+    llvm::ArrayRef<int64_t> row(const PackedStep &step, uint64_t number) const {
+      return llvm::ArrayRef(values).slice(number * step.choices.size(), step.choices.size());
+    }
+  };
+  /// Lists in ascending order the rows with which the filter of a step may hold.
+  void listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows);
+  /// The numbers of all inputs, which are good until the next call. What the environment sends is counted by `sending`,
+  /// in the order of CompiledSteps::runAlong().
+  const int64_t *inputsOf(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
 
 private:
   /// Here an outcome has the successor itself.
@@ -68,6 +81,8 @@ private:
 
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
+  bool addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries);
+  void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
   void goOn(uint32_t component, size_t outcome);
@@ -84,6 +99,7 @@ private:
   std::vector<KnownGuard> guards;
   bool isEager = false;
   std::vector<int64_t> sent;
+  Chosen chosen;
   Found found, next;
   std::vector<Trail> trails;
 };

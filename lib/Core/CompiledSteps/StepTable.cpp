@@ -2,6 +2,8 @@
 
 #include "StepTable.h"
 
+#include "StepReductions.h"
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepParts.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -10,8 +12,23 @@ using namespace llvm;
 
 namespace tenon {
 
+/// The variables that a symmetry moves, which it does bit by bit.
+static BitVector movedVariables(const ProgramSystem &system, const StepPlan &plan) {
+  BitVector moved(system.variables.size());
+  if (!plan.reductions)
+    return moved;
+  const StepSlots &slots = *plan.reductions->slots;
+  for (const StepSymmetry &symmetry : plan.reductions->symmetries)
+    for (VariableId id = 0; id < moved.size(); ++id)
+      for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
+        if (symmetry.images[slot].slot != slot || !symmetry.images[slot].values.empty())
+          moved.set(id);
+  return moved;
+}
+
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
-    : system(source), plan(std::move(given)), layout(source), rest(source), failsAtViolation(stopsAtViolation) {
+    : system(source), plan(std::move(given)), layout(source, plan.listLength, movedVariables(source, plan)),
+      rest(source), failsAtViolation(stopsAtViolation) {
   for (const BitField &field : layout.locations) {
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());
@@ -148,21 +165,38 @@ void StepTable::addWakes(PackedStep &step, uint32_t component) const {
       step.wakes |= uint32_t(1) << end % 32;
 }
 
+void StepTable::compileGuard(PackedStep &step) const {
+  TermContext &terms = *system.terms;
+  Term guard = step.source.guard;
+  ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(choiceCountOf(system, step.source.movers));
+  SmallVector<Term, 4> early, late;
+  for (Term part : guard->op() == TermOp::And && !step.source.inputs.empty() ? guard->operands() : ArrayRef(guard))
+    (!step.source.inputs.empty() && mentionsInputs(part) ? late : early).push_back(part);
+  // A loop keeps to the bounds of its choice anyway.
+  for (const StepInput &input : chosen)
+    if (input.low)
+      for (Term bound : input.admits(terms, input.name)->operands())
+        erase(late, bound);
+  if (Term first = early.size() == 1 ? early.front() : terms.andOf(early); first != terms.boolean(true))
+    step.guard = step.code.add(first);
+  if (!late.empty())
+    step.filter = step.code.add(terms.andOf(late));
+  for (const StepInput &input : chosen) {
+    SmallDomain values{-PackedMachine::Reach, PackedMachine::Reach};
+    if (input.low)
+      chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
+    step.choices.push_back({step.code.addScan(terms.andOf(late), input.name, chosen.front().name->variable()), values});
+  }
+}
+
 /// Without a place to come from, it is the step to the initial states.
 PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
-  Term guard = step.source.guard;
-  if (!step.source.inputs.empty() && mentionsInputs(guard)) {
-    SmallVector<Term, 4> parts(guard->op() == TermOp::And ? guard->operands() : ArrayRef<Term>());
-    erase_if(parts, mentionsInputs);
-    step.filter = step.code.add(std::exchange(guard, system.terms->andOf(parts)));
-  }
-  if (guard != system.terms->boolean(true))
-    step.guard = step.code.add(guard);
+  compileGuard(step);
   for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
     step.message.push_back(step.code.add(value));
-  step.inputCount = countValues(step.source.inputs);
+  step.inputCount = countValues(step.received());
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());
   for (auto [component, location] : enumerate(target))

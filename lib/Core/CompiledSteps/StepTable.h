@@ -25,6 +25,9 @@ namespace tenon {
 struct PackedStep {
   PackedStep(const PackedLayout &layout, SystemStep from) : source(std::move(from)), code(layout, source.inputs) {}
 
+  /// The inputs without the choices.
+  llvm::ArrayRef<StepInput> received() const { return llvm::ArrayRef(source.inputs).drop_back(choices.size()); }
+
   SystemStep source;
   PackedCode code;
   PackedCode::Root guard, filter; ///< The filter is the part of the guard that is about the inputs.
@@ -34,7 +37,13 @@ struct PackedStep {
   llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
   llvm::SmallVector<PackedCode::Root, 1> message; ///< It is compiled only if steps are named.
-  uint64_t inputCount = 1;
+  /// An input that a mover chooses.
+  struct Choice {
+    uint32_t scan;
+    SmallDomain values;
+  };
+  llvm::SmallVector<Choice, 1> choices;
+  uint64_t inputCount = 1; ///< The environment has so many rows of values to send.
   bool fails = false;
 };
 
@@ -104,6 +113,7 @@ private:
   void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
   void addEagerRules(uint32_t component, Location location);
   void addStart();
+  void compileGuard(PackedStep &step) const;
   PackedStep compile(SystemStep source, const Place *from) const;
   void addWakes(PackedStep &step, uint32_t component) const;
 

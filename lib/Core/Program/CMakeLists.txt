@@ -1,3 +1,3 @@
 tenon_add_library(Program OPTIMIZE 2 DEPENDS Support Types Lts Formats
-  COLD Clean DecisiveReads JointMonitor LinearForm OrderedSteps PartnerOrders Passes PlainArithmetic Power Printer
+  COLD ChosenMoves Clean DecisiveReads JointMonitor LinearForm OrderedSteps PartnerOrders Passes PlainArithmetic Power Printer
        SharedMemory TermPrinter TraceFormula)

@@ -16,6 +16,13 @@ bool hasChoices(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &program) { return hasChoices(program); });
 }
 
+size_t choiceCountOf(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+  size_t count = 0;
+  for (auto mover : movers)
+    count += transitionAt(system, mover).action.choices.size();
+  return count;
+}
+
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms) {
   StepChoice choice = std::move(action.choices.front());
   action.choices.erase(action.choices.begin());
@@ -32,6 +39,12 @@ ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &ter
   action.guard = action.guard ? terms.andOf({isInside, action.guard}) : isInside;
   if (action.defined)
     action.defined = terms.implies(isInside, action.defined);
+  return action;
+}
+
+ProgramAction withChoices(ProgramAction action, ArrayRef<int64_t> values, TermContext &terms) {
+  for (int64_t value : values)
+    action = withFirstChoice(std::move(action), terms.integer(value), terms);
   return action;
 }
 

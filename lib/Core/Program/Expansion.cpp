@@ -5,6 +5,7 @@
 #include "TermExpander.h"
 #include "tenon/Core/Program/Choices.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/SourceMgr.h"
 
 using namespace llvm;
@@ -44,7 +45,8 @@ private:
   void expandTerms(ProgramAction &action, bool isCopy);
   void addCopies(const ProgramTransition &transition, ProgramAction action, std::vector<ProgramTransition> &list);
   void expandChoices(Program &program);
-  bool isImpossible(const ProgramAction &action) const {
+  bool isImpossible(const ProgramAction &whole) const {
+    const ProgramAction &action = whole.general();
     return action.guard == terms.boolean(false) && (!action.defined || action.defined == terms.boolean(true));
   }
   void blame(SMRange range) {
@@ -80,7 +82,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
       list.push_back(copyOf(transition, chosen, std::move(action)));
     return;
   }
-  const StepChoice &choice = action.choices.front();
+  const StepChoice &choice = action.general().choices.front();
   SmallDomain values = valuesOf(choice.index, choice.low, choice.high, copiesLeft);
   for (int64_t value = values.low; value <= values.high && goesOn(WorkOfCopy); ++value) {
     chosen.push_back(value);
@@ -151,6 +153,66 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
     expander.expand(system.monitor->program);
   expander.expand(system.variables);
   return expander.failure;
+}
+
+namespace {
+
+/// Counts from above what an expansion would make.
+struct ExpansionCounter {
+  double valuesOf(Term index, Term low, Term high) {
+    uint64_t allowance = UINT64_MAX;
+    auto count = double(expander.valuesOf(index, low, high, allowance).size());
+    return std::exchange(expander.failure, {}) ? double(UINT64_MAX) : count;
+  }
+
+  /// A binder is written out once for each combination of values of its free indices.
+  void add(Term term) {
+    if (!term->hasBinders() || !seen.insert(term).second)
+      return;
+    if (isBinder(term->op())) {
+      double count = widths[term->operand(0)] = term->op() == TermOp::Tabulate
+                                                    ? double(term->sort().length)
+                                                    : valuesOf(term->operand(0), term->operand(1), term->operand(2));
+      for (Term index : term->freeIndices())
+        count *= widths.lookup(index);
+      size.instances += count;
+    }
+    for (Term operand : term->operands())
+      add(operand);
+  }
+
+  void add(const Program &program) {
+    for (const ProgramTransition &transition : program.transitions) {
+      double copies = transition.action.choices.empty() ? 0 : 1;
+      for (const StepChoice &choice : transition.action.general().choices)
+        copies *= widths[choice.index] = valuesOf(choice.index, choice.low, choice.high);
+      size.copies += copies;
+      for (Term term : transition.action.terms())
+        add(term);
+    }
+  }
+
+  TermExpander expander;
+  DenseMap<Term, double> widths{};
+  DenseSet<Term> seen{};
+  ExpansionSize size = {};
+};
+
+} // namespace
+
+ExpansionSize sizeOfExpansion(const ProgramSystem &system) {
+  Budget unlimited;
+  ExpansionCounter counter{TermExpander(system.variables, *system.terms, unlimited, {})};
+  for (const Program &program : system.components)
+    counter.add(program);
+  if (system.monitor)
+    counter.add(system.monitor->program);
+  return counter.size;
+}
+
+std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget) {
+  constexpr double FewCopies = 4096;
+  return expandBinders(system, budget, {.choices = sizeOfExpansion(system).copies <= FewCopies, .arithmetic = true});
 }
 
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options) {

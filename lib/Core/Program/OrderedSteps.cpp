@@ -2,6 +2,7 @@
 
 #include "OrderedSteps.h"
 
+#include "OpenChoices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 
@@ -20,7 +21,8 @@ public:
   HalfRunner(const ProgramSystem &system, llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, bool outlastsFailures)
       : guard(system.terms->boolean(true)), system(system), terms(*system.terms), outlastsFailures(outlastsFailures) {
     for (auto mover : movers)
-      partners.push_back({mover.first, &transitionAt(system, mover).action, terms.boolean(false)});
+      partners.push_back(
+          {mover.first, &choices.actionOf(mover.first, transitionAt(system, mover)), terms.boolean(false)});
     if (partners.front().action->communicates() && (partners.size() == 1 || !partners[1].action->communicates()))
       inputs = partners.front().action->inputs;
     auto isCalled = [](const Partner &one) {
@@ -139,6 +141,7 @@ private:
   const ProgramSystem &system;
   TermContext &terms;
   RangeSimplifier ranges{system.variables, terms};
+  OpenChoices choices{system};
   bool outlastsFailures;
   Term isUndelivered = terms.boolean(false); ///< The message or the result is missing.
 };

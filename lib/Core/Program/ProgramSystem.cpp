@@ -2,10 +2,12 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 
+#include "OpenChoices.h"
 #include "OrderedSteps.h"
 
 #include "tenon/Core/Program/StepParts.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Support/LabelMaps.h"
@@ -244,13 +246,15 @@ private:
     Term any = never;
     for (const ProgramTransition &transition : transitions)
       if (isEvent(transition, label))
-        any = either(any, joins(transition.action, step));
+        any = either(any, forSomeChoice(transition.action, joins(transition.action, step), terms));
     return any;
   }
 
   //===--------------------------------------------------------------------===//
   // The components
   //===--------------------------------------------------------------------===//
+
+  const ProgramAction &actionOf(const Part &part) { return choices.actionOf(part.component, *part.transition); }
 
   uint32_t positionOf(const Part &part) const {
     const Program &program = programAt(system, part.component);
@@ -274,7 +278,7 @@ private:
     if (step.movers.front().first != monitorPosition())
       step.guard = both(mayMove, step.guard);
     if (step.guard != never)
-      steps.push_back(std::move(step));
+      choices.close(steps.emplace_back(std::move(step)));
   }
 
   /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
@@ -293,7 +297,7 @@ private:
 
   /// Adds to the step what a part does with the values that it receives. `hasBegun`: it has sent its own already.
   void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
-    const ProgramAction &action = part.transition->action;
+    const ProgramAction &action = actionOf(part);
     Term defined = given(action.definedAfter, inputs);
     for (const ProgramAction::Store &store : action.stores) {
       const ProgramVariable &target = system.variables[store.variable];
@@ -359,14 +363,14 @@ private:
   /// The environment stands in for the one that is null.
   void communicate(const Part *writer, const Part *reader) {
     const Part &first = writer ? *writer : *reader;
-    const ProgramAction &action = first.transition->action;
+    const ProgramAction &action = actionOf(first);
     SystemStep step = stepOf(first);
     if (writer && reader)
       move(step, *reader);
     if (needsOrder(action.label, step))
       return addOrdered(action.label, step);
     if (writer) {
-      Term awaited = reader ? isReady(reader->transition->action) : truth;
+      Term awaited = reader ? isReady(actionOf(*reader)) : truth;
       mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
       step.guard = begins(action);
       llvm::append_range(step.message, action.sent);
@@ -378,7 +382,7 @@ private:
     }
     if (reader) {
       finish(step, *reader, step.message);
-      for (Term result : reader->transition->action.sent)
+      for (Term result : actionOf(*reader).sent)
         step.message.push_back(withInputs(terms, result, step.message));
     }
     if (writer)
@@ -403,7 +407,7 @@ private:
         for (const ProgramTransition &transition : system.components[i].from(place[i])) {
           if (!isEvent(transition, label))
             continue;
-          const ProgramAction &event = transition.action;
+          const ProgramAction &event = actionOf({i, &transition});
           if (event.defined && &partial == &joint.front()) {
             SystemStep failing = step;
             move(failing, {i, &transition});
@@ -479,6 +483,7 @@ private:
   const ProgramSystem &system;
   const Place &place;
   TermContext &terms;
+  OpenChoices choices{system};
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
   std::optional<uint32_t> onlyReader;

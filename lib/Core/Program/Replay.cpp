@@ -2,8 +2,12 @@
 
 #include "tenon/Core/Program/Replay.h"
 
+#include "tenon/Core/Program/Choices.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Error.h"
+
+#include <map>
 
 using namespace tenon;
 
@@ -75,7 +79,10 @@ private:
   const ProgramTransition &transitionOf(const Mover &mover) const {
     return programOf(mover.first).transitions[mover.second];
   }
-  const ProgramAction &actionOf(const Mover &mover) const { return transitionOf(mover).action; }
+  const ProgramAction &actionOf(const Mover &mover) const {
+    auto copy = chosen.find(mover.first);
+    return copy != chosen.end() ? copy->second : transitionOf(mover).action;
+  }
 
   DataValue valueOf(Term term, llvm::ArrayRef<DataValue> inputs = {}) const {
     return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
@@ -101,9 +108,19 @@ private:
     return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
            (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
   }
+  bool joinsSomehow(uint32_t number, const ProgramAction &action) const {
+    if (action.choices.empty() || action.label != labelFor(number))
+      return joins(number, action);
+    llvm::DynamicAPInt high = valueOf(action.choices.front().high).scalar().numerator;
+    for (Rational value = valueOf(action.choices.front().low).scalar(); value.numerator <= high; ++value.numerator)
+      if (joinsSomehow(number, withFirstChoice(action, system.terms->number(Sort::integer(), value), *system.terms)))
+        return true;
+    return false;
+  }
+
   bool canJoin(uint32_t number) const {
     return llvm::any_of(programOf(number).transitions, [&](const ProgramTransition &t) {
-      return t.from == state.place[number] && joins(number, t.action);
+      return t.from == state.place[number] && joinsSomehow(number, t.action);
     });
   }
 
@@ -120,7 +137,25 @@ private:
   // The move
   //===--------------------------------------------------------------------===//
 
-  Reason attempt(const ConcreteMove &move) {
+  /// Gives each mover the copy of its action that the last inputs choose, and takes these off.
+  Reason choose(ConcreteMove &move) {
+    size_t count = choiceCountOf(system, move.movers);
+    if (move.inputs.size() < count)
+      return "a choice has no value";
+    size_t position = move.inputs.size() - count;
+    for (const Mover &mover : move.movers)
+      for (; !actionOf(mover).choices.empty(); ++position) {
+        if (!fits(ProgramVariable(), false, move.inputs[position]))
+          return "only integers can be chosen";
+        chosen.insert_or_assign(
+            mover.first,
+            withFirstChoice(actionOf(mover), constantOf(*system.terms, move.inputs[position]), *system.terms));
+      }
+    move.inputs.resize(move.inputs.size() - count);
+    return {};
+  }
+
+  Reason attempt(ConcreteMove move) {
     if (move.movers.empty())
       return "nobody moves";
     for (size_t i = 0; i < move.movers.size(); ++i) {
@@ -133,6 +168,8 @@ private:
       if (llvm::any_of(llvm::ArrayRef(move.movers).take_front(i), [&](const Mover &m) { return m.first == number; }))
         return programOf(number).name + " moves twice";
     }
+    if (Reason reason = choose(move); !reason.empty())
+      return reason;
     llvm::ArrayRef<Mover> parts = move.movers;
     const ProgramAction &first = actionOf(parts.front());
     label = first.label;
@@ -374,6 +411,7 @@ private:
   ConcreteState next;
   const ConcreteState &state;
   LabelId label = LabelTable::Tau;
+  std::map<uint32_t, ProgramAction> chosen; ///< By component.
   std::vector<DataValue> message;
   bool isWhole = true;          ///< All of the message could be computed.
   bool failed = false;          ///< By leaving a range or being undefined, not by a transition into ERROR.

@@ -96,7 +96,7 @@ ConcreteMove moveOf(const ProgramSystem &system, const SystemStep &step, ArrayRe
   // A call that fails before the environment has answered makes no choice: any value will do.
   if (step.delivery == Delivery::Undefined && step.movers.size() == 1)
     for (const StepInput &input : transitionAt(system, step.movers.front()).action.inputs)
-      move.inputs.push_back(leastValue(input.type()));
+      move.inputs.insert(move.inputs.end() - std::ssize(inputs), leastValue(input.type()));
   return move;
 }
 

@@ -52,6 +52,8 @@ public:
   /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
   /// search says can be trusted then.
   bool isIncomplete() const;
+  /// Whether StepPlan::listLength has had an effect.
+  bool hasLists() const;
   /// The number of initial valuations that differ where it matters; at most 2^64 - 1.
   uint64_t initialCount() const;
   /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
@@ -67,7 +69,10 @@ public:
   std::function<bool(const uint64_t *)> testOf(Term condition) const;
 
 private:
-  std::unique_ptr<StepTable> table;
+  const ProgramSystem &written;
+  std::unique_ptr<StepTable> table; ///< It has the copies of the plan, if there are any.
+  /// If it is set, the search runs on it, and the copies only tell how a run goes on behind a symmetry.
+  std::unique_ptr<StepTable> loops;
   std::unique_ptr<StepReducers> reducers;
 };
 

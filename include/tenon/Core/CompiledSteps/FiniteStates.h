@@ -52,7 +52,7 @@ public:
   struct Successor {
     const ProgramAction &action;      ///< The action of the first mover.
     uint32_t position;                ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<DataValue> inputs; ///< What the environment sends.
+    llvm::ArrayRef<DataValue> inputs; ///< As in SystemStep.
     llvm::ArrayRef<Term> message;     ///< As in SystemStep, for evaluator().
     Delivery delivery;
     uint32_t state;
@@ -66,16 +66,21 @@ public:
     Place place;
     std::vector<int64_t> row;
   };
-  /// A step whose guard holds, apart from what that says about the inputs.
+  /// A step whose guard holds, apart from what that says about what the environment sends. A step with choices
+  /// makes an offer for each row of their values.
   struct Offer {
     const ProgramAction *action;
-    uint64_t name;     ///< It is the same for the like step of another state.
-    uint32_t position; ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<StepInput> inputs;
+    uint64_t name;                                        ///< It is the same for the like step of another state.
+    uint32_t position;                                    ///< The index of the step in stepsFrom().
+    llvm::ArrayRef<StepInput> inputs;                     ///< Without the choices.
     llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers; ///< As in SystemStep.
     bool isFiltered;                                      ///< Not all inputs may do.
     bool fails;                                           ///< It takes a component to ERROR.
     const PackedStep *step;
+    llvm::SmallVector<int64_t, 2> chosen = {};
+
+    /// The values of all inputs of the step, given those that the environment sends.
+    std::vector<DataValue> withChosen(std::vector<DataValue> sent) const;
   };
   /// Makes an initial state, in which `choose` gives the arbitrary numbers. Returns false if a value does not fit.
   bool start(llvm::function_ref<int64_t(SmallDomain)> choose, Loose &state);
@@ -94,7 +99,8 @@ private:
   Place placeOf(const Words &words) const;
   void unpack(const Words &words, Loose &state) const;
   uint32_t listOffers(std::vector<Offer> &list);
-  const int64_t *numbersOf(llvm::ArrayRef<DataValue> inputs);
+  void addChoices(Offer offer, std::vector<Offer> &list);
+  const int64_t *numbersOf(llvm::ArrayRef<DataValue> inputs, llvm::ArrayRef<int64_t> chosen = {});
   bool take(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
   void fail(const PackedStep &step, llvm::ArrayRef<DataValue> inputs);
   uint32_t numberOfNext();

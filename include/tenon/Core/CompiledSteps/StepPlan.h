@@ -19,6 +19,7 @@
 #define TENON_CORE_COMPILEDSTEPS_STEPPLAN_H
 
 #include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/BitVector.h"
 
@@ -62,12 +63,24 @@ struct StepPlan {
   bool reduces = false;
   /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
   bool namesSteps = false;
+  /// If it is set, the members above are about this system, in which the binders and choices are written out.
+  std::shared_ptr<const ProgramSystem> copies;
+  /// A set with very many possible members is kept as a list of at most so many, unless it is 0. A step that needs more
+  /// makes the search CompiledSteps::isIncomplete().
+  unsigned listLength = 0;
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
 /// the transitions for each component and each level of nested loops. The last three passes list the steps, and do
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
+
+/// planSteps() finds no symmetry where there are binders or choices, and takes each loop for one that uses all that it
+/// could. So this function writes them out first, unless there are more copies than the passes could make use of, or
+/// the budget ends.
+StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+/// About what planWithCopies() costs beyond planSteps(). It is 0 if it would make no copies.
+Work workOfCopies(const ProgramSystem &system, StepPasses passes);
 
 /// A line for each location, with the variables that are kept and the condition under which the component is eager.
 /// Then come the steps that no persistent set may consist of, and the symmetries.

@@ -60,6 +60,16 @@ struct ExpansionFailure {
 [[nodiscard]] std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budget &budget,
                                                             const ExpansionOptions &options = {});
 
+/// Leaves only terms that a solver has. If the choices have many values, they stay, and are inputs to the solver.
+[[nodiscard]] std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget);
+
+/// About how much expandBinders() would make. Without bounds, an index counts as 2^64 values.
+struct ExpansionSize {
+  double copies = 0, instances = 0;
+};
+/// The time is linear in the system as it is.
+ExpansionSize sizeOfExpansion(const ProgramSystem &system);
+
 /// Whether expandBinders() would change anything. It takes O(transitions) time.
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options = {});
 

@@ -2,6 +2,8 @@
 
 #include "Z3Bridge.h"
 
+#include "tenon/Core/Program/TermInterpreter.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/BuryPointer.h"
 #include "llvm/Support/raw_ostream.h"
@@ -73,6 +75,8 @@ z3::sort Z3Bridge::sortOf(const Sort &sort) {
 
 /// Terms may be deep: no recursion.
 z3::expr Z3Bridge::translate(Term term) {
+  if (needsInterpreter(term))
+    throw z3::exception("the solver has no loops, no powers, and no operators on the bits of integers");
   SmallVector<Term, 16> pending{term};
   while (!pending.empty()) {
     Term next = pending.back();

@@ -1,0 +1,56 @@
+//===- CopiedPlans.cpp - Passes that need the loops written out -----------===//
+
+#include "StepReductions.h"
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/Expansion.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether two components may be copies of one text.
+static bool hasTwins(const ProgramSystem &system) {
+  std::set<std::pair<size_t, size_t>> shapes;
+  return any_of(system.components, [&](const Program &program) {
+    return !program.transitions.empty() && !shapes.emplace(program.locations.size(), program.transitions.size()).second;
+  });
+}
+
+Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
+  constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // The passes are included.
+  if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
+    return 0;
+  // A good part of the copies often turns out to be impossible.
+  size_t most = 2 * (passes.symmetry && hasTwins(system) ? MaxListedSteps : MaxPersistentSteps);
+  auto [copies, instances] = sizeOfExpansion(system);
+  return copies > double(most) || instances > MaxInstances
+             ? 0
+             : static_cast<Work>(WorkOfCopy * copies + WorkOfInstance * instances);
+}
+
+StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
+  auto copies = workOfCopies(system, passes) == 0 ? nullptr : std::make_shared<ProgramSystem>(system);
+  if (!copies || expandBinders(*copies, budget))
+    return planSteps(system, passes);
+  StepPlan plan = planSteps(*copies, passes);
+  plan.copies = std::move(copies);
+  return plan;
+}
+
+std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan) {
+  if (!hasChoices(system))
+    return plan;
+  for (auto [program, locations] : zip(plan.copies->components, plan.components))
+    for (StepPlan::AtLocation &at : locations)
+      for (uint32_t &position : at.safe) {
+        const ProgramTransition &transition = program.transitions[position];
+        if (!transition.chosen.empty())
+          return std::nullopt;
+        position = transition.origin.value_or(position);
+      }
+  return plan;
+}
+
+} // namespace tenon

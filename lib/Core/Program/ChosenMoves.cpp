@@ -1,0 +1,126 @@
+//===- ChosenMoves.cpp - Runs with choices, and with copies ---------------===//
+
+#include "tenon/Core/Program/ChosenMoves.h"
+
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Support/Numbers.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// What a mover does, in words that all forms have.
+struct ChosenPart {
+  uint32_t component, origin;
+  std::vector<int64_t> chosen;
+};
+
+} // namespace
+
+static std::vector<ChosenPart> chosenPartsOf(const ProgramSystem &system, const ConcreteMove &move) {
+  std::vector<ChosenPart> parts;
+  size_t next = move.inputs.size() - choiceCountOf(system, move.movers);
+  for (auto mover : move.movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    parts.push_back({mover.first, transition.origin.value_or(mover.second), transition.chosen});
+    for (size_t i = 0; i < transition.action.choices.size(); ++i) {
+      Integer value = std::clamp(move.inputs[next++].scalar().numerator, Integer(INT64_MIN), Integer(INT64_MAX));
+      parts.back().chosen.push_back(static_cast<int64_t>(value));
+    }
+  }
+  return parts;
+}
+
+std::optional<ConcreteMove> sameMoveIn(const ProgramSystem &to, const ProgramSystem &from, const ConcreteMove &move) {
+  ConcreteMove same{{}, ArrayRef(move.inputs).drop_back(choiceCountOf(from, move.movers))};
+  for (const ChosenPart &part : chosenPartsOf(from, move)) {
+    ArrayRef<ProgramTransition> all;
+    if (part.component < to.components.size())
+      all = to.components[part.component].transitions;
+    if (all.empty() || !all.front().origin) {
+      same.movers.emplace_back(part.component, part.origin);
+      for (int64_t value : part.chosen)
+        same.inputs.push_back({Sort::integer(), {Integer(value)}});
+      continue;
+    }
+    const auto *copy =
+        find_if(all, [&](const ProgramTransition &t) { return t.origin == part.origin && t.chosen == part.chosen; });
+    if (copy == all.end())
+      return std::nullopt;
+    same.movers.emplace_back(part.component, copy - all.begin());
+  }
+  return same;
+}
+
+ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, ProgramRun run) {
+  constexpr size_t KeptPlaces = 100;
+  if (run.replay.problem || hasChoices(to) == hasChoices(from))
+    return run;
+  std::map<Place, std::vector<SystemStep>> stepsAt;
+  for (size_t i = 0; i < run.moves.size(); ++i) {
+    const ConcreteState &before = i == 0 ? run.replay.initial : run.replay.steps[i - 1].after;
+    if (stepsAt.size() > KeptPlaces)
+      stepsAt.clear();
+    auto [known, isNew] = stepsAt.try_emplace(before.place);
+    if (isNew)
+      known->second = stepsFrom(to, before.place);
+    std::optional<ConcreteMove> move = sameMoveIn(to, from, run.moves[i]);
+    auto same = find_if(known->second, [&](const SystemStep &step) {
+      auto valueOf = [&](VariableId id) {
+        return id < FirstInput ? before.values[id]
+                               : ArrayRef(move->inputs).take_back(step.inputs.size())[id - FirstInput];
+      };
+      return move && step.movers == move->movers && step.target == run.steps[i].target &&
+             step.delivery == run.steps[i].delivery && isTrue(evaluate(step.guard, valueOf).scalar());
+    });
+    if (same == known->second.end()) {
+      run.replay.problem = "step " + std::to_string(i + 1) + ": the choice and its copy differ";
+      run.replay.steps.resize(i);
+      break;
+    }
+    run.steps[i] = *same;
+    run.moves[i] = std::move(*move);
+  }
+  return run;
+}
+
+/// What stands for the copies that are left out. A partner can fail only beside a step that is ready.
+static ProgramTransition standInFor(ProgramTransition transition, TermContext &terms) {
+  ProgramAction &action = transition.action;
+  if (action.choices.empty())
+    return transition;
+  Term isReady = terms.implies(withInputs(terms, action.defined, {}), withInputs(terms, action.guard, {}));
+  isReady = forSomeChoice(action, isReady, terms);
+  action = withChoices(action, std::vector<int64_t>(action.choices.size()), terms);
+  action.guard = isReady;
+  action.defined = nullptr;
+  return transition;
+}
+
+ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, ArrayRef<ConcreteMove> moves) {
+  std::map<std::pair<size_t, size_t>, std::set<std::vector<int64_t>>> taken;
+  for (const ConcreteMove &move : moves)
+    for (ChosenPart &part : chosenPartsOf(from, move))
+      taken[{part.component, part.origin}].insert(std::move(part.chosen));
+  for (auto [component, program] : enumerate(system.components)) {
+    if (!hasChoices(program))
+      continue;
+    std::vector<ProgramTransition> written = std::exchange(program.transitions, {});
+    for (auto [position, transition] : enumerate(written)) {
+      transition.origin = position;
+      program.transitions.push_back(standInFor(transition, *system.terms));
+      for (ArrayRef<int64_t> values : taken[{component, position}])
+        if (!values.empty())
+          program.transitions.push_back(
+              copyOf(transition, values, withChoices(transition.action, values, *system.terms)));
+    }
+  }
+  return system;
+}
+
+} // namespace tenon
