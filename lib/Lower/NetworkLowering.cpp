@@ -7,6 +7,7 @@
 
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/WrittenOut.h"
 #include "llvm/ADT/IntEqClasses.h"
 
 using namespace llvm;
@@ -312,6 +313,22 @@ Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_r
   return std::move(divided->network);
 }
 
+/// Those who limit the lowering of parts count transitions, so the work of the expansion is shown to them as such.
+static LoweredInPlace writeOutParts(ProgramSystem &parts, Lowering &lowering, const Budget &limits) {
+  constexpr Work WorkOfTransition = 1000;
+  Work spent = 0;
+  Budget own;
+  own.inherit(limits);
+  own.onWork = [&](Work work) {
+    limits.progress({.transitions = (spent += work) / WorkOfTransition});
+    return true;
+  };
+  for (Program &part : parts.components)
+    if (std::optional<ExpansionFailure> failure = expandBinders(part, part.variables, *parts.terms, own))
+      return asLowered(failure, lowering);
+  return IsLowered;
+}
+
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
                                                        bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
                                                        const ChannelValues &outer) {
@@ -329,6 +346,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   noteUnits(system, {});
   if (extend)
     extend(*programs);
+  if (LoweredInPlace copied = writeOutParts(*programs, *this, limits); !copied)
+    return copied.failure();
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
     channels.followValues(program, *programs->terms);

@@ -6,12 +6,14 @@
 #include "ConditionReasons.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "SystemChannels.h"
 #include "SystemMemory.h"
@@ -168,6 +170,9 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
+  if (!options.keepsChoices && hasChoices(*result))
+    if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
+      return copied.failure();
   return result;
 }
 

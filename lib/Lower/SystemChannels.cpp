@@ -6,6 +6,7 @@
 #include "DataTerms.h"
 #include "SharedUses.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Conditions.h"
@@ -465,7 +466,8 @@ void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, Te
       if (lacksPartner(call.action, ActionKind::Write) &&
           (offered.contains(call.action.message.get()) || channels.at(call.action.label).writers.size() > 1)) {
         call.text = ("nobody offers " + labels.plainText(call.action.label)).str();
-        call.action = ProgramAction::constraint(call.action.guard ? call.action.guard : terms.boolean(true));
+        call.action =
+            ProgramAction::constraint(forSomeChoice(call.action, withInputs(terms, call.action.guard, {}), terms));
         call.to = ErrorLocation;
       }
   }

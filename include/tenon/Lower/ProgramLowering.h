@@ -21,7 +21,9 @@ struct ProgramOptions {
   bool isOpen = false; ///< The environment calls the operations that nobody else does, as it does for one component.
   /// Receives the error of an invalid `atomic` block, which then has no transitions. Lowering::program() reports it.
   std::optional<Diagnostic> *problem = nullptr;
-  /// The caller knows of ProgramAction::choices. For all others, Lowering writes them out (Program/Expansion.h).
+  /// The caller knows of ProgramAction::choices. Otherwise a system gets their copies, and keeps only the binders
+  /// within
+  /// terms. A component by itself always has both as loops (WrittenOut.h).
   bool keepsChoices = false;
 };
 

@@ -76,7 +76,7 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
     return labels;
   const SystemModel &data = *lowering.theModel().findSystem(name);
   DenseSet<LabelId> exempt = hasDeadlock ? DenseSet<LabelId>() : boundedActions(data, lowering);
-  if (std::optional<ProgramSystem> system = lowerSystem(data, lowering))
+  if (std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true}))
     for (const Program &component : system->components)
       for (LabelId channel : component.channels)
         for (LabelId label : lowering.channelsOf(name).overValues(system->visible(channel), occurring))

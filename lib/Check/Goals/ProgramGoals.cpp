@@ -31,10 +31,11 @@ static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
     return true;
   if (areSmall)
     return false;
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return false;
-  CompiledSteps steps(*system, planSteps(*system, StepPasses::all()), /*stopsAtViolation=*/false);
+  CompiledSteps steps(*system, planWithCopies(*system, StepPasses::all(), lowering.theBudget()),
+                      /*stopsAtViolation=*/false);
   StateSearch whole(steps, {.wantError = false, .wantDeadlock = false}, lowering.theBudget());
   for (uint64_t most = FirstTransitions; whole.advance(SpeedOfSearch * most) == StateSearch::Status::Paused;)
     if (lowering.hasSmallParts(data, most *= Growth))
@@ -78,7 +79,7 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
 
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
-  Lowered<ProgramSystem> system = lowerSystem(data, lowering);
+  Lowered<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return system;
   system->reading = question.meaning.reading;
@@ -86,6 +87,10 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
     if (LoweredInPlace watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
       return watched.failure();
   return system;
+}
+
+const SourceMgr *sourcesOf(const Task &task) {
+  return task.lowering && !task.hasRivals ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
 }
 
 } // namespace tenon

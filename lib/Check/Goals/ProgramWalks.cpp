@@ -108,9 +108,10 @@ void WalkedPrograms::update() {
       append_range(parts, memoriesOf(system, offer.movers));
       rules.push_back({offer.action->label, std::move(parts)});
       widest = std::max(widest, countValues(offer.inputs));
-      count(20'000); // The step was compiled.
+      count(offer.chosen.empty() ? 20'000 : 1000); // The step was compiled, but only once for all its choices.
     }
     offered.push_back(known->second);
+    count(150 * offer.chosen.size());
   }
 }
 
@@ -159,7 +160,7 @@ bool WalkedPrograms::isDeadlock() {
   auto isOpen = [](const FiniteStates::Offer &offer) {
     return !offer.isFiltered || countValues(offer.inputs) > FewInputs;
   };
-  if (any_of(offers, isOpen))
+  if (any_of(offers, isOpen) || states.hasOverflowed())
     return false;
   bool isPossible = false;
   for (const FiniteStates::Offer &offer : offers)
@@ -219,10 +220,10 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
   }
   std::vector<SystemStep> steps;
   for (Move move : drop_begin(path)) {
-    uint32_t position = offerOf(move.rule)->position;
-    steps.push_back(std::move(stepsFrom(system, now.place)[position]));
+    FiniteStates::Offer offer = *offerOf(move.rule);
+    steps.push_back(std::move(stepsFrom(system, now.place)[offer.position]));
     take(move);
-    append_range(values, inputs);
+    append_range(values, offer.withChosen(inputs));
   }
   return runOf(system, steps, TraceFormula(system), values);
 }
@@ -282,19 +283,21 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const CompiledSteps &steps,
   restart();
   for (Action position : packed.actions) {
     update();
-    Move move{Start, 0};
+    std::vector<uint32_t> candidates(path.empty(), Start);
     for (auto [offer, rule] : zip(offers, offered))
       if (offer.position == position)
-        move.rule = rule;
-    for (size_t target = path.size() + 1;; ++move.choice) {
-      if (move.choice == choices(move.rule) || !goesOn())
-        return std::nullopt;
-      if (take(move) &&
-          (target == packed.states.size() ? hasFailed() : hasArrivedAt(steps, packed.states[target].data())))
-        break;
-      undo();
-    }
-    path.push_back(move);
+        candidates.push_back(rule);
+    size_t target = path.size() + 1;
+    for (uint32_t rule : candidates)
+      for (Move move{rule, 0}; path.size() < target && move.choice < choices(rule) && goesOn(); ++move.choice) {
+        if (take(move) &&
+            (target == packed.states.size() ? hasFailed() : hasArrivedAt(steps, packed.states[target].data())))
+          path.push_back(move);
+        else
+          undo();
+      }
+    if (path.size() < target)
+      return std::nullopt;
   }
   return isFault() ? std::optional(std::move(path)) : std::nullopt;
 }

@@ -84,7 +84,8 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
         written->priority.has_value() == own.priority.has_value())
       own = std::move(*written);
     run = unwatchedRun(run, std::move(own));
-  } else if (auto system = lowerSystem(*lowering.theModel().findSystem(result.system), lowering)) {
+  } else if (auto system =
+                 lowerSystem(*lowering.theModel().findSystem(result.system), lowering, {.keepsChoices = true})) {
     run = unwatchedRun(run, std::make_shared<const ProgramSystem>(std::move(*system)));
   }
   if (run.condition)

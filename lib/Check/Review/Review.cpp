@@ -194,7 +194,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
                                                       : (!result || result->kind == CheckKind::Repair) &&
                                                             takesPrograms({options, name}, lowering);
   if (isAboutPrograms || hasLargeParts(name, lowering)) {
-    std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering);
+    std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true});
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels), *system->terms);

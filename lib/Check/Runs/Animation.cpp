@@ -6,6 +6,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Search/ComposedStates.h"
 #include "tenon/Lower/StateNames.h"
@@ -523,11 +524,15 @@ private:
       initial.push_back(valuation.value);
     if (!run.programs || initial.size() != system.variables.size() || !beginWith(std::move(initial)))
       return createStringError("the run is not one of these programs");
+    followed = run.programs;
     return Error::success();
   }
 
   bool takeAs(const Run::Step &wanted) override {
-    ConcreteMove move = wanted.inPrograms;
+    std::optional<ConcreteMove> same = sameMoveIn(system, *followed, wanted.inPrograms);
+    if (!same)
+      return false;
+    ConcreteMove &move = *same;
     erase_if(move.movers, [&](auto mover) { return mover.first >= system.components.size(); });
     for (auto [number, step] : enumerate(possibleSteps()))
       if (step.movers == move.movers &&
@@ -539,6 +544,7 @@ private:
   const ProgramSystem &system; ///< The recorder keeps it.
   PlacesOfRest rest{system};
   EnablingCondition enabling;
+  std::shared_ptr<const ProgramSystem> followed; ///< Those of the run that it has begun as.
 };
 
 } // namespace

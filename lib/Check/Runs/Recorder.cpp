@@ -4,6 +4,8 @@
 
 #include "QueueTexts.h"
 
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
@@ -136,6 +138,13 @@ std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
   return isHidden ? system.labels->plainText(action.label).str() : "";
 }
 
+/// Writes the binders of a term out if they are short, so that it shows which elements they read.
+static Term withFewInstances(Term term, const ProgramSystem &system) {
+  constexpr uint64_t FewInstances = 256;
+  Term plain = term;
+  return expandBinders(plain, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}) ? term : plain;
+}
+
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
   constexpr size_t FewReads = 4;
   // The remark on the step of a lock says more than the value of its mutex.
@@ -147,10 +156,10 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
     used.push_back(update.value);
   SetVector<std::string, std::vector<std::string>, std::set<std::string>> reads;
   for (Term term : used)
-    for (Term part : subtermsOf(term)) {
+    for (Term part : subtermsOf(withFewInstances(term, system))) {
       Term whole = part->op() == TermOp::Select ? part->operand(0) : part;
       if (whole->op() != TermOp::Variable || part->sort().kind == SortKind::Array || mentionsInputs(part) ||
-          !system.variables[whole->variable()].isShared)
+          !part->freeIndices().empty() || !system.variables[whole->variable()].isShared)
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
       // Single flags of a set and places of a queue would tell people nothing.
@@ -473,6 +482,8 @@ Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
 }
 
 Run runOf(const ProgramSystem &system, const ProgramRun &run) {
+  if (hasChoices(system))
+    return runOfCopies(system, run);
   Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values);
   recorder.reserve(run.steps.size());
   for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))

@@ -83,6 +83,10 @@ private:
 /// state.
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
 
+/// These are runOf() and unwatchedRun() for a system with choices. A Recorder takes only copies.
+Run runOfCopies(const ProgramSystem &system, const ProgramRun &run);
+Run unwatchedRunOfCopies(const Run &run, std::shared_ptr<const ProgramSystem> system);
+
 Run::Ending endingOf(ReplayOutcome outcome);
 
 /// How the leaves stand in a state without steps.

@@ -2,6 +2,8 @@
 
 #include "Recorder.h"
 
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -46,6 +48,8 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
 }
 
 Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
+  if (hasChoices(*system))
+    return unwatchedRunOfCopies(run, std::move(system));
   std::vector<DataValue> initial;
   initial.reserve(run.initialValues.size());
   for (const Valuation &valuation : run.initialValues)
@@ -65,7 +69,7 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
         condition = conditionOf(*monitor, test, recorder);
     if (condition)
       break;
-    ConcreteMove move = step.inPrograms;
+    ConcreteMove move = *sameMoveIn(own, *run.programs, step.inPrograms);
     if (move.movers.front().first == own.components.size()) {
       const ProgramTransition &taken = transitionAt(*run.programs, move.movers.front());
       if (taken.range.isValid())

@@ -9,6 +9,7 @@
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -145,7 +146,12 @@ private:
       return std::nullopt;
     }
     Lowered<SystemParts> lowered = lowerParts(system, lowering);
-    Lowered<ProgramSystem> joined = lowered ? joinParts(system, *lowered, lowering) : lowered.failure();
+    if (!lowered)
+      return lowered.failure();
+    for (Program &part : lowered->programs)
+      if (LoweredInPlace copied = writeOut(part, *lowered->terms, lowering); !copied)
+        return copied;
+    Lowered<ProgramSystem> joined = joinParts(system, *lowered, lowering);
     if (!joined)
       return joined.failure();
     whole = std::move(*joined);
@@ -361,6 +367,10 @@ private:
     std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
     if (!assumption)
       return false;
+    if (LoweredInPlace copied = writeOut(*assumption, *parts.terms, lowering); !copied) {
+      refuse(copied.failure().reason);
+      return false;
+    }
     DenseMap<LabelId, LabelId> meanings;
     for (auto [event, spelling] : spellingsOf(leaf))
       meanings[spelling] = event;

@@ -463,7 +463,7 @@ JointResult takePart(Ranks &ranks, const Product &product, const CompiledSteps *
 
 JointResult takePart(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options,
                      const Budget &budget) {
-  CompiledSteps steps(system, planSteps(system, passes), options.wantError);
+  CompiledSteps steps(system, planWithCopies(system, passes, Budget()), options.wantError);
   return takePart(ranks, Product(steps), &steps, options, budget);
 }
 

@@ -89,6 +89,10 @@ struct OrderWriter {
       putTerm(store.index);
       putTerm(store.value);
     }
+    put(action.choices.size());
+    for (const StepChoice &choice : action.choices)
+      for (Term term : {choice.index, choice.low, choice.high})
+        putTerm(term);
     put(action.halves.size());
     for (const ProgramAction &half : action.halves)
       putAction(half, context);
@@ -199,6 +203,9 @@ struct OrderReader {
     action.stores.resize(get());
     for (ProgramAction::Store &store : action.stores)
       store = {static_cast<VariableId>(get()), getTerm(), getTerm()};
+    action.choices.resize(get());
+    for (StepChoice &choice : action.choices)
+      choice = {getTerm(), getTerm(), getTerm()};
     action.halves.resize(get());
     for (ProgramAction &half : action.halves)
       getAction(half);

@@ -3,6 +3,7 @@
 #include "Interference.h"
 
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -81,6 +82,9 @@ static void addChanges(const ComponentModel &component, const Model &model,
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
+  // A loop that is not written out seems to change whole arrays.
+  if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
+    program = std::move(copies);
   for (const ProgramTransition &step : program.transitions)
     for (const ProgramAction::Store &store : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];

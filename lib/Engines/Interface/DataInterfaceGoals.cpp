@@ -15,6 +15,7 @@
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -107,7 +108,7 @@ LoweredInPlace DataInterfaceTask::lower() {
     if (LoweredInPlace watched = addProperty(data); !watched)
       return watched;
   addForeignActions();
-  return IsLowered;
+  return writeOut(*system, lowering, {.arithmetic = true});
 }
 
 /// The environment is the partner only on what a single component has.

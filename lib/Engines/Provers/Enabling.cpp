@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/Provers/Enabling.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Solver/Elimination.h"
 
@@ -27,7 +28,10 @@ Term Enabling::of(const SystemStep &step) {
   if (countValues(step.inputs) > FewValues) {
     Budget budget;
     budget.limitTo(MaxSeconds);
-    return entry->second = eliminate(smt ? *smt : smt.emplace(terms), names, entry->first, budget);
+    Term plain = entry->first;
+    if (expandBinders(plain, {}, terms, budget, {.arithmetic = true}))
+      return nullptr;
+    return entry->second = eliminate(smt ? *smt : smt.emplace(terms), names, plain, budget);
   }
   std::vector<Term> cases;
   forEachValue(step.inputs, [&](ArrayRef<DataValue> values) {

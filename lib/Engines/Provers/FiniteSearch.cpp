@@ -12,6 +12,7 @@ using namespace llvm;
 namespace tenon {
 
 static constexpr uint64_t FewInputsOfStep = 256;
+static constexpr unsigned FirstListLength = 4, GrowthOfLists = 4;
 
 bool hasCompoundSteps(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &component) {
@@ -21,7 +22,8 @@ bool hasCompoundSteps(const ProgramSystem &system) {
 
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
     : system(source), options(std::move(wanted)),
-      opening(all_of(system.variables, smallDomainOf) && hasCompoundSteps(system) ? 2'000 : 50'000) {
+      opening(all_of(system.variables, smallDomainOf) && hasCompoundSteps(system) ? 2'000 : 50'000),
+      listLength(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
   // An eager step is tried behind each successor, so two with many inputs would cost their product in one state.
@@ -29,7 +31,6 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
     options.passes = {.dropUnused = options.passes.dropUnused};
   budget.inherit(limits);
   budget.setMaxStates(std::nullopt);
-  budget.onWork = [this](Work) { return !present().steps.isIncomplete(); };
   budget.onProgress = [this, &limits](SearchProgress progress) {
     if (isShortening)
       progress.text = "violated; " + std::to_string(progress.states) + " states searched for a shortest run";
@@ -44,6 +45,19 @@ SafetyOptions FiniteSearch::searchOptions(bool isLarge) const {
           .jobs = isLarge ? options.jobs : 1,
           .compress = isLarge};
 }
+
+/// The search reads its budget while it is made.
+static const Budget &watchingSteps(Budget &own, const Budget &limits, const CompiledSteps &steps) {
+  own.inherit(limits);
+  own.onProgress = limits.onProgress;
+  own.onWork = [&steps](Work) { return !steps.isIncomplete(); };
+  return own;
+}
+
+FiniteSearch::Stage::Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options,
+                           const Budget &limits)
+    : plan(std::move(given)), steps(system, plan, options.wantError),
+      search(steps, options, watchingSteps(budget, limits, steps)) {}
 
 SearchStatistics FiniteSearch::Stage::statistics() const {
   SearchStatistics result = seen.statistics;
@@ -68,8 +82,37 @@ FiniteSearch::Status FiniteSearch::Stage::status() const {
                                                                               : Status::Running;
 }
 
+void FiniteSearch::open(std::optional<Stage> &stage, StepPlan plan, bool isLarge) {
+  plan.listLength = listLength;
+  stage.emplace(system, std::move(plan), searchOptions(isLarge), budget);
+}
+
+/// A stage begins again if a set may have outgrown its list.
+void FiniteSearch::advance(std::optional<Stage> &stage, bool inPortions) {
+  stage->advance(inPortions);
+  if (!stage->seen.isIncomplete || !stage->steps.hasLists())
+    return;
+  listLength = std::max(listLength, GrowthOfLists * stage->plan.listLength);
+  open(stage, std::move(stage->plan), /*isLarge=*/&stage == &large);
+}
+
+/// If the passes need many copies, the opening first gets as much work as these would take.
+bool FiniteSearch::isOpeningOver() const {
+  constexpr Work Trifle = 20 * WorkPerMillisecond;
+  if (counts.states <= opening)
+    return false;
+  Work done = counts.transitions * (200 + 20 * plain->steps.endsOfFields().size());
+  return done + Trifle >= workOfCopies(system, options.passes);
+}
+
+bool FiniteSearch::isDescribable() const {
+  constexpr uint64_t FewNumbers = 512, FewInAll = 50'000;
+  uint64_t numbers = RowLayout(system.variables).offset(system.variables.size());
+  return counts.states <= opening && !isReduced() && (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
+}
+
 void FiniteSearch::endOpening() {
-  large.emplace(system, planSteps(system, options.passes), searchOptions(true), budget);
+  open(large, planWithCopies(system, options.passes, budget), /*isLarge=*/true);
   if (!large->steps.reduces())
     plain.reset();
   if (options.shared)
@@ -77,12 +120,12 @@ void FiniteSearch::endOpening() {
 }
 
 FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
-  if (!large && (!options.opens || counts.states > opening))
+  if (!large && (!options.opens || isOpeningOver()))
     endOpening();
   else if (!plain && !large)
     openPlain();
-  if (Stage &stage = large ? *large : *plain; stage.status() == Status::Running)
-    stage.advance(inPortions || !large);
+  if (present().status() == Status::Running)
+    advance(large ? large : plain, inPortions || !large);
   counts = present().statistics();
   return present().status();
 }
@@ -127,7 +170,7 @@ std::optional<ProgramRun> FiniteSearch::run() {
   uint64_t most = StatesForShortest + counts.states;
   while (plain->status() == Status::Running && plain->statistics().states < most &&
          plain->statistics().transitions < StepsOfState * most)
-    plain->advance(/*inPortions=*/true);
+    advance(plain, /*inPortions=*/true);
   std::optional<ProgramRun> shortest = plain->status() == Status::Violated ? runOf(*plain) : std::nullopt;
   return shortest ? std::move(shortest) : std::move(found);
 }

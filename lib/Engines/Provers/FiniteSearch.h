@@ -35,7 +35,7 @@ public:
   bool isIncomplete() const { return (plain || large) && present().seen.isIncomplete; }
 
   /// Writing an invariant of more states takes many times as long as the search, and nobody reads it.
-  bool isDescribable() const { return counts.states <= opening && !isReduced(); }
+  bool isDescribable() const;
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->steps.reduces(); }
@@ -49,14 +49,15 @@ public:
 
 private:
   struct Stage {
-    Stage(const ProgramSystem &system, StepPlan plan, const SafetyOptions &options, const Budget &budget)
-        : steps(system, std::move(plan), options.wantError), search(steps, options, budget) {}
+    Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options, const Budget &limits);
     /// Without portions, the threads never pause.
     void advance(bool inPortions);
     Status status() const;
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
+    StepPlan plan;
+    Budget budget; ///< It ends as soon as the steps are incomplete.
     CompiledSteps steps;
     StateSearch search;
     StepsSearch seen;
@@ -64,13 +65,17 @@ private:
 
   const Stage &present() const { return large ? *large : *plain; }
   SafetyOptions searchOptions(bool isLarge) const;
-  void openPlain() { plain.emplace(system, planSteps(system, {}), searchOptions(false), budget); }
+  void open(std::optional<Stage> &stage, StepPlan plan, bool isLarge);
+  void openPlain() { open(plain, planSteps(system, {}), /*isLarge=*/false); }
+  void advance(std::optional<Stage> &stage, bool inPortions);
+  bool isOpeningOver() const;
   void endOpening();
   Status advance(bool inPortions);
 
   const ProgramSystem &system;
   Options options;
-  uint64_t opening; ///< The opening ends after so many states.
+  uint64_t opening;    ///< The opening ends after so many states.
+  unsigned listLength; ///< For StepPlan::listLength. It grows whenever it turns out to be too small.
   bool isShortening = false;
   Budget budget;
   std::optional<Stage> plain, large;

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Solver/Smt.h"
 
@@ -99,15 +100,18 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
     variables.push_back(terms.variable(id, system.variables[id].sort));
     parts.push_back(withinRange(terms, system.variables[id], variables.back()));
   }
+  // If it cannot be written out, the solver gets it as it is, and says that it is too hard.
+  Term whole = terms.andOf(parts), plain = whole;
+  bool isPlain = !expandBinders(plain, system.variables, terms, budget, {.arithmetic = true});
   solver.push();
-  solver.add(terms.andOf(parts));
+  solver.add(isPlain ? plain : whole);
   SmtAnswer answer = solver.check(budget);
   std::optional<std::vector<DataValue>> values;
   if (answer == SmtAnswer::Satisfiable)
     values = leastValues(solver, variables, budget);
   solver.pop();
   if (!hasSolver())
-    answer = tryValues(terms.andOf(parts), variables, values);
+    answer = tryValues(whole, variables, values);
   if (answer == SmtAnswer::Unknown && hasSolver() && solver.limit() == Budget::Limit::None)
     diagnostics.warning(Warning::UncoveredValues, location.range,
                         "whether the constraints" + ofState(location) +

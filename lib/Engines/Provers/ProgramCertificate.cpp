@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/TraceFormula.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Engines/Provers/Enabling.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -182,7 +183,10 @@ std::optional<bool> InvariantChecker::run() {
 
 std::optional<bool> certifyInvariant(const ProgramSystem &system, ReachabilityGoal goal,
                                      const ProgramInvariant &invariant, const Budget &budget) {
-  return InvariantChecker(system, goal, invariant, budget).run();
+  ProgramSystem copies = system;
+  if (expandForSolver(copies, budget))
+    return std::nullopt;
+  return InvariantChecker(copies, goal, invariant, budget).run();
 }
 
 /// Nodes of the term as it prints, up to a limit.

@@ -15,6 +15,8 @@
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Core/Program/Clean.h"
 #include "tenon/Support/Stopwatch.h"
 #include "tenon/Support/WorkerPool.h"
 
@@ -76,11 +78,32 @@ constexpr double SliceSeconds = 0.02;
 constexpr size_t ManyPlaces = 1000;
 constexpr size_t MaxPlaces = 100'000; ///< With more, no proof is tried.
 
+/// Whether there are very many instances to write out, or unbounded values are multiplied or divided by variables.
+bool isHardForSolvers(const ProgramSystem &system) {
+  constexpr double ManyInstances = 4096;
+  auto isUnbounded = [&](Term term) {
+    TermBounds bounds = boundsOf(term, system.variables);
+    return !bounds.low || !bounds.high;
+  };
+  auto isNonlinear = [&](Term term) {
+    bool divides = term->op() == TermOp::Divide || term->op() == TermOp::Remainder;
+    return (divides || (term->op() == TermOp::Multiply && !isConstant(term->operand(0)))) &&
+           !isConstant(term->operand(1)) && any_of(term->operands(), isUnbounded);
+  };
+  for (size_t number = 0; number < system.components.size() + system.monitor.has_value(); ++number)
+    for (const ProgramTransition &transition : programAt(system, number).transitions)
+      for (Term term : transition.action.terms())
+        if (term->hasWideArithmetic() || any_of(subtermsOf(term), isNonlinear))
+          return true;
+  auto [copies, instances] = sizeOfExpansion(system);
+  return copies + instances > ManyInstances;
+}
+
 class Portfolio {
 public:
   Portfolio(const ProgramSystem &programSystem, const ProgramCheckOptions &checkOptions, const Budget &limits)
       : system(programSystem), options(checkOptions), budget(checkOptions.countsWork ? counting : limits),
-        graph(programSystem, checkOptions.goal), isFinite(all_of(programSystem.variables, smallDomainOf)) {
+        isFinite(all_of(programSystem.variables, smallDomainOf)) {
     counting.inherit(limits);
     counting.onProgress = limits.onProgress;
     counting.onWork = [this](Work work) {
@@ -117,6 +140,7 @@ private:
   bool advanceStates(double seconds);
   bool proveByStates();
   bool leadWithStates();
+  bool beginGraph();
   bool buildGraph();
   bool advanceSearches();
   bool pauseIntervals();
@@ -150,12 +174,14 @@ private:
   Budget counting;
   Work spent = 0;
   const Budget &budget;
-  std::optional<FiniteSearch> finite; ///< Where it is possible, and not given up.
-  bool isEnumerated = false;          ///< It has seen all states, and its proof waits to be confirmed.
-  double statesCredit = 0;            ///< Seconds that it may still take. Negative if it has taken more.
-  StepGraph graph;
+  std::optional<FiniteSearch> finite;  ///< Where it is possible, and not given up.
+  bool isEnumerated = false;           ///< It has seen all states, and its proof waits to be confirmed.
+  double statesCredit = 0;             ///< Seconds that it may still take. Negative if it has taken more.
+  std::optional<ProgramSystem> copies; ///< The graph is that of these, if the solver cannot take the system as it is.
+  std::optional<StepGraph> graph;
   bool isFinite;
   bool favorsStates = isFinite && hasCompoundSteps(system);
+  bool isHard = isHardForSolvers(system);
   std::optional<SmtContext> smt; ///< Z3 takes longer to start than small systems take to be searched.
   std::optional<SymbolicSearch> search;
   Stopwatch sinceStart, sincePause; ///< Of the interval analysis.
@@ -175,7 +201,7 @@ private:
 //===----------------------------------------------------------------------===//
 
 NodeLemmas Portfolio::asLemmas(const NodeFacts &nodeFacts) const {
-  NodeLemmas lemmas(graph.size());
+  NodeLemmas lemmas(graph->size());
   for (auto [node, conditions] : enumerate(nodeFacts))
     for (Term condition : conditions)
       lemmas[node].push_back({{}, condition});
@@ -184,12 +210,12 @@ NodeLemmas Portfolio::asLemmas(const NodeFacts &nodeFacts) const {
 
 ProgramInvariant Portfolio::invariantOf(const NodeLemmas &lemmas) const {
   ProgramInvariant invariant;
-  TermContext &terms = graph.terms();
-  for (uint32_t node = 0; node < graph.size(); ++node) {
-    ProgramInvariant::Entry entry{graph.node(node).place, {}};
+  TermContext &terms = graph->terms();
+  for (uint32_t node = 0; node < graph->size(); ++node) {
+    ProgramInvariant::Entry entry{graph->node(node).place, {}};
     bool isReached = true;
     for (const Lemma &lemma : lemmas[node]) {
-      Lemma original{lemma.forAll, graph.view().original(lemma.condition)};
+      Lemma original{lemma.forAll, graph->view().original(lemma.condition)};
       isReached &= original.condition != terms.boolean(false);
       if (original.condition != terms.boolean(true) && !is_contained(entry.lemmas, original))
         entry.lemmas.push_back(std::move(original));
@@ -219,15 +245,15 @@ bool Portfolio::factsExclude(uint32_t node) {
   auto isPossible = [&](uint32_t at, Term condition) {
     return solver.checkWith(facts[at], condition, budget) != SmtAnswer::Unsatisfiable;
   };
-  if (!isPossible(node, graph.node(node).violation))
+  if (!isPossible(node, graph->node(node).violation))
     return true;
   if (node == 0)
     return false;
-  for (uint32_t from = 0; from < graph.size(); ++from)
-    for (const GraphStep &step : graph.node(from).steps)
+  for (uint32_t from = 0; from < graph->size(); ++from)
+    for (const GraphStep &step : graph->node(from).steps)
       if (step.target == node && isPossible(from, step.guard))
         return false;
-  facts[node] = {graph.terms().boolean(false)};
+  facts[node] = {graph->terms().boolean(false)};
   return true;
 }
 
@@ -235,7 +261,7 @@ bool Portfolio::factsExclude(uint32_t node) {
 bool Portfolio::pauseIntervals() {
   constexpr double Patience = 2;
   if (options.countsWork) {
-    Work width = graph.view().variables().size();
+    Work width = graph->view().variables().size();
     return budget.spend(20'000 + 200 * width * width) != Budget::Limit::None;
   }
   if (isAnswered() || options.maxSets != 0 || sincePause.seconds() < SliceSeconds)
@@ -246,11 +272,11 @@ bool Portfolio::pauseIntervals() {
 }
 
 bool Portfolio::analyzeIntervals() {
-  facts.assign(graph.size(), {});
-  if (!graph.isComplete() || !uses(ProgramEngine::Intervals))
+  facts.assign(graph->size(), {});
+  if (!graph->isComplete() || !uses(ProgramEngine::Intervals))
     return false;
   sinceStart = sincePause = {};
-  IntervalAnalysis analysis(graph, budget, [this] { return pauseIntervals(); });
+  IntervalAnalysis analysis(*graph, budget, [this] { return pauseIntervals(); });
   if (!analysis.run())
     return isAnswered();
   facts = analysis.facts();
@@ -330,9 +356,9 @@ bool Portfolio::leadWithStates() {
 /// Gives single states their share for the `seconds` that another engine has had.
 bool Portfolio::advanceStates(double seconds) {
   constexpr double LargeShare = 4, FavoredShare = 20;
-  statesCredit += favorsStates                            ? FavoredShare * seconds
-                  : isFinite && graph.size() > ManyPlaces ? LargeShare * seconds
-                                                          : seconds;
+  statesCredit += favorsStates                             ? FavoredShare * seconds
+                  : isFinite && graph->size() > ManyPlaces ? LargeShare * seconds
+                                                           : seconds;
   while (isEnumerating() && statesCredit > 0 && budget.exceeded() == Budget::Limit::None) {
     Stopwatch watch;
     if (tryStates())
@@ -342,18 +368,32 @@ bool Portfolio::advanceStates(double seconds) {
   return false;
 }
 
+/// Says whether the solver can take the system.
+bool Portfolio::beginGraph() {
+  constexpr Work QuickExpansion = 100 * WorkPerMillisecond;
+  Budget limits;
+  limits.inherit(budget);
+  if (options.maxSets != 0)
+    limits.limitWork(QuickExpansion);
+  if (needsExpansion(system, {.arithmetic = true}))
+    answer.obstacle = expandForSolver(copies.emplace(system), limits);
+  if (!answer.obstacle)
+    graph.emplace(copies ? *copies : system, options.goal);
+  return !answer.obstacle;
+}
+
 /// Single states have their turns while the graph grows.
 bool Portfolio::buildGraph() {
   for (size_t nodes = ManyPlaces; nodes <= MaxPlaces; nodes += ManyPlaces) {
     Stopwatch watch;
-    if (graph.complete(nodes, budget))
+    if (graph->complete(nodes, budget))
       break;
     if ((options.maxSets == 0 && advanceStates(watch.seconds())) || (nodes >= 10 * ManyPlaces && leadWithStates()))
       return true;
   }
   // A wide range is finite, too, and only single states get to the end of a long count.
   auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
-  if (!all_of(system.variables, isBounded) && graph.size() <= ManyPlaces)
+  if (!all_of(system.variables, isBounded) && !isHard && graph->size() <= ManyPlaces)
     finite.reset();
   return false;
 }
@@ -364,7 +404,9 @@ bool Portfolio::buildGraph() {
 
 bool Portfolio::finishSearch() {
   if (searched == SymbolicSearch::Status::Violated) {
-    answer.run = canonicalRun(system, options.goal, search->trace(), budget);
+    answer.run = canonicalRun(graph->theSystem(), options.goal, search->trace(), budget);
+    if (answer.run)
+      answer.run = sameRunIn(system, graph->theSystem(), std::move(*answer.run));
     answer.verdict = answer.run ? Verdict::Violated : Verdict::Unknown;
     answer.engine = ProgramEngine::Search;
     Budget::Limit limit = budget.exceeded();
@@ -409,14 +451,14 @@ bool Portfolio::advanceSearches() {
 //===----------------------------------------------------------------------===//
 
 void Portfolio::addProvers() {
-  if (!graph.isComplete())
+  if (!graph->isComplete())
     return;
   auto spacer = [](bool quantifiers) {
     return [quantifiers](const BlockGraph &blocks, uint64_t effort, const Budget &limits) {
       return solveBySpacer(blocks, quantifiers, effort, limits);
     };
   };
-  bool hasArrays = any_of(graph.view().variables(), [](const CellView::Variable &variable) {
+  bool hasArrays = any_of(graph->view().variables(), [](const CellView::Variable &variable) {
     return variable.term->sort().kind == SortKind::Array;
   });
   if (uses(ProgramEngine::Spacer) && hasArrays)
@@ -447,7 +489,7 @@ void Portfolio::startProvers() {
     next->isDone = !workers.start(jobOf(*next), [&] {
       Budget limits;
       limits.inherit(budget, 0.4);
-      return next->solve(BlockGraph(graph, facts), 0, limits).pack();
+      return next->solve(BlockGraph(*graph, facts), 0, limits).pack();
     });
     auto turn = std::chrono::duration<double>(TurnSeconds * static_cast<double>(1U << std::min(2 * next->turns, 30U)));
     next->turnEnd = std::chrono::steady_clock::now() + std::chrono::duration_cast<std::chrono::nanoseconds>(turn);
@@ -490,7 +532,7 @@ bool Portfolio::advanceProverInPlace() {
   Budget limits;
   limits.inherit(budget);
   limits.limitTo(FirstTurnSeconds * static_cast<double>(1U << std::min(2 * next->turns++, 30U)));
-  EngineAnswer found = next->solve(BlockGraph(graph, facts), 0, limits);
+  EngineAnswer found = next->solve(BlockGraph(*graph, facts), 0, limits);
   if ((found.verdict != Verdict::Unknown || limits.exceeded() == Budget::Limit::None) && takeAnswer(*next, found))
     return true;
   double seconds = proving.seconds();
@@ -516,7 +558,7 @@ bool Portfolio::advanceProvers() {
       prover.isDone = true;
   }
   std::optional<EndedJob> ended = workers.poll(isSearching() || isEnumerating() ? 0 : WorkerPool::PollMilliseconds);
-  return ended && takeAnswer(provers[ended->job], EngineAnswer::unpack(graph.terms(), ended->answer));
+  return ended && takeAnswer(provers[ended->job], EngineAnswer::unpack(graph->terms(), ended->answer));
 }
 
 bool Portfolio::race() {
@@ -553,16 +595,16 @@ void Portfolio::giveUp() {
   for (const Prover &prover : provers)
     if (!prover.isDone)
       note(prover.title, prover.turns == 0 ? "it did not begin" : "no answer yet");
-  if (!graph.isComplete())
-    note("proofs", formatv("none was tried, because there are more than {0} places", graph.size()).str());
+  if (!graph->isComplete())
+    note("proofs", formatv("none was tried, because there are more than {0} places", graph->size()).str());
 }
 
 /// With limits that count work, not time.
 void Portfolio::look() {
   searched = search->advance(std::numeric_limits<double>::infinity(), options.maxSets);
-  if ((searched != SymbolicSearch::Status::Running && finishSearch()) || analyzeIntervals() || !graph.isComplete())
+  if ((searched != SymbolicSearch::Status::Running && finishSearch()) || analyzeIntervals() || !graph->isComplete())
     return;
-  EngineAnswer backwards = solveBackwards(BlockGraph(graph, facts), budget, options.maxSets);
+  EngineAnswer backwards = solveBackwards(BlockGraph(*graph, facts), budget, options.maxSets);
   if (backwards.verdict == Verdict::Holds)
     accept(ProgramEngine::Induction, invariantOf(backwards.lemmas));
   else
@@ -577,12 +619,12 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
   limits.inherit(budget);
   if (prover.engine == ProgramEngine::Induction) {
     limits.limitWork(share);
-    EngineAnswer found = prover.solve(BlockGraph(graph, facts), 0, limits);
+    EngineAnswer found = prover.solve(BlockGraph(*graph, facts), 0, limits);
     return (found.verdict != Verdict::Unknown || limits.exceeded() == Budget::Limit::None) && takeAnswer(prover, found);
   }
   if (budget.spend(share) != Budget::Limit::None)
     return false;
-  auto solve = [&] { return prover.solve(BlockGraph(graph, facts), share / WorkOfSmtEffort, limits); };
+  auto solve = [&] { return prover.solve(BlockGraph(*graph, facts), share / WorkOfSmtEffort, limits); };
   std::optional<EngineAnswer> found;
   if (!hasWorkers()) {
     found = solve();
@@ -597,7 +639,7 @@ bool Portfolio::takeTurn(Prover &prover, Work share) {
       budget.spend(most);
       return false;
     }
-    found = EngineAnswer::unpack(graph.terms(), ended->answer);
+    found = EngineAnswer::unpack(graph->terms(), ended->answer);
   }
   bool isCut = found && found->isCut;
   return !isCut && takeAnswer(prover, std::move(found));
@@ -608,10 +650,10 @@ bool Portfolio::takeTurns() {
   constexpr Work FirstShare = 20 * WorkPerMillisecond, WorkOfPlace = 50'000, WorkOfSet = 50'000;
   constexpr size_t FewPlaces = 100;
   budget.spend(FirstShare); // That is what it takes to start Z3.
-  for (size_t nodes = FewPlaces; nodes <= MaxPlaces && !graph.complete(nodes, budget); nodes += FewPlaces)
+  for (size_t nodes = FewPlaces; nodes <= MaxPlaces && !graph->complete(nodes, budget); nodes += FewPlaces)
     if (budget.spend(FewPlaces * WorkOfPlace) != Budget::Limit::None)
       return false;
-  search.emplace(graph, smt.emplace(*system.terms), budget);
+  search.emplace(*graph, smt.emplace(*system.terms), budget);
   for (Work share = FirstShare; budget.exceeded() == Budget::Limit::None; share = SaturatingAdd(share, share)) {
     for (Work before = spent; isSearching() && spent - before < share; budget.spend(WorkOfSet))
       if (advanceSearch(0))
@@ -640,7 +682,9 @@ void Portfolio::enumerateAlone() {
   Budget::Limit limit = budget.exceeded();
   bool isUncertified = isEnumerated || !answer.notes.empty();
   answer.notes.clear();
-  if (limit != Budget::Limit::None)
+  if (answer.obstacle)
+    answer.reason = answer.obstacle->describe(nullptr, budget);
+  else if (limit != Budget::Limit::None)
     answer.reason = budget.describe(limit);
   else if (isUncertified)
     leaveUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
@@ -660,15 +704,21 @@ ProgramAnswer Portfolio::run() {
     return std::move(answer);
   }
   if (options.countsWork) {
-    if (takeTurns()) {
+    if (beginGraph() && takeTurns()) {
       answer.states = search->stateCount();
       answer.depth = search->depth();
     }
     return std::move(answer);
   }
-  if ((finite && isFinite && tryStates()) || (favorsStates && leadWithStates()) || buildGraph())
+  if ((finite && (isFinite || isHard) && tryStates()) || (favorsStates && leadWithStates()))
     return std::move(answer);
-  search.emplace(graph, smt.emplace(*system.terms), budget);
+  if (!beginGraph()) {
+    enumerateAlone();
+    return std::move(answer);
+  }
+  if (buildGraph())
+    return std::move(answer);
+  search.emplace(*graph, smt.emplace(*system.terms), budget);
   if (options.maxSets != 0) {
     look();
   } else {

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/Provers/ProgramCertificate.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/TraceFormula.h"
@@ -164,7 +165,10 @@ std::optional<bool> StateChecker::run() {
 }
 
 std::optional<bool> certifyStates(const ProgramSystem &system, ReachabilityGoal goal, const Budget &budget) {
-  return StateChecker(system, goal, budget).run();
+  ProgramSystem copies = system;
+  if (expandBinders(copies, budget, {.binders = false}))
+    return std::nullopt;
+  return StateChecker(copies, goal, budget).run();
 }
 
 } // namespace tenon

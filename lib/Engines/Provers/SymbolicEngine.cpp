@@ -4,6 +4,7 @@
 
 #include "FiniteSearch.h"
 
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Support/Problem.h"
 
@@ -43,6 +44,8 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   ProgramEvidence result;
   result.verdict = answer.verdict;
   result.reason = answer.reason;
+  if (answer.verdict == Verdict::Unknown && answer.obstacle)
+    result.reason = answer.obstacle->describe(sourcesOf(task), budget);
   result.unconfirmed = answer.unconfirmed;
   result.statistics.states = answer.states;
   result.statistics = answer.searched.value_or(result.statistics);
@@ -166,7 +169,7 @@ public:
       return wrongTrace();
     Finding finding = findingOf(answer, task, budget);
     if (finding.verdict() == Verdict::Unknown)
-      return problem("no prover could decide it");
+      return problem(answer.obstacle ? finding.claim()->reason : "no prover could decide it");
     return finding;
   }
 };

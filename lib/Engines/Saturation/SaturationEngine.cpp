@@ -5,8 +5,11 @@
 #include "Reachable.h"
 
 #include "tenon/Check/Certify/CertifyCommands.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Support/Problem.h"
@@ -61,17 +64,31 @@ static Finding progressBySaturation(ProgressAim aim, const Task &task, const Bud
   return finding;
 }
 
-static std::string whyNoCommands(const Task &task) {
-  const ProgramSystem &system = *task.programs;
+static std::string whyNoCommands(const ProgramSystem &system) {
   auto count = static_cast<VariableId>(system.variables.size());
   if (system.components.size() + RowLayout(system.variables).offset(count) >= MaxSaturatedComponents)
     return "the system has " + std::to_string(MaxSaturatedComponents) + " components and numbers or more";
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 
+/// The programs of a task without loops and wide arithmetic, or the obstacle to that.
+static Expected<std::shared_ptr<const ProgramSystem>> copiesFor(const Task &task, const Budget &budget) {
+  constexpr uint64_t MaxCopies = 1 << 17;
+  auto copies = std::make_shared<ProgramSystem>(*task.programs);
+  if (std::optional<ExpansionFailure> failure =
+          expandBinders(*copies, budget, {.arithmetic = true, .maxCopies = MaxCopies}))
+    return problem(failure->describe(sourcesOf(task), budget));
+  if (std::string why = whyNoCommands(*copies); !why.empty())
+    return problem(why);
+  return copies;
+}
+
 static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task, const Budget &budget) {
   constexpr Work Trial = 1000 * WorkPerMillisecond;
   const ProgramSystem &system = *task.programs;
+  std::shared_ptr<const ProgramSystem> copies;
+  if (Error obstacle = copiesFor(task, budget).moveInto(copies))
+    return obstacle;
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
   bool isUnlimited = task.question && !task.question->aim;
@@ -80,7 +97,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   // Without ranges there may be no end, and then the other engines must get their chance.
   bool isOnTrial = !task.hasRivals && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   diagram::Meter meter(budget, isOnTrial ? Trial : diagram::mostWork(options));
-  auto commands = std::make_shared<CommandSystem>(system, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
+  auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
   CommandSearch search =
       commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
@@ -93,7 +110,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   if (search.run) {
     Budget shortening;
     shortening.inherit(task.afterTurns ? *task.afterTurns : budget);
-    search.run = shortenRun(system, isDeadlock, std::move(*search.run), shortening);
+    search.run = shortenRun(system, isDeadlock, sameRunIn(system, *copies, std::move(*search.run)), shortening);
     if (!replays(*search.run, isDeadlock))
       return engine.wrongTrace();
     result.verdict = Verdict::Violated;
@@ -108,7 +125,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
       result.reachesError = search.reachesError;
     result.reason = search.reachesError ? EndsInError : "";
     if (task.certify)
-      finding.certificate = [commands, set = std::move(set), isDeadlock](const Budget &limits) {
+      finding.certificate = [copies, commands, set = std::move(set), isDeadlock](const Budget &limits) {
         return certifyCommands(*commands, set, isDeadlock, limits);
       };
   }
@@ -126,7 +143,7 @@ public:
 
   std::string obstacle(const Task &task) const override {
     if (task.programs && !task.network)
-      return whyNoCommands(task);
+      return whyNoCommands(*task.programs);
     if (!task.network)
       return whyNoNetwork(task);
     if (task.network->components.size() >= MaxSaturatedComponents)

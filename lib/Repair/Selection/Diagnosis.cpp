@@ -83,8 +83,9 @@ namespace {
 
 class Diagnoser {
 public:
-  Diagnoser(const RepairQuestion &question, const Answer &violation, Lowering &lowering, const RepairSettings &settings)
-      : question(question), violation(violation), counterexample(*violation.counterexample), lowering(lowering),
+  Diagnoser(const RepairQuestion &question, const Answer &violation, const Run &failing, Lowering &lowering,
+            const RepairSettings &settings)
+      : question(question), violation(violation), counterexample(failing), lowering(lowering),
         model(lowering.theModel()), settings(settings) {}
 
   std::vector<std::string> run() {
@@ -330,7 +331,9 @@ std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &
                                   const RepairSettings &settings) {
   if (!violation.counterexample || violation.kind == CheckKind::Reachability)
     return {};
-  std::vector<std::string> sentences = Diagnoser(question, violation, lowering, settings).run();
+  std::vector<std::string> sentences;
+  if (std::optional<Run> failing = withAllCopies(*violation.counterexample, lowering.theBudget()))
+    sentences = Diagnoser(question, violation, *failing, lowering, settings).run();
   if (const Run &run = *violation.counterexample; run.programs)
     if (std::optional<std::string> race = describeRace(run))
       sentences.push_back(std::move(*race));

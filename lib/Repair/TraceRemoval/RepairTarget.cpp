@@ -3,6 +3,7 @@
 #include "RepairTarget.h"
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Lower/WrittenOut.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -63,7 +64,7 @@ void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definiti
 }
 
 Error TargetFinder::addComponents(const SystemModel &composite) {
-  Lowered<ProgramSystem> system = lowerSystem(composite, loaded.lowering());
+  Lowered<ProgramSystem> system = lowerSystem(composite, loaded.lowering(), {.keepsChoices = true});
   if (!system)
     return loaded.failure(system.failure());
   if (!question.property.empty())
@@ -73,6 +74,8 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
   if (model.findObserver(question.property) &&
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
     return loaded.failure();
+  if (LoweredInPlace copied = writeOut(*system, loaded.lowering()); !copied)
+    return loaded.failure(copied.failure());
   target.system = std::move(*system);
   for (auto [position, leaf] : enumerate(composite.leaves)) {
     Program own;
@@ -80,6 +83,8 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
       own = lowerComponent(*leaf.component, model, *target.system.terms);
     else if (const ProcessModel *process = model.findProcess(leaf.definition))
       own = programOf(*loaded.lowering().process(*process, leaf.arguments), leaf.definition);
+    if (LoweredInPlace copied = writeOut(own, *target.system.terms, loaded.lowering()); !copied)
+      return loaded.failure(copied.failure());
     StringRef definition = leaf.component ? StringRef(leaf.component->declaredName) : StringRef(leaf.definition);
     addCopy(static_cast<uint32_t>(position), leaf.name, definition, leaf.component, std::move(own));
   }

@@ -242,6 +242,8 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     lanes.addProcess(run, i, /*isMonitor=*/true, systems);
   lanes.write(run, json);
   writeShownValues(run, json);
+  if (run.excerpted)
+    return;
   std::vector<Watcher> watchers;
   if (!system.monitor)
     watchers = watchersOf(result.system, systems.theLowering(), system.reading);
@@ -270,7 +272,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   bool isContract = result.kind == CheckKind::Contract;
   if (run.programs && data &&
       (!isContract || (data->isAlone && data->leaves.size() == run.programs->components.size())))
-    writeOnPrograms(result, run, json);
+    writeOnPrograms(result, withAllCopies(run, systems.theLowering().theBudget()).value_or(run), json);
   else if (isContract)
     writeOnNetwork(run, *run.network, json);
   else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)

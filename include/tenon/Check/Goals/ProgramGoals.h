@@ -5,6 +5,8 @@
 
 #include "tenon/Check/Goals/Engine.h"
 
+#include "llvm/Support/SourceMgr.h"
+
 namespace tenon {
 
 /// Whether a system uses operations, buffers or the like. Its default checks are then those that suit a protocol.
@@ -17,8 +19,11 @@ bool takesPrograms(const Question &question, Lowering &lowering);
 /// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
 bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
 
-/// The system of a question as programs, with the property as their monitor.
+/// The system of a question as programs, with the property as their monitor. They keep their choices.
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
+
+/// Where an engine can look up lines. It is null without a model, and where other engines may run beside this one.
+const llvm::SourceMgr *sourcesOf(const Task &task);
 
 } // namespace tenon
 

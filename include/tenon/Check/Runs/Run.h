@@ -181,6 +181,9 @@ struct Run {
   /// components with data has both. A mere word of labels, or a run of a C program, has neither.
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
+  /// `programs` have no choices. If this is set, they are an excerpt of its copies (Program/ChosenMoves.h), and whoever
+  /// wants to take other steps than those of the run asks withAllCopies().
+  std::shared_ptr<const ProgramSystem> excerpted = {};
 
   const std::string &shown(const std::string &name) const {
     auto found = shortNames.find(name);
@@ -210,6 +213,9 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::s
 
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run);
+
+/// The run with programs that are no excerpt. There is none if their choices cannot be written out within the budget.
+std::optional<Run> withAllCopies(Run run, const Budget &budget);
 
 /// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
 /// ends where the monitor has taken a constraint, which becomes Run::condition.

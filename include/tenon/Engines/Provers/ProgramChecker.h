@@ -11,6 +11,7 @@
 
 #include "tenon/Check/Goals/Answer.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/TraceFormula.h"
 #include "tenon/Engines/Provers/ProgramCertificate.h"
 
@@ -67,7 +68,8 @@ struct ProgramAnswer {
   std::optional<SearchStatistics> searched;  ///< The counts of States, if it has answered about finite data.
   /// Holds, by States: the system without its monitor reaches neither ERROR nor a deadlock, whichever was asked.
   bool isFaultless = false;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
+  std::optional<Unconfirmed> unconfirmed = {};   ///< Unknown: the reason is made from this, if it is set.
+  std::optional<ExpansionFailure> obstacle = {}; ///< Unknown: this has kept the solver from taking the system.
 };
 
 /// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`

@@ -1,0 +1,31 @@
+//===- tenon/Lower/WrittenOut.h - Expansion as a part of lowering ---------===//
+
+#ifndef TENON_LOWER_WRITTENOUT_H
+#define TENON_LOWER_WRITTENOUT_H
+
+#include "tenon/Core/Program/Expansion.h"
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// Turns the result of expandBinders() into that of lowering. Its reason names the line.
+inline LoweredInPlace asLowered(const std::optional<ExpansionFailure> &failure, Lowering &lowering) {
+  if (!failure)
+    return IsLowered;
+  return LoweringFailure{failure->limit,
+                         failure->describe(&lowering.theDiagnostics().sourceManager(), lowering.theBudget())};
+}
+
+/// Runs expandBinders() under the budget of the lowering.
+inline LoweredInPlace writeOut(ProgramSystem &system, Lowering &lowering, const ExpansionOptions &options = {}) {
+  return asLowered(expandBinders(system, lowering.theBudget(), options), lowering);
+}
+
+/// The same for a program that has its own variables.
+inline LoweredInPlace writeOut(Program &program, TermContext &terms, Lowering &lowering) {
+  return asLowered(expandBinders(program, program.variables, terms, lowering.theBudget()), lowering);
+}
+
+} // namespace tenon
+
+#endif // TENON_LOWER_WRITTENOUT_H
