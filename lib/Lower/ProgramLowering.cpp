@@ -6,6 +6,7 @@
 #include "ConditionReasons.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
@@ -13,6 +14,7 @@
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "SystemChannels.h"
 #include "SystemMemory.h"
@@ -171,6 +173,9 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
+  if (!options.keepsChoices && hasChoices(*result))
+    if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
+      return copied.failure();
   return result;
 }
 
