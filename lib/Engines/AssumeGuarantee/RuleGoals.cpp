@@ -184,6 +184,14 @@ static void nameAssumptions(RuleEvidence &result, const Network &network) {
 
 namespace {
 
+/// Which use of shared variables keeps a system from being divided, if any. It does not build the whole to find out.
+std::string whyNoSides(StringRef system, Lowering &lowering) {
+  auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
+  if (const SystemModel *data = lowering.theModel().findSystem(system); data && any_of(data->leaves, isMemory))
+    lowering.hasSmallParts(*data, /*maxTransitions=*/1);
+  return lowering.whyIndivisible(system);
+}
+
 class RuleEngine : public Engine {
 public:
   RuleEngine(Rule rule, VerifyOptions given)
@@ -226,6 +234,8 @@ public:
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
+    if (std::string why = whyNoSides(question.system, lowering); !why.empty())
+      return createStringError(why);
     Lowered<WatchedSystem> system;
     if (Error obstacle = watchedSystemOf(question, lowering, own).moveInto(system))
       return obstacle;
@@ -268,7 +278,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
-      (data && !whyNotExplicit(*data).empty()))
+      (data && (!whyNotExplicit(*data).empty() || !whyNoSides(question.system, lowering).empty())))
     return true;
   std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
   if (!system)
