@@ -322,7 +322,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   Flow body{ir::block({})};
   auto checkBody = [&] { return values.declare(symbol) ? choose(written, indices.drop_front()) : Flow(); };
   if (capacityOf(*domains.front()) == DynamicAPInt(0))
-    values.checkUnused(checkBody);
+    values.checkUnused([&] { checkBody(); });
   else
     body = checkBody();
   std::vector<StmtRef> choices;

@@ -12,12 +12,11 @@ using namespace llvm;
 
 namespace tenon {
 
-using Op = TemporalFormula::Op;
-
 /// Assertions may refer to assertions this deep.
 static constexpr size_t MaxAssertionDepth = 200;
 
-static TemporalFormulaRef makeFormula(Op op, TemporalFormulaRef lhs = nullptr, TemporalFormulaRef rhs = nullptr) {
+static TemporalFormulaRef makeFormula(TemporalFormula::Op op, TemporalFormulaRef lhs = nullptr,
+                                      TemporalFormulaRef rhs = nullptr) {
   auto formula = std::make_shared<TemporalFormula>();
   formula->op = op;
   formula->lhs = std::move(lhs);
@@ -26,7 +25,7 @@ static TemporalFormulaRef makeFormula(Op op, TemporalFormulaRef lhs = nullptr, T
 }
 
 /// `f op g op …`, as a balanced tree: quantifiers may have very many instances. Null for none.
-static TemporalFormulaRef joinFormulas(Op op, std::vector<TemporalFormulaRef> formulas) {
+static TemporalFormulaRef joinFormulas(TemporalFormula::Op op, std::vector<TemporalFormulaRef> formulas) {
   while (formulas.size() > 1) {
     std::vector<TemporalFormulaRef> pairs;
     for (size_t i = 0; i + 1 < formulas.size(); i += 2)
@@ -72,11 +71,11 @@ TemporalFormulaRef FormulaExpander::expand(const FormulaPattern &pattern, Enviro
     return expandQuantifier(pattern, env);
   case FormulaPattern::Kind::Rigid: {
     std::optional<int32_t> value = evaluator.evaluateNumber(*pattern.value, env);
-    return value ? makeFormula(*value > 0 ? Op::True : Op::False) : nullptr;
+    return value ? makeFormula(*value > 0 ? TemporalFormula::Op::True : TemporalFormula::Op::False) : nullptr;
   }
   case FormulaPattern::Kind::Action: {
     auto action = std::make_shared<TemporalFormula>();
-    action->op = Op::Action;
+    action->op = TemporalFormula::Op::Action;
     if (!evaluator.expandAll(*pattern.label, env, action->labels))
       return nullptr;
     record(action->labels, pattern.label->range);
@@ -138,7 +137,8 @@ TemporalFormulaRef FormulaExpander::expandCondition(const FormulaPattern &patter
   std::optional<uint32_t> number = model.findFluent(name);
   if (!number && !defineCondition)
     evaluator.diagnosticEngine().error(pattern.range, "a condition on variables cannot be used here");
-  return number ? std::make_shared<TemporalFormula>(TemporalFormula{Op::Fluent, {}, *number, nullptr, nullptr})
+  return number ? std::make_shared<TemporalFormula>(
+                      TemporalFormula{TemporalFormula::Op::Fluent, {}, *number, nullptr, nullptr})
                 : nullptr;
 }
 
@@ -161,14 +161,14 @@ TemporalFormulaRef FormulaExpander::expandFluent(const FormulaPattern &pattern, 
       return false;
     }
     auto fluent = std::make_shared<TemporalFormula>();
-    fluent->op = Op::Fluent;
+    fluent->op = TemporalFormula::Op::Fluent;
     fluent->fluent = *number;
     record(model.fluents[*number].starting, pattern.name.range);
     record(model.fluents[*number].ending, pattern.name.range);
     formulas.push_back(std::move(fluent));
     return true;
   });
-  return complete ? joinFormulas(Op::Or, std::move(formulas)) : nullptr;
+  return complete ? joinFormulas(TemporalFormula::Op::Or, std::move(formulas)) : nullptr;
 }
 
 TemporalFormulaRef FormulaExpander::expandReference(const FormulaPattern &pattern, const Environment &env) {
