@@ -396,7 +396,7 @@ public:
       return createStringError("'" + name.str() + "' has an initial value");
     if (!taken.empty())
       return createStringError("variables are set before the first step; 'reset' goes there");
-    Expected<DataValue> value = parseValue(found->sort, text, found->enumeration.get());
+    Expected<DataValue> value = parseValue(found->sort, text, found->item);
     if (!value)
       return value.takeError();
     std::vector<DataValue> initial = recorder.state().values;

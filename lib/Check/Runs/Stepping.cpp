@@ -256,7 +256,7 @@ private:
     if (text.empty()) {
       text = writtenStep(system, step);
       for (const DataValue &input : inputs)
-        text += " " + printValue(input, nullptr);
+        text += " " + printValue(input);
     }
     return json::Object{{"action", utf8(text)},
                         {"movers", moversOf(system, step, state.place)},

@@ -33,7 +33,7 @@ struct Valuation {
   /// After a step, this names the elements of an array or the members of a set that have changed.
   std::optional<std::vector<std::string>> changed = {};
 
-  std::string text() const { return printValue(value, item.get()); }
+  std::string text() const { return printValue(value, item); }
   /// The name in the words of the source. A member of all records of an array is `p[..].id`.
   std::string shownName() const;
   /// The name of the value or set that has this element of `value`: `m[1][2]`, `p[1].id`.
