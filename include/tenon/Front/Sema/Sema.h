@@ -20,6 +20,8 @@
 
 namespace tenon {
 
+class Meanings;
+
 /// What the constants, ranges and sets of a model denote, by name; those without an error only.
 struct NamedValues {
   llvm::StringMap<std::string> constants; ///< Numbers, and labels as dotted text.
@@ -42,6 +44,8 @@ struct SemaOptions {
   llvm::StringSet<> isolated = {}, leftOut = {};
   /// If set, this sees each component when it has been checked, and after each pass.
   std::function<void(const ir::Unit &, const Model &)> afterPass = {};
+  /// If set, this receives what the names and expressions mean, even when the model has errors. See Meanings.h.
+  Meanings *meanings = nullptr;
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,
