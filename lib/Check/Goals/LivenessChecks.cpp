@@ -17,6 +17,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "tenon/IR/Code/Expr.h"
 #include "tenon/Lower/VariableTypes.h"
 
 using namespace llvm;

@@ -48,7 +48,7 @@ static void addStore(const ProgramAction::Store &store, ChangedVariable &changed
     if (index->op() != TermOp::Constant)
       changed.isWhole = true;
     else if (const DynamicAPInt &number = index->constant().numerator;
-             number >= 0 && number < changed.declared->type.size)
+             number >= 0 && number < changed.declared->type.size())
       changed.elements.insert(static_cast<int64_t>(number));
   };
   if (store.index)

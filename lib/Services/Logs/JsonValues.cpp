@@ -60,7 +60,7 @@ static Error readScalar(bool isBool, DataType item, const json::Value &value, Nu
   if (item.isEnum()) {
     number = item.find(plainText(value));
     if (!number)
-      return noMember(enumeration, plainText(value));
+      return noMember(item, plainText(value));
   } else if (isBool && number != 0 && number != 1) {
     number = value.getAsBoolean();
   }

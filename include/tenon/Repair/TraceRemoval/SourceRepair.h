@@ -40,7 +40,7 @@ private:
   std::vector<SourceEdit> assumeBefore(llvm::ArrayRef<ProgramTransition> actions, llvm::StringRef condition) const;
   llvm::StringRef codeBefore(size_t offset) const;
   std::vector<SourceEdit> assumeBefore(llvm::SMRange range, llvm::StringRef condition) const;
-  size_t endOf(const Statement &statement) const;
+  size_t endOf(const ir::Stmt &statement) const;
 
   const Program &program;
   const ComponentModel &component;
