@@ -6,14 +6,18 @@
 #include "ConditionReasons.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "SystemChannels.h"
+#include "SystemMemory.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -26,6 +30,8 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
                               const ProgramOptions &options) {
   std::optional<Diagnostic> unheard;
   Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
+  if (Program copy = program; !expandBinders(copy, program.variables, terms, Budget())) // EARLY
+    program = std::move(copy);
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
@@ -112,7 +118,7 @@ bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Mode
 
 /// The call that a step is, like `m[1].lock()`, if it takes or releases a fixed mutex.
 static std::optional<std::string> mutexCallOf(const ProgramAction &action, const Program &part) {
-  if (action.stores.size() != 1)
+  if (action.stores.size() != 1 || action.label != LabelTable::Tau)
     return std::nullopt;
   const ProgramVariable &mutex = part.variables[action.stores.front().variable];
   if (!mutex.written || !mutex.written->isMutex)
@@ -164,22 +170,13 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
       return std::nullopt;
     channels.followValues(program, *result->terms);
   }
+  if (!keepNeededHalves(*result, lowering.theDiagnostics()))
+    return std::nullopt;
   gatherVariables(*result);
+  if (!options.keepsChoices && hasChoices(*result))
+    if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
+      return copied.failure();
   return result;
-}
-
-void tenon::gatherVariables(ProgramSystem &system) {
-  for (auto [number, program] : llvm::enumerate(system.components)) {
-    if (auto offset = static_cast<VariableId>(system.variables.size()); offset != 0 && !program.variables.empty())
-      for (ProgramTransition &transition : program.transitions)
-        transition.action.renumber(*system.terms, [&](VariableId id) { return id + offset; });
-    for (ProgramVariable &variable : std::exchange(program.variables, {})) {
-      if (!program.isShared)
-        variable.name = program.name + "." + variable.name;
-      variable.component = static_cast<uint32_t>(number);
-      system.variables.push_back(std::move(variable));
-    }
-  }
 }
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
@@ -212,8 +209,7 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
   std::vector<const VariableModel *> all;
   llvm::append_range(all, llvm::make_pointer_range(component.shared));
   llvm::append_range(all, llvm::make_pointer_range(component.variables));
-  for (uint32_t number : component.received)
-    all.push_back(&component.variable(number));
+  llvm::append_range(all, llvm::make_pointer_range(component.received));
   auto found = llvm::find_if(
       all, [](const VariableModel *variable) { return findInfiniteVariable(variableOf({}, variable->type)); });
   return found == all.end() ? nullptr : *found;
@@ -226,7 +222,7 @@ bool Lowering::checkFinite(const ComponentModel &component) {
         .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
                                     "' has no transition system: its data has too many values")
         .note(variable->range, (variable->isScratch ? "this" : "'" + variable->name + "'") + " is of type " +
-                                   toString(variable->type.element()) + "; at most 65536 values can be enumerated")
+                                   toString(variable->type.innermost()) + "; at most 65536 values can be enumerated")
         .note(
             "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
   return !variable;
@@ -241,7 +237,7 @@ static std::string shownName(const VariableModel &variable, const SystemLeaf &le
 std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
-      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.element()) +
+      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.innermost()) +
              "); it takes a range or a few bits, with up to 65,536 values";
   return {};
 }
@@ -252,8 +248,7 @@ std::string tenon::whyNotExplicit(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       continue;
-    bool rejects = leaf.component->hasAccept ||
-                   llvm::any_of(leaf.component->states, [](const ComponentState &state) { return !state.accepting; });
+    bool rejects = leaf.component->rejects;
     if (rejects)
       return "'" + leaf.name + "' does not accept everywhere";
   }
@@ -271,14 +266,14 @@ std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId la
 // Monitors
 //===----------------------------------------------------------------------===//
 
-std::function<VariableId(const VariableRef &)> tenon::variablesOfLeaves(const SystemModel &system) {
+VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
   for (const SystemLeaf &leaf : system.leaves) {
     offsets.push_back(offset);
     offset += leaf.component ? static_cast<VariableId>(leaf.component->variables.size()) : 0;
   }
-  return [offsets](const VariableRef &variable) { return offsets[variable.component] + variable.variable; };
+  return [offsets](const ir::Variable &variable) { return offsets[variable.leaf] + variable.number; };
 }
 
 Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
@@ -315,6 +310,8 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
           {i, action, to, transition.range, transition.isElse ? "else" : sourceText(transition.constraint->range)});
     }
   }
+  if (Program copy = program; !expandBinders(copy, lowered.variables, *lowered.terms, Budget())) // EARLY
+    program = std::move(copy);
   return monitor;
 }
 
@@ -345,6 +342,11 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     if (!bound)
       return std::nullopt;
   }
+  for (const ObserverState &state : bound ? llvm::ArrayRef(bound->states) : llvm::ArrayRef<ObserverState>())
+    for (const ObserverTransition &step : state.transitions)
+      if (ir::ExprRef test = step.constraint ? step.constraint : step.guard;
+          test && !checkLoopsOf(*test, lowering.theDiagnostics()))
+        return std::nullopt;
   SystemChannels channels(system, model);
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);

@@ -4,9 +4,11 @@
 
 #include "AmongChannels.h"
 #include "DataTerms.h"
-#include "SharedAccesses.h"
+#include "SharedUses.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -352,12 +354,17 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
       return false;
     }
   bool hasNumbers = channel != &ChannelNames::signal() && !channel->isOperation() &&
-                    channel->type.valueType().kind == DataType::Kind::Int;
+                    channel->type.innermost().valueType() == DataType();
   for (const SyncRule::Part &part : rule.parts)
     if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
       users.passing = users.passing ? hullOf(*users.passing, boundsOf(part)) : boundsOf(part);
   channels[rule.label] = std::move(users);
   return true;
+}
+
+static bool usesMemory(const ComponentModel &source, const Program &program) {
+  auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
+  return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source));
 }
 
 Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen,
@@ -405,9 +412,9 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     applyRules(number, result.components[number], images[number], *result.terms);
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
-  auto isChannel = [&](LabelId label) { return known.find(known.channelOf(label)) != nullptr; };
-  if (!connectShared(result, system, isChannel, lowering.theDiagnostics()))
-    return std::nullopt;
+  for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
+    if (leaf.component && usesMemory(*leaf.component, program))
+      result.servers[number].needsMark = true;
   return result;
 }
 
@@ -459,7 +466,8 @@ void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, Te
       if (lacksPartner(call.action, ActionKind::Write) &&
           (offered.contains(call.action.message.get()) || channels.at(call.action.label).writers.size() > 1)) {
         call.text = ("nobody offers " + labels.plainText(call.action.label)).str();
-        call.action = ProgramAction::constraint(call.action.guard ? call.action.guard : terms.boolean(true));
+        call.action =
+            ProgramAction::constraint(forSomeChoice(call.action, withInputs(terms, call.action.guard, {}), terms));
         call.to = ErrorLocation;
       }
   }

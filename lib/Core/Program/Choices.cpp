@@ -16,10 +16,20 @@ bool hasChoices(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &program) { return hasChoices(program); });
 }
 
+size_t choiceCountOf(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+  size_t count = 0;
+  for (auto mover : movers)
+    count += transitionAt(system, mover).action.choices.size();
+  return count;
+}
+
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms) {
   StepChoice choice = std::move(action.choices.front());
   action.choices.erase(action.choices.begin());
   action.rewrite([&](Term term) { return terms.instantiate(term, choice.index, value); });
+  for (ProgramAction &half : action.halves)
+    if (!half.choices.empty())
+      half = withFirstChoice(std::move(half), value, terms);
   const auto &[least, most] = choice.index->range();
   Term isInside = terms.andOf({terms.lessEqual(choice.low, value), terms.lessEqual(value, choice.high),
                                terms.lessEqual(least ? terms.number(Sort::integer(), *least) : value, value),
@@ -32,6 +42,12 @@ ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &ter
   return action;
 }
 
+ProgramAction withChoices(ProgramAction action, ArrayRef<int64_t> values, TermContext &terms) {
+  for (int64_t value : values)
+    action = withFirstChoice(std::move(action), terms.integer(value), terms);
+  return action;
+}
+
 Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &terms) {
   for (const StepChoice &choice : reverse(action.choices))
     condition = terms.bind(TermOp::Exists, choice.index, choice.low, choice.high, terms.boolean(true), condition);
@@ -39,13 +55,8 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
 }
 
 std::string chosenText(const StepChoice &choice, int64_t value) {
-  if (!choice.type)
-    return std::to_string(value);
-  NamedType set;
-  set.setOf = *choice.type;
-  std::vector<Rational> scalars = memberAt(set, static_cast<uint32_t>(value));
-  ArrayRef<Rational> rest = scalars;
-  return takeText(*choice.type, rest);
+  return choice.type == DataType() ? std::to_string(value)
+                                   : textOf(choice.type, choice.type.valueAt(DynamicAPInt(value)));
 }
 
 ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> values, ProgramAction action) {

@@ -2,8 +2,12 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 
+#include "OpenChoices.h"
+#include "OrderedSteps.h"
+
 #include "tenon/Core/Program/StepParts.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Support/LabelMaps.h"
@@ -73,6 +77,9 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
     }
+  // The end of others does not end one that waits for a shared variable, so it awaits a label that nobody has.
+  if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isAccess)))
+    profile.awaited.push_back(LabelTable::Tau);
   return profile;
 }
 
@@ -239,13 +246,15 @@ private:
     Term any = never;
     for (const ProgramTransition &transition : transitions)
       if (isEvent(transition, label))
-        any = either(any, joins(transition.action, step));
+        any = either(any, forSomeChoice(transition.action, joins(transition.action, step), terms));
     return any;
   }
 
   //===--------------------------------------------------------------------===//
   // The components
   //===--------------------------------------------------------------------===//
+
+  const ProgramAction &actionOf(const Part &part) { return choices.actionOf(part.component, *part.transition); }
 
   uint32_t positionOf(const Part &part) const {
     const Program &program = programAt(system, part.component);
@@ -269,7 +278,7 @@ private:
     if (step.movers.front().first != monitorPosition())
       step.guard = both(mayMove, step.guard);
     if (step.guard != never)
-      steps.push_back(std::move(step));
+      choices.close(steps.emplace_back(std::move(step)));
   }
 
   /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
@@ -288,7 +297,7 @@ private:
 
   /// Adds to the step what a part does with the values that it receives. `hasBegun`: it has sent its own already.
   void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
-    const ProgramAction &action = part.transition->action;
+    const ProgramAction &action = actionOf(part);
     Term defined = given(action.definedAfter, inputs);
     for (const ProgramAction::Store &store : action.stores) {
       const ProgramVariable &target = system.variables[store.variable];
@@ -318,6 +327,8 @@ private:
     if (action.kind == ActionKind::Write)
       return write(part);
     SystemStep step = stepOf(part);
+    if (action.label != LabelTable::Tau && needsOrder(action.label, step))
+      return addOrdered(action.label, step);
     finish(step, part, {});
     if (action.label != LabelTable::Tau)
       return addJoint(action.label, step);
@@ -352,12 +363,14 @@ private:
   /// The environment stands in for the one that is null.
   void communicate(const Part *writer, const Part *reader) {
     const Part &first = writer ? *writer : *reader;
-    const ProgramAction &action = first.transition->action;
+    const ProgramAction &action = actionOf(first);
     SystemStep step = stepOf(first);
     if (writer && reader)
       move(step, *reader);
+    if (needsOrder(action.label, step))
+      return addOrdered(action.label, step);
     if (writer) {
-      Term awaited = reader ? isReady(reader->transition->action) : truth;
+      Term awaited = reader ? isReady(actionOf(*reader)) : truth;
       mayFail(step, both(negated(orTrue(action.defined)), awaited), writer->component, Delivery::Undefined);
       step.guard = begins(action);
       llvm::append_range(step.message, action.sent);
@@ -369,7 +382,7 @@ private:
     }
     if (reader) {
       finish(step, *reader, step.message);
-      for (Term result : reader->transition->action.sent)
+      for (Term result : actionOf(*reader).sent)
         step.message.push_back(withInputs(terms, result, step.message));
     }
     if (writer)
@@ -394,7 +407,7 @@ private:
         for (const ProgramTransition &transition : system.components[i].from(place[i])) {
           if (!isEvent(transition, label))
             continue;
-          const ProgramAction &event = transition.action;
+          const ProgramAction &event = actionOf({i, &transition});
           if (event.defined && &partial == &joint.front()) {
             SystemStep failing = step;
             move(failing, {i, &transition});
@@ -411,9 +424,13 @@ private:
         }
       joint = std::move(next);
     }
-    LabelId seen = system.visible(label);
     for (SystemStep &complete : joint)
-      addWatched(seen, std::move(complete));
+      addWatched(system.visible(label), std::move(complete));
+    addFailures(label);
+  }
+
+  void addFailures(LabelId label) {
+    LabelId seen = system.visible(label);
     for (SystemStep &failure : std::exchange(failures, {})) { // What is blocked does not fail.
       for (uint32_t i = 0; i < system.components.size(); ++i)
         if (follows(i, label, failure))
@@ -421,6 +438,36 @@ private:
       if (isWatched(seen) && system.monitor->partial)
         failure.guard = both(failure.guard, anyJoins(monitorTransitions(), seen, failure));
       add(std::move(failure));
+    }
+  }
+
+  /// Whether a mover so far, or an event that could follow them, has halves.
+  bool needsOrder(LabelId label, const SystemStep &step) const {
+    auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
+    for (uint32_t i = 0; i < system.components.size(); ++i)
+      if (has(system.components[i].events, label) && llvm::any_of(system.components[i].from(place[i]), hasHalves))
+        return true;
+    return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
+  }
+
+  /// Adds the steps of the movers so far, for each way in which the others can follow and for each order.
+  void addOrdered(LabelId label, const SystemStep &step) {
+    for (uint32_t i = 0; i < system.components.size(); ++i) {
+      if (!follows(i, label, step))
+        continue;
+      for (const ProgramTransition &transition : system.components[i].from(place[i]))
+        if (isEvent(transition, label)) {
+          SystemStep longer = step;
+          move(longer, {i, &transition});
+          addOrdered(label, longer);
+        }
+      return;
+    }
+    for (const StepMovers &order : ordersOf(system, step.movers)) {
+      std::vector<SystemStep> outcomes = stepsInOrder(system, place, order);
+      failures.assign(outcomes.begin() + 1, outcomes.end());
+      addWatched(system.visible(label), std::move(outcomes.front()));
+      addFailures(label);
     }
   }
 
@@ -436,6 +483,7 @@ private:
   const ProgramSystem &system;
   const Place &place;
   TermContext &terms;
+  OpenChoices choices{system};
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
   std::optional<uint32_t> onlyReader;
@@ -466,7 +514,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
   const Program &program = isMonitor ? system.monitor->program : system.components[component];
   const ProgramTransition &transition = program.transitions[position];
   ProgramAction action = transition.action;
-  if (has(system.hidden, action.label) && !action.isAccess())
+  if (has(system.hidden, action.label))
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
@@ -480,18 +528,10 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
 
 /// Takes the single values of one of this type off the front of `rest`.
 static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
-  if (!type.isArray() && type.kind != DataType::Kind::Record)
-    return printValue(std::exchange(rest, rest.drop_front()).front(), type.named.get());
-  if (type.isSet()) {
-    std::vector<Rational> flags;
-    while (flags.size() < type.named->types.front().size)
-      flags.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
-    return "{" + llvm::join(memberTexts(*type.named, flags), ", ") + "}";
-  }
-  std::vector<std::string> parts;
-  for (const DataType &part : type.isArray() ? std::vector(type.size, type.element()) : type.named->types)
-    parts.push_back(takeValue(part, rest));
-  return "{" + llvm::join(parts, ", ") + "}";
+  std::vector<Rational> scalars;
+  while (scalars.size() < type.scalarCount())
+    scalars.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
+  return textOf(type, scalars);
 }
 
 MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message) {
@@ -515,7 +555,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || action.isAccess() || !isCompound || step.delivery == Delivery::Undefined)
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
   auto [values, result] = messageTextOf(action, message);
   std::string text = system.labels->plainText(action.label).str();

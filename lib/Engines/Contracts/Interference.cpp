@@ -3,6 +3,7 @@
 #include "Interference.h"
 
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -47,7 +48,7 @@ static void addStore(const ProgramAction::Store &store, ChangedVariable &changed
     if (index->op() != TermOp::Constant)
       changed.isWhole = true;
     else if (const DynamicAPInt &number = index->constant().numerator;
-             number >= 0 && number < changed.declared->type.size)
+             number >= 0 && number < changed.declared->type.size())
       changed.elements.insert(static_cast<int64_t>(number));
   };
   if (store.index)
@@ -68,13 +69,24 @@ static void addStore(const ProgramAction::Store &store, ChangedVariable &changed
   }
 }
 
+/// Those of the first half count too, because a partner sees them.
+static std::vector<ProgramAction::Store> storesOf(const ProgramAction &action) {
+  std::vector<ProgramAction::Store> stores = action.stores;
+  if (!action.halves.empty())
+    append_range(stores, action.halves.front().stores);
+  return stores;
+}
+
 static void addChanges(const ComponentModel &component, const Model &model,
                        MutableArrayRef<ChangedVariable> variables) {
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
+  // A loop that is not written out seems to change whole arrays.
+  if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
+    program = std::move(copies);
   for (const ProgramTransition &step : program.transitions)
-    for (const ProgramAction::Store &store : step.action.stores) {
+    for (const ProgramAction::Store &store : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];
       bool onlyDelays = variable.written && variable.written->isMutex &&
                         (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, store, terms));

@@ -2,6 +2,7 @@
 
 #include "Rules.h"
 
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -101,10 +102,8 @@ static std::shared_ptr<const MessageType> messageTypeOf(const ProgramAction &act
   std::vector<DataType> parameters;
   if (action.communicates() && action.sent.size() + action.inputs.size() != 0) {
     const Sort &sort = (action.sent.empty() ? action.inputs.front().name : action.sent.front())->sort();
-    DataType &type = parameters.emplace_back();
-    type.kind =
-        sort.kind == SortKind::Bool || sort.element == SortKind::Bool ? DataType::Kind::Bool : DataType::Kind::Int;
-    type.size = sort.length;
+    DataType type = sort.kind == SortKind::Bool || sort.element == SortKind::Bool ? DataType::boolean() : DataType();
+    parameters.push_back(sort.length == 0 ? type : DataType::array(type, sort.length));
   }
   return std::make_shared<const MessageType>(false, std::move(parameters), std::nullopt);
 }
@@ -149,6 +148,13 @@ void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransitio
   access.reads.set(component);
   if (transition.from != transition.to)
     access.writes.set(component);
+  if (!action.halves.empty()) { // Its partners may decide which elements it uses.
+    for (VariableId id : action.variablesRead())
+      access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
+    for (VariableId id : action.variablesWritten())
+      access.writes.set(slots.slotOf(id), slots.slotOf(id + 1));
+    return;
+  }
   SystemStep part;
   for (const ProgramAction::Store &store : action.stores) {
     Term whole = terms.variable(store.variable, system.variables[store.variable].sort);
@@ -191,11 +197,11 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
     else if (transition.to != ErrorLocation && transition.to != transition.from)
       own.at[transition.to].quietlyFrom.push_back(transition.from);
   speaks = leadingTo(component, std::move(speaks));
-  std::vector<BitVector> live = liveVariables(program, system.variables.size());
+  std::vector<BitVector> live = liveVariables(system, component);
   std::vector<Location> changed;
   for (auto [location, at] : enumerate(own.at)) {
     at.isRetired = !speaks[location];
-    at.hasEnded = program.from(location).empty();
+    at.hasEnded = !program.isShared && program.from(location).empty();
     for (VariableId id = own.first; id < own.end; ++id)
       at.live.push_back(live[location][id]);
     for (uint32_t rule : at.led)

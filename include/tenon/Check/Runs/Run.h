@@ -22,10 +22,10 @@ class Lowering;
 struct Valuation {
   std::string variable; ///< `Client.pw`
   DataValue value;
-  std::shared_ptr<const NamedType> enumeration = {}; ///< Its values have names.
-  bool isInner = false;                              ///< It belongs to a component of the library.
-  std::optional<size_t> filled = {};                 ///< In a buffer, only so many of its elements are in use.
-  bool isScratch = false;                            ///< The source has no such variable, so only a replay needs it.
+  DataType item = {};                ///< The type of the scalars or the sets that it holds.
+  bool isInner = false;              ///< It belongs to a component of the library.
+  std::optional<size_t> filled = {}; ///< In a buffer, only so many of its elements are in use.
+  bool isScratch = false;            ///< The source has no such variable, so only a replay needs it.
   /// For the variables of a shared channel, people are shown these texts instead, one for each queue that matters.
   std::optional<std::vector<std::string>> queues = {};
   std::shared_ptr<const WrittenVariable> written = {}; ///< Without it, people see `variable` and text().
@@ -33,7 +33,7 @@ struct Valuation {
   /// After a step, this names the elements of an array or the members of a set that have changed.
   std::optional<std::vector<std::string>> changed = {};
 
-  std::string text() const { return printValue(value, enumeration.get()); }
+  std::string text() const { return printValue(value, item); }
   /// The name in the words of the source. A member of all records of an array is `p[..].id`.
   std::string shownName() const;
   /// The name of the value or set that has this element of `value`: `m[1][2]`, `p[1].id`.
@@ -181,6 +181,9 @@ struct Run {
   /// components with data has both. A mere word of labels, or a run of a C program, has neither.
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
+  /// `programs` have no choices. If this is set, they are an excerpt of its copies (Program/ChosenMoves.h), and whoever
+  /// wants to take other steps than those of the run asks withAllCopies().
+  std::shared_ptr<const ProgramSystem> excerpted = {};
 
   const std::string &shown(const std::string &name) const {
     auto found = shortNames.find(name);
@@ -210,6 +213,9 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::s
 
 /// The run that an engine for data has found, which ends in a violation or else in a deadlock.
 Run runOf(const ProgramSystem &system, const ProgramRun &run);
+
+/// The run with programs that are no excerpt. There is none if their choices cannot be written out within the budget.
+std::optional<Run> withAllCopies(Run run, const Budget &budget);
 
 /// A run that was found with the monitor of an invariant or a target, as one of `system`, which lacks the monitor. It
 /// ends where the monitor has taken a constraint, which becomes Run::condition.
