@@ -247,7 +247,7 @@ bool Machine::UseFinder::mayFail(const ast::Expr &e) {
         return true;
     }
   const auto *binary = dyn_cast<ast::BinaryExpr>(&e);
-  if (binary && is_contained({Op::ShiftLeft, Op::ShiftRight, Op::Power}, binary->op)) {
+  if (binary && takesCount(binary->op)) {
     Bounds count = boundsOf(*binary->rhs);
     return !count || count->first < 0;
   }

@@ -49,9 +49,7 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
     frame.node = cast<ast::ParenExpr>(e).inner;
     return;
   case Kind::Unary:
-    if (frame.values.empty())
-      return evaluate(*cast<ast::UnaryExpr>(e).operand);
-    return yield(apply(cast<ast::UnaryExpr>(e).op, frame.values.front()));
+    return unary(frame, cast<ast::UnaryExpr>(e));
   case Kind::Binary:
     return binary(frame, cast<ast::BinaryExpr>(e));
   case Kind::Conditional:
@@ -167,23 +165,52 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
   yield(std::move(value));
 }
 
-/// "`&&`, `||` … stop as soon as their value is known." "A component goes to ERROR when it divides by zero."
+/// "An integer literal takes the numeric type that it is used with, also after `~` and before `<<`." So does an index,
+/// which fails if it does not fit.
+Datum Machine::asBitsIf(const Type *expected, const Datum &value) {
+  while (expected && expected->kind == Type::Kind::Array)
+    expected = &expected->part(0);
+  bool adapts = expected && expected->kind == Type::Kind::Bits && value.type && value.type->kind == Type::Kind::Int;
+  return adapts ? fitted(value, *expected) : value;
+}
+
+void Machine::unary(Frame &frame, const ast::UnaryExpr &e) {
+  const Type *expected = e.op == ast::UnaryOperator::Complement ? frame.expected : nullptr;
+  if (frame.values.empty())
+    return evaluate(*e.operand, expected);
+  yield(apply(e.op, asBitsIf(expected, frame.values.front())));
+}
+
+bool takesCount(ast::BinaryOperator op) {
+  using Op = ast::BinaryOperator;
+  return op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power;
+}
+
+/// "A component goes to ERROR when it divides by zero."
+Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  const Type *type = takesCount(op) ? nullptr : commonType(left.type, right.type);
+  std::optional<Datum> value = apply(op, asBitsIf(type, left), asBitsIf(type, right));
+  return value ? std::move(*value) : fail();
+}
+
+/// "`&&`, `||` … stop as soon as their value is known."
 void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
   if (e.op == Op::In)
     return membership(frame, e);
-  // A list or a label takes the type of the other side.
+  // A list, a label or a literal takes the type of the other side.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
-  bool compares = orders || is_contained({Op::Equal, Op::NotEqual, Op::BitOr, Op::BitAnd, Op::Subtract}, e.op);
-  if (frame.values.empty() && frame.expected && frame.expected->setOf)
+  bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
+  if (frame.values.empty() && frame.expected && (frame.expected->setOf || e.op == Op::ShiftLeft))
     return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
-    return evaluate(*e.lhs, compares ? typeOf(*e.rhs) : nullptr);
+    return evaluate(*e.lhs, sharesType ? typeOf(*e.rhs) : nullptr);
   if (frame.values.size() == 2) {
     for (size_t side = 0; orders && side < 2; ++side)
       frame.values[side] = numbered(frame.values[side], e.range.Start, frame.values[1 - side]);
-    std::optional<Datum> value = apply(e.op, frame.values[0], frame.values[1]);
-    return yield(value ? std::move(*value) : fail());
+    if (e.op == Op::ShiftLeft)
+      frame.values[0] = asBitsIf(frame.expected, frame.values[0]);
+    return yield(combined(e.op, frame.values[0], frame.values[1]));
   }
   if (e.op == Op::And || e.op == Op::Or) {
     bool left = holds(frame.values.front());
@@ -194,7 +221,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
       return yield(Datum::ofBool(left));
     frame.values.front() = Datum::ofBool(left);
   }
-  evaluate(*e.rhs, !compares ? nullptr : frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs));
+  evaluate(*e.rhs, !sharesType ? nullptr : frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs));
 }
 
 bool Machine::isWithinQuantifier() const {
@@ -231,7 +258,8 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
         noteBranch(*e.condition, effectsOf(*side));
     return evaluate(isFirst ? *e.whenTrue : *e.whenFalse, frame.expected ? frame.expected : type);
   }
-  yield(type ? adapted(frame.values.back(), *type) : Datum(frame.values.back()));
+  Datum value = asBitsIf(type, frame.values.back());
+  yield(type ? adapted(value, *commonType(type, value.type)) : value);
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {

@@ -194,6 +194,9 @@ private:
   void run(Frame &frame, const ast::Expr &e);
   void read(Frame &frame, const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps);
   void part(Frame &frame, const ast::PartExpr &e);
+  Datum asBitsIf(const Type *expected, const Datum &value);
+  void unary(Frame &frame, const ast::UnaryExpr &e);
+  Datum combined(ast::BinaryOperator op, const Datum &left, const Datum &right);
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
@@ -316,6 +319,8 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
 
 /// The expressions that an index of a quantifier or a `choose` evaluates: its two bounds, its set, or none.
 llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
+/// Whether it is a shift or a power, whose right operand is a count and has no say in the type.
+bool takesCount(ast::BinaryOperator op);
 /// The label of a call of a function or an operation, and null for anything else.
 const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file);
 /// The statement that corresponds to an action with a label.

@@ -309,9 +309,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return both->op == Op::Or || both->op == Op::And || both->op == Op::In ||
                    (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
                ? &boolType()
-           : is_contained({Op::ShiftLeft, Op::ShiftRight, Op::Power}, both->op)
-               ? commonType(&intType(), typeOf(*both->lhs))
-               : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
+           : takesCount(both->op) ? commonType(&intType(), typeOf(*both->lhs))
+                                  : commonType(typeOf(*both->lhs), typeOf(*both->rhs));
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
   if (const auto *called = dyn_cast<ast::CallExpr>(&e)) {

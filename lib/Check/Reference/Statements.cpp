@@ -398,13 +398,13 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   }
   if (simple.value && operands == (simple.op ? 1 : 0))
-    return evaluate(*simple.value, typeOf(root, steps));
+    return evaluate(*simple.value, simple.op && takesCount(*simple.op) ? nullptr : typeOf(root, steps));
   if (isShared(root) && !beginsAccess())
     return;
-  std::optional<Datum> value = simple.value ? frame.values.back() : Datum::ofInt(1);
+  Datum value = simple.value ? frame.values.back() : Datum::ofInt(1);
   if (simple.op)
-    value = apply(*simple.op, frame.values[indices], *value);
-  store(locate(root, steps, frame.values), value ? *value : fail());
+    value = combined(*simple.op, frame.values[indices], value);
+  store(locate(root, steps, frame.values), value);
   drop();
   endStep();
 }

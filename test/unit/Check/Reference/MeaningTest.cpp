@@ -83,6 +83,7 @@ TEST(Meaning, OfArithmetic) {
   expectValues({{"n * n", 36}, {"n / two", -3}, {"7 % n", 1}, {"n ** two", 36}, {"w ** two", 1}});
   expectValues({{"n & 7", 2}, {"n & -3", -8}, {"n | 3", -5}, {"n ^ -1", 5}, {"n >> two", -2}, {"n >> 99", -1}});
   expectValues({{"n << two", -24}, {"1 << w", 8}, {"w << two-1", 2}, {"w << 9", 0}, {"w >> bits[8](1)", 1}});
+  expectValues({{"w & ~1", 2}, {"~0 == w", 1}, {"w - 3 == 1 << two", 1}});
   for (const char *e : {"1 << n", "w >> n", "1 ** n"})
     EXPECT_EQ(valueOf(e), "ERROR") << e;
 }

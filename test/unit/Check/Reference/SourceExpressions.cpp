@@ -64,7 +64,8 @@ Term ExpressionWriter::partOf(Term whole, TypeTest test, int depth) {
 
 std::string ExpressionWriter::index(const Type &array, int depth) {
   auto isPosition = [&](const Type &type) {
-    return (type.kind == Kind::Bits || type.kind == Kind::Enum) && (type.high <= array.high || scope.mayFail);
+    return (type.kind == Kind::Bits || type.kind == Kind::Enum || type.kind == Kind::Bool) &&
+           (type.high <= array.high || scope.mayFail);
   };
   if (depth <= 0 || isInIndex || choices.percent(10))
     return concat({choices.between(0, array.high)});
@@ -288,6 +289,10 @@ std::string ExpressionWriter::value(const Type &type, int depth) {
     return concat({operand(condition(depth - 1)), " ? ", operand(value(type, depth - 1)), " : ",
                    operand(value(type, depth - 1))});
   };
+  auto mask = [&] {
+    Number distance = number(0);
+    return distance.mayFold ? "~1" : concat({choices.word({"", "~"}), "(1 << ", operand(wrapped(distance, 0, 2)), ")"});
+  };
   // A real is never computed from reals, which could make ever new values.
   auto real = [&] { return concat({"real(", numberIn(0, 2, depth - 1), ")", choices.word({"", " / 2", " * 0.5"})}); };
   return choices.oneOf({
@@ -298,6 +303,7 @@ std::string ExpressionWriter::value(const Type &type, int depth) {
       {type.kind == Kind::Bool && depth > 1 ? choices.weight(Feature::Junctions, 10) : 0,
        [&] { return junction(depth); }},
       {type.kind == Kind::Bits && depth >= 0 ? 10 : 0, [&] { return bits(type, depth); }},
+      {type.kind == Kind::Bits && depth >= 0 ? 2 : 0, mask},
       {type.kind == Kind::Real && depth >= 0 ? 3 : 0, real},
       {type.kind == Kind::Real && depth >= 0 ? 1 : 0, [&] { return numberIn(0, 1, depth - 1); }},
       {!type.parts.empty() && depth >= 0 ? 5 : 0, [&] { return list(type, depth); }},
