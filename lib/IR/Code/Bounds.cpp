@@ -24,6 +24,13 @@ const Variable *rootOf(const Expr &e) {
 
 /// The type that the value has been checked against, if it comes from a variable or a call.
 static std::optional<DataType> checkedType(const Expr &e) {
+  if (e.op == Op::Conditional && !e.type.isScalar()) {
+    std::optional<DataType> type = checkedType(e.operand(1));
+    if (type)
+      return staysWithin(e.operand(2), *type) ? type : std::nullopt;
+    type = checkedType(e.operand(2));
+    return type && e.operand(1).op != Op::Conditional && staysWithin(e.operand(1), *type) ? type : std::nullopt;
+  }
   if (e.op != Op::Element && e.op != Op::Member)
     return e.op == Op::Variable ? e.variable->type
            : e.function         ? e.function->result

@@ -119,19 +119,21 @@ ExprRef ordinalOf(const ExprRef &scalar) {
 static ExprRef numberAsBits(const ExprRef &e, DataType type) {
   if (e->constant && type.holds(*e->constant))
     return make({Op::ToBits, type, {e}, e->range});
+  if (e->op == Op::Conditional || e->op == Op::Complement || (e->op == Op::ShiftLeft && !e->constant)) {
+    Expr copy = *e;
+    copy.type = type;
+    MutableArrayRef<ExprRef> operands = copy.operands;
+    for (ExprRef &operand : e->op == Op::Conditional ? operands.drop_front() : operands.take_front())
+      operand = numberAsBits(operand, type);
+    if (!is_contained(operands, nullptr))
+      return make(std::move(copy));
+  }
   // An index is a constant for each of its values, and a guard may rule out those that do not fit.
-  if (!e->constant && e->effects.accesses == 0 && !e->effects.has(Effects::ReadsOwn) && e->op != Op::Complement &&
-      !mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
-    return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
-                    failure(type));
-  if (e->op != Op::Conditional && e->op != Op::Complement && (e->op != Op::ShiftLeft || e->constant))
+  if (e->constant || e->effects.accesses != 0 || e->effects.has(Effects::ReadsOwn) ||
+      mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
     return nullptr;
-  Expr copy = *e;
-  copy.type = type;
-  MutableArrayRef<ExprRef> operands = copy.operands;
-  for (ExprRef &operand : e->op == Op::Conditional ? operands.drop_front() : operands.take_front())
-    operand = numberAsBits(operand, type);
-  return is_contained(operands, nullptr) ? nullptr : make(std::move(copy));
+  return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
+                  failure(type));
 }
 
 ExprRef converted(const ExprRef &e, DataType type) {
