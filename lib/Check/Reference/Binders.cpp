@@ -14,8 +14,8 @@ SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index) {
   return {};
 }
 
-/// "The bounds or the set are evaluated once, the lower bound first." This says whether the frame has their values. If
-/// not, the next one is evaluated.
+/// "An index evaluates its bounds or its set once, before it takes its values." This says whether the frame has their
+/// values. If not, the next one is evaluated.
 bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
@@ -41,8 +41,11 @@ bool Machine::hasVariableBounds(const ast::IndexSpec &index) const {
 Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) const {
   if (any_of(operands, [](const Datum &operand) { return operand.kind == Datum::Kind::Undefined; }))
     return Domain::unknown();
-  // Nothing stops a blind machine early, so it does not go through a long range.
-  constexpr int64_t MaxBlindValues = 4096;
+  // Nothing stops a blind machine early, so it does not go through a long range, nor guess each member of a large set.
+  constexpr int64_t MaxBlindValues = 64;
+  if (isBlind && index.setVariable() && std::ssize(operands[0].parts) > MaxBlindValues &&
+      operands[0].has(Datum::Kind::Undefined))
+    return Domain::unknown(*operands[0].type->setOf);
   if (isBlind && index.high && operands[1].number.numerator - operands[0].number.numerator > MaxBlindValues)
     return Domain::unknown();
   if (index.high)
@@ -62,7 +65,7 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
 }
 
 static Variable variableOf(const ast::IndexSpec &index, Datum value) {
-  Variable::Life life = value.kind == Datum::Kind::Undefined ? Variable::Life::Scoped : Variable::Life::Constant;
+  Variable::Life life = value.has(Datum::Kind::Undefined) ? Variable::Life::Scoped : Variable::Life::Constant;
   return {&*index.variable, std::move(value), life};
 }
 
@@ -127,6 +130,18 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     evaluate(*e.operand);
 }
 
+/// Whether a mark stands in the statement, or could in a function that it calls.
+static bool mayHaveMarks(const ast::Statement &statement) {
+  bool found = false;
+  ast::walk(&statement, [&](ast::Node node) {
+    const auto *simple = node.as<ast::SimpleStatement>();
+    found |= node.is<ast::IdleStatement, ast::JumpStatement, ast::CallExpr>() ||
+             (simple && simple->kind == ast::SimpleStatement::Kind::Call);
+    return !found && !node.is<ast::WhenStatement, ast::AtomicStatement>();
+  });
+  return found;
+}
+
 /// A copy of the machine goes on with this value for the index of the `choose` at hand.
 void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember) {
   Machine &copy = others->emplace_back(*this);
@@ -136,7 +151,7 @@ void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember)
   ++copy.thread.frames.back().phase;
 }
 
-/// "It is a `select` with one branch for each value." "Its bounds and sets are evaluated as a part of the first step."
+/// "It is a `select` with one branch for each value." "Bounds and sets are evaluated as a part of the first step."
 /// The phase counts the indices that have their values.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.phase == statement.indices.size()) {
@@ -152,8 +167,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   Domain domain = varies && hasFailed ? Domain::unknown() : domainOf(index, operands);
   hasGuessed |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
   size_t before = others->size();
-  // "The marks of all branches count, for all values that the types allow." These statements have none of their own.
-  bool hasMarks = !isWithinStep() && !isa<ast::WhenStatement, ast::AtomicStatement>(statement.body);
+  // "The … marks of the branches count for all values that the types allow."
+  bool hasMarks = !isWithinStep() && mayHaveMarks(*statement.body);
   if (varies && hasMarks) {
     Domain allowed = UseFinder(*this).allowedBy(index);
     for (uint32_t i = 0; i < allowed.size(); ++i)

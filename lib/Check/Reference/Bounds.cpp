@@ -59,7 +59,7 @@ Domain Machine::UseFinder::allowedBy(const ast::IndexSpec &index) {
   if (index.high && !high)
     return Domain::unknown();
   Domain all = high ? Domain(file.rangeType(low->first, high->second)) : machine.domainOf(index, {});
-  return all.size() > MaxIndexValues ? Domain(std::vector{Datum::filled(*all[0].type, Datum::Kind::Undefined)}) : all;
+  return all.size() > MaxIndexValues ? Domain::unknown(*all[0].type) : all;
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::hull(ArrayRef<Bounds> all) {

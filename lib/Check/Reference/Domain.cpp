@@ -44,7 +44,7 @@ Datum Domain::operator[](uint32_t position) const {
 Datum Domain::has(uint32_t position) const {
   if (!flags.empty())
     return flags[position];
-  return type || listed[position].kind != Datum::Kind::Undefined ? Datum::ofBool(true) : Datum();
+  return type || !listed[position].has(Datum::Kind::Undefined) ? Datum::ofBool(true) : Datum();
 }
 
 } // namespace tenon::reference

@@ -16,8 +16,10 @@ public:
   /// All values that a set could hold. The set has to outlive the domain.
   explicit Domain(const Datum &set) : type(set.type->setOf), flags(set.parts) {}
   explicit Domain(std::vector<Datum> listed) : listed(std::move(listed)) {}
-  /// The integers between bounds that are not known. One Undefined candidate stands for all of them.
-  static Domain unknown() { return Domain(std::vector{Datum::filled(intType(), Datum::Kind::Undefined)}); }
+  /// Some values of the type that are not known. One Undefined candidate stands for all of them.
+  static Domain unknown(const Type &type = intType()) {
+    return Domain(std::vector{Datum::filled(type, Datum::Kind::Undefined)});
+  }
 
   /// It is at most UINT32_MAX.
   uint32_t size() const;
