@@ -52,8 +52,10 @@ bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelI
 
 std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const {
   auto whole = name ? std::make_shared<ir::Name>(*name) : nullptr;
-  if (whole && situation.prefix)
+  if (whole && situation.prefix) {
     whole->parts.insert(whole->parts.begin(), situation.prefix->parts.begin(), situation.prefix->parts.end());
+    whole->prefixParts = situation.prefix->parts.size();
+  }
   return whole;
 }
 

@@ -229,7 +229,7 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
     return a;
   }
   Region region(*this);
-  situation.defersFailures |= isDecided;
+  situation.defersFailures |= alwaysGives(e.op == ast::BinaryOperator::Or, a);
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
               : a || !lacksType(*e.rhs)           ? check(*e.rhs)
                                                   : nullptr;

@@ -36,13 +36,8 @@ StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange rang
     return useQueue(written);
   if (written.kind == Syntax::Label)
     return action(written);
-  ir::NameRef name = values.nameOf(*written.target);
-  if (!name)
-    return nullptr;
-  // A shared channel takes no prefix.
-  const ChannelModel *own = values.situation.prefix ? unit.ports()->findChannel(*name) : nullptr;
-  return communication(written,
-                       own && is_contained(analyzer.model->unprefixed, own->label) ? name : values.withPrefix(name));
+  ir::NameRef name = values.withPrefix(values.nameOf(*written.target));
+  return name ? communication(written, name) : nullptr;
 }
 
 StmtRef StatementChecker::action(const ast::SimpleStatement &written) {

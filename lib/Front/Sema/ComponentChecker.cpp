@@ -35,14 +35,13 @@ bool ComponentChecker::compile() {
   if (!component.checked)
     return false;
   Model &model = *analyzer.model;
-  for (int stage = 0; stage <= static_cast<int>(ir::Stage::Layout); ++stage) {
-    if (!analyzer.options.afterPass)
-      stage = static_cast<int>(ir::Stage::Layout);
-    if (!runPasses(unit, {diagnostics, model.labels.get(), &ownPorts}, static_cast<ir::Stage>(stage)))
-      return false;
+  auto show = [&] {
     if (analyzer.options.afterPass)
       analyzer.options.afterPass(unit, model);
-  }
+  };
+  show();
+  if (!runPasses(unit, {diagnostics, model.labels.get(), &ownPorts}, show))
+    return false;
   ownPorts.finish();
   adoptCode(component, std::move(unit));
   summarize(component, model);

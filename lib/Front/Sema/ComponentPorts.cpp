@@ -57,22 +57,48 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
+const ChannelModel *ComponentPorts::channelMeant(LabelId label, const ir::Name &name) const {
+  LabelPath rest = labels.path(label);
+  for (const ir::Name::Part &part : ArrayRef(name.parts).take_front(name.prefixParts))
+    rest = rest.drop_front(part.index ? 1 : labels.path(part.labels.front()).size());
+  std::optional<LabelId> own = name.prefixParts == 0 ? std::nullopt : labels.find(rest);
+  return analyzer.findChannel(own && is_contained(analyzer.model->unprefixed, *own) ? *own : label);
+}
+
+std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel, const ir::Name &name) const {
+  size_t first =
+      name.prefixParts != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixParts : 0;
+  PathBuffer found(first, PathPart(""));
+  LabelPath rest = labels.path(channel.label);
+  for (const ir::Name::Part &part : drop_begin(name.parts, first)) {
+    LabelPath own = part.index ? rest.take_front() : labels.path(part.labels.front());
+    if (rest.empty() || rest.take_front(own.size()) != own)
+      return std::nullopt;
+    found.push_back(rest.front());
+    rest = rest.drop_front(own.size());
+  }
+  return rest.empty() && !channel.isOperation() ? std::optional(found) : std::nullopt;
+}
+
+std::optional<ir::Interval> ComponentPorts::declaredIndices(const ir::Name &name, size_t part) const {
+  std::vector<int64_t> all;
+  for (const ChannelModel &channel : channels)
+    if (std::optional<PathBuffer> indices = indicesIn(channel, name))
+      if (std::optional<int64_t> value = (*indices)[part].number())
+        all.push_back(*value);
+  if (all.empty())
+    return std::nullopt;
+  return ir::Interval{DynamicAPInt(*llvm::min_element(all)), DynamicAPInt(*llvm::max_element(all))};
+}
+
 const ChannelModel *ComponentPorts::findChannel(const ir::Name &name) const {
   std::vector<ir::LabelCase> cases = casesOf(name, labels);
   for (const ir::LabelCase &one : cases)
-    if (const ChannelModel *found = one.labels.empty() ? nullptr : analyzer.findChannel(one.labels.front()))
+    if (const ChannelModel *found = channelMeant(one.labels.front(), name))
       return found;
-  // The arguments of a call may yet bound the indices.
-  auto found = !cases.empty() ? channels.end() : find_if(channels, [&](const ChannelModel &channel) {
-    LabelPath rest = labels.path(channel.label);
-    for (const ir::Name::Part &part : name.parts) {
-      LabelPath own = part.labels.empty() ? rest.take_front() : labels.path(part.labels.front());
-      if (rest.empty() || rest.take_front(own.size()) != own)
-        return false;
-      rest = rest.drop_front(own.size());
-    }
-    return rest.empty() && !channel.isOperation();
-  });
+  // There are no cases if the types do not bound an index.
+  auto found =
+      find_if(channels, [&](const ChannelModel &channel) { return cases.empty() && indicesIn(channel, name); });
   return found == channels.end() ? nullptr : &*found;
 }
 
@@ -97,11 +123,12 @@ void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) cons
 }
 
 std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const ir::Stmt &use) {
-  const ChannelModel *found = analyzer.findChannel(label);
+  const ChannelModel *found = channelMeant(label, *use.name);
   if (!found)
     return std::nullopt;
   bool reads = use.kind == ir::Stmt::Kind::Receive;
-  uint32_t number = reads && found->buffer ? found->buffer->writes.front() : analyzer.channelNumbers.lookup(label);
+  uint32_t number =
+      reads && found->buffer ? found->buffer->writes.front() : analyzer.channelNumbers.lookup(found->label);
   (reads ? component.reads : component.writes).push_back(number);
   return Channel{number, found->type};
 }

@@ -143,7 +143,7 @@ private:
         diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " +
                                           Twine(found.size()) + " components of '" + system->name + "'");
     for (const ir::VariableRef &candidate : found)
-      error.note(system->leaves[candidate->leaf].component->range, "one of them is here");
+      error.note(system->leaves[candidate->leaf].range, "one of them is here");
     error.note("give them different prefixes in the composition: `(a:P || b:P)`, then `a." + step.name.name + "`");
     return nullptr;
   }

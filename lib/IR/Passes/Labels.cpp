@@ -15,14 +15,23 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest) {
+std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest, const Ports *channels) {
   std::vector<LabelCase> cases;
-  for (const Name::Part &part : name.parts) {
+  ExprRef isDeclared = truth(true);
+  auto areFew = [&](const Interval &all) {
+    return (all.high - all.low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases;
+  };
+  for (auto [number, part] : enumerate(name.parts)) {
+    std::optional<Interval> all = part.index ? part.index->bounds : std::nullopt;
+    if (channels && part.index && part.index->type == DataType() && !(all && areFew(*all))) {
+      all = channels->declaredIndices(name, number);
+      if (all)
+        isDeclared = bothOf(isDeclared, isWithin(part.index, DataType::range(all->low, all->high)));
+    }
     std::vector<LabelCase> ends;
     if (!part.index) {
       ends.push_back({part.labels, nullptr});
-    } else if (const std::optional<Interval> &all = part.index->bounds;
-               all && (all->high - all->low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases) {
+    } else if (all && areFew(*all)) {
       for (DynamicAPInt value = all->low; value <= all->high; ++value)
         ends.push_back({{labels.intern(textOf(part.index->type, Rational(value)))},
                         binary(Op::Equal, part.index, literal(part.index->type, {Rational(value)}))});
@@ -42,6 +51,8 @@ std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *wi
             cases.back().labels.push_back(labels.extended(first, labels.path(second)));
       }
   }
+  if (!isDeclared->isSurely(true))
+    cases.push_back({{}, negation(isDeclared)});
   return cases;
 }
 
@@ -62,10 +73,11 @@ private:
   StmtRef resolve(const Stmt &s) {
     ExprRef widest;
     std::vector<StmtRef> branches;
-    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest)) {
+    bool communicates = s.kind == Kind::Send || s.kind == Kind::Receive;
+    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, communicates ? context.ports : nullptr)) {
       StmtRef own = s.kind == Kind::Action   ? action(s, one.labels)
                     : s.kind == Kind::Invoke ? call(s, one.labels)
-                                             : communication(s, one.labels.front());
+                                             : communication(s, one.labels);
       if (!one.condition)
         return own;
       branches.push_back(block(s.range, {simple(Kind::Branch, {}, nullptr, one.condition), own}));
@@ -103,15 +115,15 @@ private:
                   {alternatives.size() == 1 ? alternatives.front() : compound(Kind::Select, s.range, alternatives)});
   }
 
-  StmtRef communication(Stmt s, LabelId label) {
-    std::optional<Ports::Channel> channel = context.ports->channel(label, s);
+  StmtRef communication(Stmt s, ArrayRef<LabelId> labels) {
+    std::optional<Ports::Channel> channel = labels.empty() ? std::nullopt : context.ports->channel(labels.front(), s);
     if (!channel)
       return atomic(s.range, {compound(Kind::Fail, s.range)});
     // The channels of one name can have different types, and Sema has checked the statement against one of them.
     const ExprRef &own = s.target ? s.target : s.value();
     ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
     if (!passed)
-      context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(label)) +
+      context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(labels.front())) +
                                                 "' carries values of type " + channel->type.name() +
                                                 ", and this is of type " + own->type.name());
     else if (!s.target)

@@ -33,15 +33,17 @@ bool hasStatement(const Unit &unit, ArrayRef<Kind> kinds) {
   return found;
 }
 
-bool runPasses(Unit &unit, const PassContext &context, Stage last) {
+bool runPasses(Unit &unit, const PassContext &context, function_ref<void()> afterEach) {
   assert(isValid(unit));
   for (const Pass &pass : allPasses()) {
-    if (pass.stage <= unit.stage || pass.stage > last)
+    if (pass.stage <= unit.stage)
       continue;
     if (!pass.run(unit, context))
       return false;
     unit.stage = pass.stage;
     assert(isValid(unit));
+    if (afterEach)
+      afterEach();
   }
   return true;
 }

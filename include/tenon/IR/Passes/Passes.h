@@ -25,6 +25,8 @@ public:
   virtual bool action(LabelId label, const Name &name) = 0;
   /// The end that a Send or a Receive uses, if the channel is declared.
   virtual std::optional<Channel> channel(LabelId label, const Stmt &use) = 0;
+  /// The numbers that declared channels have in the place of one part of a name.
+  virtual std::optional<Interval> declaredIndices(const Name &name, size_t part) const = 0;
   /// The channel of an operation that is called. There is none after an error.
   virtual std::optional<uint32_t> operation(LabelId label, const Name &name) = 0;
   /// Whether some operation of this name assigns a variable that outlasts its call.
@@ -48,9 +50,9 @@ struct Pass {
 /// In their order.
 llvm::ArrayRef<Pass> allPasses();
 
-/// Runs the passes that a unit has not had, up to `last`. It returns false after an error, such as a limit of
+/// Runs the passes that a unit has not had. It returns false after an error, such as a limit of
 /// docs/semantics.md. A build with assertions verifies the unit before and after each.
-bool runPasses(Unit &unit, const PassContext &context, Stage last = Stage::Layout);
+bool runPasses(Unit &unit, const PassContext &context, llvm::function_ref<void()> afterEach = {});
 
 /// The labels that a name means where the condition holds. That is null if the name has no data in it.
 struct LabelCase {
@@ -62,8 +64,10 @@ struct LabelCase {
 constexpr int64_t MaxLabelCases = 65536;
 
 /// A case for each combination of the values that the bounds of the indices allow. If they are too many, there are
-/// none, and `widest` becomes the index at which that shows.
-std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr);
+/// none, and `widest` becomes the index at which that shows. With `channels`, an int that has too many values takes
+/// those of the declared channels, and a last case without labels has all others.
+std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr,
+                               const Ports *channels = nullptr);
 
 } // namespace tenon::ir
 
