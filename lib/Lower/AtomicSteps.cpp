@@ -199,8 +199,15 @@ private:
     assume(way, outcome);
   }
 
-  /// All indices are computed before anything is stored.
-  void store(Way &way, const DataTarget &target, ArrayRef<Term> scalars) {
+  /// All indices are computed before anything is stored, from the values `earlier` if there are any.
+  void store(Way &way, const DataTarget &target, ArrayRef<Term> scalars,
+             const std::map<VariableId, Term> *earlier = nullptr) {
+    auto indexOf = [&](const DataExpr &index) {
+      if (!earlier)
+        return valueOf(index, way);
+      SaveAndRestore then(way.values, *earlier);
+      return valueOf(index, way);
+    };
     SmallVector<std::pair<VariableId, Term>, 4> places;
     for (const DataTarget &part : target.parts.empty() ? ArrayRef(target) : ArrayRef(target.parts)) {
       VariableId id = idOf(part.variable);
@@ -208,7 +215,7 @@ private:
         way.values[id] = terms.fill(scalars.front(), part.type.size);
         for (uint32_t i = 0; i < part.type.size; ++i)
           places.emplace_back(id, terms.integer(i));
-      } else if (Term index = places.emplace_back(id, part.index ? valueOf(*part.index, way) : nullptr).second) {
+      } else if (Term index = places.emplace_back(id, part.index ? indexOf(*part.index) : nullptr).second) {
         check(way, expressions.isInside(index, variables[id].sort));
       }
     }
@@ -294,6 +301,7 @@ private:
         for (Term scalar : scalarsOf(value))
           checkRange(way, variableOf({}, type), scalar);
     }
+    std::map<VariableId, Term> beforeMeeting = way.values;
     meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
     std::vector<Term> received;
     for (const DataType &type : reads ? types.take_front(arguments) : types.drop_front(arguments)) {
@@ -306,7 +314,7 @@ private:
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
     if (!received.empty())
-      store(way, source.target, received);
+      store(way, source.target, received, &beforeMeeting);
   }
 
   Ways run(const DataAction &action, Way way) {
