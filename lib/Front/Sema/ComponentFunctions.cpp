@@ -253,7 +253,7 @@ bool ComponentElaborator::canSubstitute(const ast::FunctionStatement &function, 
     // A temporary lasts for only one step.
     if (parts.size() > MaxParts ||
         (isVariable && (assigned.contains(component.variable(number).range.Start.getPointer()) ||
-                        (number >= FirstTemporary && !isAtomic))))
+                        (number >= FirstTemporary ? !isAtomic : number >= FirstShared && effectsOf(function).acts))))
       return false;
     for (const DataExprRef &operand : part.operands)
       parts.push_back(operand.get());

@@ -123,6 +123,7 @@ ComponentElaborator::Prelude ComponentElaborator::preludeOf(SMRange range, Array
     result.isSplit = use == Use::Call || hasCall(operands, [&](const ast::CallExpr &call) {
                        return formOf(call) == CallForm::Steps || formOf(call) == CallForm::Operation;
                      });
+    result.callsFunction |= result.isSplit; // An operation can change shared variables.
   } else {
     size_t own = use == Use::Local ? 0 : use == Use::Access || use == Use::Arguments ? 1 : 2;
     size_t count = accessCount(operands) + own;
