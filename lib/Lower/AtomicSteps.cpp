@@ -254,12 +254,20 @@ private:
     return arrayOf(scalars);
   }
 
-  /// Each part of the target gets one value. All indices are computed before anything is stored.
-  void store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks = true) {
+  /// Each part of the target gets one value. All indices are computed before anything is stored, from the values
+  /// `earlier` if there are any.
+  void store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks = true,
+             const decltype(Way::values) *earlier = nullptr) {
+    auto indexOf = [&](const ir::Expr &index) {
+      if (!earlier)
+        return valueOf(index, way);
+      SaveAndRestore then(way.values, *earlier);
+      return valueOf(index, way);
+    };
     SmallVector<std::pair<VariableId, Term>, 4> places;
     for (const ir::ExprRef &part : partsOf(target)) {
       VariableId id = expressions.idOf(*rootOf(*part));
-      Term index = part->op == ir::Op::Element ? valueOf(part->operand(1), way) : nullptr;
+      Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
       if (index && checks && part->mayFail)
         check(way, expressions.isInside(index, variables[id].sort));
       places.emplace_back(id, index);
@@ -337,6 +345,7 @@ private:
         for (Term scalar : scalarsOf(value))
           checkRange(way, variableOf({}, type), scalar);
     }
+    auto beforeMeeting = way.values;
     meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
     std::vector<Term> received;
     for (const DataType &type : reads ? types.take_front(arguments) : types.drop_front(arguments)) {
@@ -349,7 +358,8 @@ private:
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
     if (source.target)
-      store(way, source.target, source.target->type.isArray() ? std::vector{arrayOf(received)} : received);
+      store(way, source.target, source.target->type.isArray() ? std::vector{arrayOf(received)} : received,
+            /*checks=*/true, &beforeMeeting);
   }
 
   /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
