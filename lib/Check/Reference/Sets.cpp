@@ -62,8 +62,10 @@ const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declare
     return declared;
   size_t braces = 0;
   const ast::Expr *first = &initializer;
-  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++braces)
-    first = cast<ast::ListExpr>(first)->items.front();
+  while (isa<ast::ListExpr, ast::ParenExpr, ast::ConditionalExpr>(first) && !subexpressionsOf(*first).empty()) {
+    braces += isa<ast::ListExpr>(first);
+    first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
+  }
   const Type *set = &declared;
   while (set->isCompound() && !set->setOf)
     set = &set->part(0);

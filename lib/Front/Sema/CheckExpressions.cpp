@@ -103,8 +103,10 @@ static size_t depthOfEmptySet(DataType type) {
 ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
   size_t depth = 0;
   const ast::Expr *first = &e;
-  for (; isa<ast::ListExpr>(first) && !cast<ast::ListExpr>(first)->items.empty(); ++depth)
-    first = cast<ast::ListExpr>(first)->items.front();
+  while (lacksType(*first) && !subexpressionsOf(*first).empty()) { // It is a list, a `?:` or in parentheses.
+    depth += isa<ast::ListExpr>(first);
+    first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
+  }
   if (isa<ast::ListExpr>(first))
     depth += depthOfEmptySet(wanted);
   if (wanted.isArray() && !lacksType(*first))

@@ -224,9 +224,6 @@ std::string StatementWriter::declaration(const std::string &name, const Type &ty
   if (!draft.leavesUnset(type)) {
     bool isConstant = choices.percent(kind == Variable::Kind::Own ? 50 : 15);
     std::string value = isConstant ? draft.palette.initializer(type) : expressions.value(type);
-    // An array's initializer with a `?:` would be taken for one element.
-    if (type.isArray() && value.find('?') != std::string::npos && choices.percent(80))
-      value = draft.palette.literal(type);
     initializer = " = " + value;
   }
   scope.variables.back().weight = 2;
