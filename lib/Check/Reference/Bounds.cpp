@@ -38,13 +38,16 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
                                                                                                        : type;
 }
 
-std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index) {
+std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index, bool isChannel) {
   if (std::optional<Datum> value = machine.constant(index))
     return {*value};
   const Type *type = typeOf(index);
   Bounds bounds = boundsOf(index);
   std::vector<Datum> values;
-  if (!bounds || bounds->second - bounds->first > MaxIndexValues)
+  bool areMany = !bounds || bounds->second - bounds->first > MaxIndexValues;
+  if (areMany && isChannel)
+    values = file.channelIndices();
+  else if (areMany)
     file.giveUp("the index of a label has too many values");
   else
     for (Integer value = bounds->first; value <= bounds->second; ++value)

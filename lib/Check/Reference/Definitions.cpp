@@ -110,6 +110,16 @@ const Channel *Definitions::channel(const Words &name) const {
   return found == channels.end() ? nullptr : &found->second;
 }
 
+std::vector<Datum> Definitions::channelIndices() const {
+  std::vector<Datum> numbers;
+  StringSet<> known;
+  for (const Words &name : make_first_range(channels))
+    for (const std::string &word : name)
+      if (Datum index = Datum::ofIndex(word); index.kind == Datum::Kind::Number && known.insert(word).second)
+        numbers.push_back(index);
+  return numbers;
+}
+
 const ast::Definition *Definitions::operand(StringRef name) {
   const ast::Definition *named = definitionNamed(name, byName.lookup(name));
   if (!named)

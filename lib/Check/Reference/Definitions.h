@@ -88,6 +88,8 @@ public:
   const Channel &signature(llvm::StringRef operation) const { return signatures.at(operation); }
   /// It is null for an operation, and for a shared channel with a buffer.
   const Channel *channel(const Words &name) const;
+  /// All numbers in the names of channels.
+  std::vector<Datum> channelIndices() const;
   /// What a name means in a composition. If it means nothing, that is an obstacle.
   const ast::Definition *operand(llvm::StringRef name);
   /// A definition sees the constants, ranges and sets before it. `earlier` may be null.

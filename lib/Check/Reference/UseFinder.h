@@ -29,7 +29,8 @@ private:
   void within(llvm::function_ref<void()> visit);
   void declare(Variable variable) { machine.thread.frames.back().locals.push_back(std::move(variable)); }
   void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Life life, llvm::function_ref<bool()> visit);
-  void forEach(llvm::ArrayRef<ast::LabelPart> parts, Labels labels, llvm::function_ref<void(const Labels &)> visit);
+  void forEach(llvm::ArrayRef<ast::LabelPart> parts, Labels labels, llvm::function_ref<void(const Labels &)> visit,
+               bool isChannel = false);
   void visit(const ast::ProcessBody *body);
   void visit(llvm::ArrayRef<const ast::Action *> actions, const ast::ProcessBody *body);
   void visit(const ast::Statement *statement);
@@ -50,7 +51,7 @@ private:
   void visitBody(const ast::FunctionStatement &function, Variables parameters);
 
   // Bounds.cpp
-  std::vector<Datum> valuesOf(const ast::Expr &index);
+  std::vector<Datum> valuesOf(const ast::Expr &index, bool isChannel);
   Bounds boundsOf(const ast::Expr &e);
   static Bounds boundsOf(ast::BinaryOperator op, const Bounds &left, const Bounds &right);
   static Bounds boundsOfPowers(const Bounds &base, const Bounds &exponent);

@@ -77,7 +77,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
 
 /// Continues the labels with these parts, and visits them once for each value of the variables that they declare.
 void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
-                                 function_ref<void(const Labels &)> visit) {
+                                 function_ref<void(const Labels &)> visit, bool isChannel) {
   if (parts.empty())
     return visit(labels);
   auto goOn = [&](ArrayRef<Datum> values) {
@@ -85,7 +85,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
     for (const Words &label : labels)
       for (const Datum &value : values)
         longer.push_back(followedBy(label, value.words()));
-    forEach(parts.drop_front(), std::move(longer), visit);
+    forEach(parts.drop_front(), std::move(longer), visit, isChannel);
     return true;
   };
   const ast::LabelPart &part = parts.front();
@@ -93,7 +93,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
     forEach(part.index, Variable::Life::Index, [&] { return goOn(machine.find(part.index.variable->name)->value); });
   else if (part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
            !machine.isPlain(*part.index.low))
-    goOn(valuesOf(*part.index.low));
+    goOn(valuesOf(*part.index.low, isChannel));
   else
     goOn(machine.valuesOf(part));
 }
@@ -187,7 +187,7 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     then();
   };
   if (simple.kind != Kind::Assign && simple.kind != Kind::Step && !machine.queueOf(*simple.target))
-    return forEach(simple.target->parts, Labels(1), finish);
+    return forEach(simple.target->parts, Labels(1), finish, /*isChannel=*/simple.kind != Kind::Label);
   noteName(simple.target->parts.front().name);
   finish({});
   if (isInFormula)

@@ -34,7 +34,9 @@ const TextRules MeetingRules = {
       "q!$v;",
       "q?x;"}},
     // The communications of A, of B, and of both.
-    {'w', {"c[0]!$v;", "tick;", "c[0]!$v;", "c[$v%2]!$v;", "c[g]!x;", "post!$v;", "pass($v);", "$m", "$m"}},
+    {'w',
+     {"c[0]!$v;", "tick;", "c[0]!$v;", "c[$v%2]!$v;", "c[g]!x;", "{ int far = g; c[far]!x; }", "post!$v;", "pass($v);",
+      "$m", "$m"}},
     {'r', {"c[0]?x;", "tick;", "c[0]?g;", "c[$v%2]?x;", "c[0]?row[g];", "post?g;", "$m"}},
     {'m',
      {"tick;", "x = get();", "put($v);", "g = (g+get()+g)%3;", "row[g%2] = get();", "assume(get() != g);", "go[g];"}},

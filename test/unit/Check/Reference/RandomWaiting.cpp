@@ -11,7 +11,7 @@ const TextRules WaitingRules = {
     // Numbers that every function can compute, and those that only the component can.
     {'u',
      {"g", "get()", "N", "@i", "row[g%2]", "row[g]", "row[get()]", "minus($u)", "next()", "both.a", "($u+$u)%3",
-      "#flags", "pair().a", "peek()", "bump()"}},
+      "#flags", "pair().a", "(row)[g%2]", "(both).a", "peek()", "bump()"}},
     {'v', {"g", "get()", "$u", "$u", "x", "outer($v)", "inner()", "($b ? $v : $v)", "sum [^i:0..1] ($u)%3"}},
     // Conditions.
     {'b',
