@@ -262,7 +262,7 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
 /// The bounds of the numbers that a leaf itself expects in one of its communications.
 ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
   if (!singleValues[part.action.leaf].contains(part.action.label))
-    return variableOf({}, model.channels[*model.findChannel(part.action.label)].type);
+    return variableOf({}, model.channels[*model.findChannel(part.action.label)].type.innermost());
   std::vector<int64_t> values = known.suffixOf(part.label)->message->values;
   ProgramVariable bounds;
   bounds.low = DynamicAPInt(*min_element(values));
