@@ -69,7 +69,9 @@ std::optional<StringRef> ExprChecker::labelOf(const ast::Expr &index) const {
 
 bool ExprChecker::isData(const ast::Expr &e) const {
   const auto *name = dyn_cast<ast::NameExpr>(&e);
-  return (name && (findValue(name->name) || findShared(name->name))) || isDataOnly(e);
+  Slot slot;
+  bool isMember = name && !analyzer.scope.find(name->name, slot) && !analyzer.enumerationsWith(name->name).empty();
+  return isMember || (name && (findValue(name->name) || findShared(name->name))) || isDataOnly(e);
 }
 
 bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
