@@ -32,7 +32,7 @@ const TextRules WideDataRules = {
       "marked($v)[$v]"}},
     {'b',
      {"@i != x", "@i in t", "$p", "$v < $v", "marks[$v] == 0", "$v in ($s)", "$S <= ($s)", "$S > $S", "$m in net",
-      "marks == marked($v)", "($b && $b)", "($b || $b)", "forall [^i:$d] ($u > 1)", "exists [^i:$d][^i:$d] ($p)",
+      "marks == marked($v)", "($b && $b)", "($b || $b)", "forall [^i:$d] ($u > 1)", "exists [^i:$d][^i:s] ($p)",
       "exists [^m:net] (@m.id == $u)", "exists [^i:0..x] ($p)"}},
     {'u', {"@i", "69-@i", "(@i+x)%70", "int($p)", "marks[@i]"}},
     // Conditions that take no steps, and that few values meet.

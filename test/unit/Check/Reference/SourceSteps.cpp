@@ -218,15 +218,13 @@ Type StatementWriter::localType() {
 }
 
 std::string StatementWriter::declaration(const std::string &name, const Type &type, Variable::Kind kind) {
-  // The name already hides others in its own initializer, where it must not be used.
-  scope.variables.push_back({name, type, kind, 0});
   std::string initializer;
   if (!draft.leavesUnset(type)) {
     bool isConstant = choices.percent(kind == Variable::Kind::Own ? 50 : 15);
     std::string value = isConstant ? draft.palette.initializer(type) : expressions.value(type);
     initializer = " = " + value;
   }
-  scope.variables.back().weight = 2;
+  scope.variables.push_back({name, type, kind, 2});
   return concat({type.declaring(name), initializer, ";"});
 }
 
