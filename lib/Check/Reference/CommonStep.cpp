@@ -14,6 +14,10 @@ ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
   const Prospect &later = found.later.emplace_back(prospects[leaf].after(memory));
   if (!found.missing)
     found.missing = later.missing;
+  // "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come."
+  for (const Offer &offer : later.offers)
+    if (offer.kind != Offer::Kind::Alone && !offer.label)
+      found.all.push_back({.parts = {{leaf, &offer, {.hasFailed = true}}}, .isDoubtful = true});
   return later.offers;
 }
 

@@ -219,7 +219,8 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     // "Outside of a quantifier, `&&` and `||` are constant only if both operands are."
     if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
       return yield(Datum::ofBool(left));
-    frame.values.front() = Datum::ofBool(left);
+    if (!hasFailed) // An operand that has failed leaves the whole undefined.
+      frame.values.front() = Datum::ofBool(left);
   }
   evaluate(*e.rhs, !sharesType ? nullptr : frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs));
 }
