@@ -54,7 +54,11 @@ void NaiveThreads::expand(size_t from) {
       else if (!system.components[mover.first].isBuffer && !edge.isCrash)
         edge.movers.insert(mover.first);
     }
-    if (!reads && first.label != LabelTable::Tau)
+    bool writes = any_of(first.stores, [&](const ProgramAction::Store &store) {
+      return system.variables[store.variable].isShared &&
+             (!first.guard || state.values[store.variable] != after.values[store.variable]);
+    });
+    if (writes || (!reads && first.label != LabelTable::Tau))
       edge.actors = edge.movers;
     if (edge.target == states.size())
       states.push_back(after);
