@@ -15,7 +15,8 @@ REPEATS = 3
 
 def check(tenon, model, **constants):
     """Returns the least CPU time of the whole default command, and the number of states. The goal has to hold."""
-    command = [tenon, "check", str(model), "--jobs=1", "--json"] + [f"-D{k}={v}" for k, v in constants.items()]
+    command = [tenon, "check", str(model), "--jobs=1", "--format=json"]
+    command += [f"-D{k}={v}" for k, v in constants.items()]
     times = []
     for _ in range(REPEATS):
         before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
