@@ -20,6 +20,8 @@
 
 namespace tenon {
 
+class Meanings;
+
 /// What the constants, ranges and sets of a model denote, by name; those without an error only.
 struct NamedValues {
   llvm::StringMap<std::string> constants; ///< Numbers, and labels as dotted text.
@@ -40,6 +42,10 @@ struct SemaOptions {
   /// If there are any, the model is read only for these composites, so that a part can be looked at without its system.
   /// They are open, as a component by itself is. Other goals, invariants and the composites in `leftOut` are ignored.
   llvm::StringSet<> isolated = {}, leftOut = {};
+  /// If set, this sees each component when it has been checked, and after each pass.
+  std::function<void(const ir::Unit &, const Model &)> afterPass = {};
+  /// If set, this receives what the names and expressions mean, even when the model has errors. See Meanings.h.
+  Meanings *meanings = nullptr;
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,
