@@ -30,8 +30,6 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
                               const ProgramOptions &options) {
   std::optional<Diagnostic> unheard;
   Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
-  if (Program copy = program; !expandBinders(copy, program.variables, terms, Budget())) // EARLY
-    program = std::move(copy);
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
@@ -310,8 +308,6 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
           {i, action, to, transition.range, transition.isElse ? "else" : sourceText(transition.constraint->range)});
     }
   }
-  if (Program copy = program; !expandBinders(copy, lowered.variables, *lowered.terms, Budget())) // EARLY
-    program = std::move(copy);
   return monitor;
 }
 

@@ -27,6 +27,7 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/raw_ostream.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/IR/Code/Printer.h"
 #include "tenon/IR/Passes/Passes.h"
 
@@ -216,6 +217,8 @@ static ExitCode runOnComponents(const Model &model, ArrayRef<ProgramPassUse> pas
     found = true;
     TermContext terms;
     Program program = lowerComponent(component, model, terms, {.clean = false});
+    if (std::optional<ExpansionFailure> failure = expandBinders(program, program.variables, terms, Budget()))
+      return fail(failure->describe(nullptr, Budget()));
     for (const ProgramPassUse &use : passes) {
       if (!use.component.empty() && use.component != component.declaredName)
         continue;
@@ -243,13 +246,14 @@ static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses p
   Budget budget;
   LanguageOptions language;
   Lowering lowering(model, frontend.diagnosticEngine(), budget, language);
-  std::optional<ProgramSystem> system = lowerSystem(*data, lowering);
+  std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
   bool isLowered = system && (watcher.empty() || addMonitor(*system, *data, watcher, nullptr, lowering));
   frontend.diagnosticEngine().print(errs());
   if (!isLowered)
     return ExitCode::BadInput;
   return print([&](raw_ostream &os) {
-    os << describePlan(*system, planSteps(*system, passes));
+    StepPlan plan = planWithCopies(*system, passes, budget);
+    os << describePlan(plan.copies ? *plan.copies : *system, plan);
     return Error::success();
   });
 }
