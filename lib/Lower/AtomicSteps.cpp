@@ -2,6 +2,7 @@
 
 #include "AtomicSteps.h"
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Walk.h"
@@ -226,14 +227,6 @@ private:
     assume(way, outcome);
   }
 
-  Term arrayOf(ArrayRef<Term> scalars) {
-    Term array = terms.fill(scalars.front(), scalars.size());
-    for (auto [i, scalar] : enumerate(scalars))
-      if (scalar != scalars.front())
-        array = terms.store(array, terms.integer(static_cast<int64_t>(i)), scalar);
-    return array;
-  }
-
   /// The value that a whole array gets. A short one is made of its elements, and a long one is checked by a loop.
   Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
     constexpr int64_t Short = 64;
@@ -251,7 +244,7 @@ private:
     std::vector<Term> scalars = scalarsOf(array);
     for (Term scalar : checks ? ArrayRef(scalars) : ArrayRef<Term>())
       checkRange(way, type, scalar);
-    return arrayOf(scalars);
+    return arrayOfElements(scalars, terms);
   }
 
   /// Each part of the target gets one value. All indices are computed before anything is stored.
@@ -349,7 +342,8 @@ private:
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
     if (source.target)
-      store(way, source.target, source.target->type.isArray() ? std::vector{arrayOf(received)} : received);
+      store(way, source.target,
+            source.target->type.isArray() ? std::vector{arrayOfElements(received, terms)} : received);
   }
 
   /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.

@@ -4,6 +4,7 @@
 
 #include "AtomicSteps.h"
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Walk.h"
 
@@ -229,13 +230,8 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
   Term a = operands[0], b = operands.back();
   Sort sort = sortOf(expression.type);
   switch (expression.op) {
-  case ir::Op::Aggregate: {
-    Term array = terms.fill(a, operands.size());
-    for (size_t i = 1; i < operands.size(); ++i)
-      if (operands[i] != a)
-        array = terms.store(array, terms.integer(static_cast<int64_t>(i)), operands[i]);
-    return array;
-  }
+  case ir::Op::Aggregate:
+    return arrayOfElements(operands, terms);
   case ir::Op::Fill:
     return terms.fill(a, sort.length);
   case ir::Op::Element:

@@ -2,6 +2,7 @@
 
 #include "BoundedActions.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/StrongComponents.h"
@@ -45,8 +46,12 @@ static std::optional<DenseSet<LabelId>> recurringUntilIdle(const Lts &lts) {
 
 static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  Program program =
-      withOpenAccesses(lowerComponent(component, lowering.theModel(), terms), *lowering.theModel().labels, terms);
+  constexpr uint64_t FewCopies = 1 << 14;
+  Program program = lowerComponent(component, lowering.theModel(), terms);
+  if (expandBinders(program, program.variables, terms, lowering.theBudget(),
+                    {.maxCopies = FewCopies, .maxInstances = 16 * FewCopies}))
+    return {};
+  program = withOpenAccesses(std::move(program), *lowering.theModel().labels, terms);
   if (findInfiniteVariable(program.variables) ||
       none_of(program.locations, [](const ProgramLocation &location) { return location.idle; }))
     return {};

@@ -283,7 +283,7 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   const ProgramSystem &planned = plan.copies ? *plan.copies : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
-  if (table->plan.copies && !reducers->facts && !getenv("COPIES"))
+  if (table->plan.copies && !reducers->facts)
     if (std::optional<StepPlan> same = planForLoops(system, table->plan))
       loops = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
 }

@@ -2,6 +2,7 @@
 
 #include "StepTable.h"
 
+#include "ShortLoops.h"
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepParts.h"
@@ -191,6 +192,7 @@ void StepTable::compileGuard(PackedStep &step) const {
 
 /// Without a place to come from, it is the step to the initial states.
 PackedStep StepTable::compile(SystemStep source, const Place *from) const {
+  unrollShortLoops(source, system);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
   compileGuard(step);

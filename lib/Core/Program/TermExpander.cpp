@@ -2,9 +2,8 @@
 
 #include "TermExpander.h"
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Support/Numbers.h"
-
-#include "llvm/ADT/MapVector.h"
 
 using namespace llvm;
 
@@ -98,29 +97,15 @@ Term TermExpander::ofBinder(Term binder, bool isNegated) {
   return terms.ifThenElse(best.counts, best.value, otherwise);
 }
 
-/// The elements are stored into the array that has most of them already, so that a step does not seem to write those.
 Term TermExpander::ofTable(Term table) {
   uint64_t length = table->sort().length;
-  std::vector<std::pair<Term, Term>> elements; // Each comes with an array that has it in its place.
-  MapVector<Term, size_t> votes;
   if (length > instancesLeft)
     fail(ExpansionFailure::Kind::TooMany);
-  for (; elements.size() < length && goesOn(WorkOfInstance); --instancesLeft) {
-    Term position = terms.integer(std::ssize(elements));
-    Term element = expanded(terms.instantiate(table->operand(1), table->operand(0), position));
-    bool stays = element->op() == TermOp::Select && element->operand(1) == position &&
-                 element->operand(0)->sort() == table->sort();
-    Term holder = stays ? element->operand(0) : terms.fill(element, length);
-    elements.emplace_back(element, holder);
-    votes[holder] += stays ? 2 : 1;
-  }
-  if (failure)
-    return table;
-  Term base = llvm::max_element(votes, less_second())->first, array = base;
-  for (auto [position, element] : enumerate(elements))
-    if (element.second != base)
-      array = terms.store(array, terms.integer(static_cast<int64_t>(position)), element.first);
-  return array;
+  instancesLeft -= std::min(length, instancesLeft);
+  std::vector<Term> elements;
+  while (elements.size() < length && goesOn(WorkOfInstance))
+    elements.push_back(expanded(terms.select(table, terms.integer(std::ssize(elements)))));
+  return failure ? table : arrayOfElements(elements, terms);
 }
 
 Term TermExpander::rebuilt(Term term) {

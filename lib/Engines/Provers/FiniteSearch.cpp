@@ -98,11 +98,11 @@ void FiniteSearch::advance(std::optional<Stage> &stage, bool inPortions) {
 
 /// If the passes need many copies, the opening first gets as much work as these would take.
 bool FiniteSearch::isOpeningOver() const {
-  constexpr Work Trifle = 20 * WorkPerMillisecond;
+  constexpr Work Trifle = 300 * WorkPerMillisecond;
   if (counts.states <= opening)
     return false;
   Work done = counts.transitions * (200 + 20 * plain->steps.endsOfFields().size());
-  return done + Trifle >= workOfCopies(system, options.passes);
+  return !options.makesCopies || done + Trifle >= workOfCopies(system, options.passes);
 }
 
 bool FiniteSearch::isDescribable() const {
@@ -112,7 +112,10 @@ bool FiniteSearch::isDescribable() const {
 }
 
 void FiniteSearch::endOpening() {
-  open(large, planWithCopies(system, options.passes, budget), /*isLarge=*/true);
+  open(large,
+       options.makesCopies || options.shared ? planWithCopies(system, options.passes, budget)
+                                             : planSteps(system, options.passes),
+       /*isLarge=*/true);
   if (!large->steps.reduces())
     plain.reset();
   if (options.shared)

@@ -21,6 +21,7 @@ public:
     StepPasses passes = StepPasses::all();
     bool opens = true;             ///< Otherwise it begins with the passes.
     SharedStepsSearch shared = {}; ///< If it is set, it does the search after the opening.
+    bool makesCopies = true;       ///< The passes may write loops out. A shared search always does.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);

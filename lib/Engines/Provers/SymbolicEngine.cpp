@@ -112,10 +112,12 @@ public:
     const auto &aim = std::get<SafetyAim>(task.aim);
     // A certificate is about all states, so the search shows that they are within reach.
     bool visitsAll = task.certify || (task.wantsCounts && !options.sharedSteps);
+    // Copies would take longer than a short look that nobody has asked for.
+    bool isGlance = !task.question && task.maxStates != 0 && task.maxStates != UINT64_MAX;
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps},
+                         !task.wantsPasses, options.sharedSteps, !isGlance},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())

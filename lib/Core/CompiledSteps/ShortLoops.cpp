@@ -1,0 +1,58 @@
+//===- ShortLoops.cpp - Loops that are quicker without the loop -----------===//
+
+#include "ShortLoops.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+struct ShortLoopUnroller {
+  Term unrolled(Term term);
+  /// The term with its binders written out, or null if one of them is not short.
+  Term writtenOut(Term binder);
+
+  const ProgramSystem &system;
+  RangeSimplifier ranges{system.variables, *system.terms};
+  DenseMap<Term, Term> results{};
+};
+
+} // namespace
+
+Term ShortLoopUnroller::writtenOut(Term binder) {
+  constexpr uint64_t FewInstances = 32;
+  auto isFiltered = [](Term part) {
+    return isBinder(part->op()) && part->op() != TermOp::Tabulate && BinderParts(part).filter->hasVariables();
+  };
+  if (any_of(subtermsOf(binder), isFiltered) ||
+      expandBinders(binder, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}))
+    return nullptr;
+  return ranges.simplified(binder);
+}
+
+/// Binders that do not depend on each other come first, so that only a nest counts as one.
+Term ShortLoopUnroller::unrolled(Term term) {
+  if (!term->hasBinders())
+    return term;
+  if (Term known = results.lookup(term))
+    return known;
+  SmallVector<Term, 6> operands;
+  for (Term operand : term->operands())
+    operands.push_back(unrolled(operand));
+  Term result = system.terms->make(term->op(), operands, term->sort());
+  Term plain = isBinder(result->op()) && result->freeIndices().empty() ? writtenOut(result) : nullptr;
+  return results[term] = plain ? plain : result;
+}
+
+void unrollShortLoops(SystemStep &step, const ProgramSystem &system) {
+  ShortLoopUnroller unroller{system};
+  step.guard = unroller.unrolled(step.guard);
+  for (SystemStep::Update &update : step.updates)
+    update.value = unroller.unrolled(update.value);
+}
+
+} // namespace tenon

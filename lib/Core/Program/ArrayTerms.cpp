@@ -1,0 +1,38 @@
+//===- ArrayTerms.cpp - Arrays of given elements --------------------------===//
+
+#include "tenon/Core/Program/ArrayTerms.h"
+
+#include "llvm/ADT/MapVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Term arrayOfElements(ArrayRef<Term> elements, TermContext &terms) {
+  Term base = terms.fill(elements.front(), elements.size());
+  if (all_equal(elements))
+    return base;
+  std::vector<Term> holders; // Each has its element in its place, or is null.
+  MapVector<Term, size_t> votes;
+  for (Term element : elements) {
+    bool stays = element->op() == TermOp::Select && element->operand(0)->sort() == base->sort() &&
+                 element->operand(1) == terms.integer(std::ssize(holders));
+    if (holders.emplace_back(stays                 ? element->operand(0)
+                             : isConstant(element) ? terms.fill(element, elements.size())
+                                                   : nullptr))
+      ++votes[holders.back()];
+  }
+  auto rankOf = [](const std::pair<Term, size_t> &vote) {
+    bool isFilled = vote.first->op() == TermOp::Fill;
+    return std::tuple(vote.second, !isFilled, isFilled ? -vote.first->operand(0)->constant() : Rational());
+  };
+  if (!votes.empty())
+    base = llvm::max_element(votes, [&](const auto &a, const auto &b) { return rankOf(a) < rankOf(b); })->first;
+  Term array = base;
+  for (auto [position, element] : enumerate(elements))
+    if (holders[position] != base)
+      array = terms.store(array, terms.integer(static_cast<int64_t>(position)), element);
+  return array;
+}
+
+} // namespace tenon
