@@ -21,6 +21,7 @@ struct ElementLinker {
 
   void run();
   void visit(Term term, Formula context);
+  std::optional<VariableId> arrayAccessedBy(Term access) const;
   void linkAccess(Term access, Formula context);
   void linkSources(Term store, Term source);
   uint32_t roleOf(Use use, VariableId array, std::optional<VariableId> other) const;
@@ -35,15 +36,19 @@ struct ElementLinker {
   TermFormulas terms = proof.formulasOf(step);
   DenseSet<Term> visited{};
   std::set<DataLink> links = {};
+  std::optional<VariableId> assigned = {}; ///< The variable whose new value is being visited.
 };
 
 } // namespace
 
-/// The variable that a Select or a Store is about.
-static std::optional<VariableId> arrayAccessedBy(Term access) {
+/// The variable that a Select or a Store is about. An array that is built anew counts as the variable that gets it.
+std::optional<VariableId> ElementLinker::arrayAccessedBy(Term access) const {
   Term array = access->operand(0);
   while (array->op() == TermOp::Store || array->op() == TermOp::IfThenElse)
     array = array->operand(array->op() == TermOp::Store ? 0 : 2);
+  if (array->op() == TermOp::Fill && access->op() == TermOp::Store && assigned &&
+      system.variables[*assigned].sort == access->sort())
+    return assigned;
   if (array->op() != TermOp::Variable || array->variable() >= FirstInput)
     return std::nullopt;
   return array->variable();
@@ -135,8 +140,10 @@ void ElementLinker::run() {
       visited.insert(conjunct);
   }
   visit(step.step.guard, 1);
-  for (SystemStep::Update update : step.step.updates)
+  for (SystemStep::Update update : step.step.updates) {
+    assigned = update.variable;
     visit(update.value, terms.of(step.step.guard));
+  }
 }
 
 std::vector<DataLink> linksToElements(const ProgramSystem &system, ArrayRef<StaticStep> steps,

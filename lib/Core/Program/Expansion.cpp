@@ -92,7 +92,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   }
 }
 
-/// Neighbors with the same choices are the branches of one statement, so those for each value stay together.
+/// The ways through one statement stay together for each value.
 void ProgramExpander::expandChoices(Program &program) {
   std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
   ptrdiff_t statement = 0;
@@ -104,6 +104,7 @@ void ProgramExpander::expandChoices(Program &program) {
     }
     ptrdiff_t own = std::ssize(list);
     if (position == 0 || written[position - 1].from != transition.from ||
+        written[position - 1].range.Start != transition.range.Start ||
         written[position - 1].action.choices != transition.action.choices)
       statement = own;
     addCopies(transition, transition.action, list);

@@ -93,6 +93,10 @@ private:
     SmallVector<Term, 6> operands;
     for (auto [position, operand] : enumerate(term->operands()))
       operands.push_back(bindsOperand(op, position) && term->operand(0) == index ? operand : of(operand));
+    // With this value, a store may put back what the array has.
+    if (op == TermOp::Store && operands[2]->op() == TermOp::Select && operands[2]->operand(1) == operands[1] &&
+        operands[2] == terms.select(operands[0], operands[1]))
+      return operands[0];
     return terms.make(op, operands, term->sort());
   }
 

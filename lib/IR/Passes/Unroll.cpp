@@ -1,9 +1,9 @@
 //===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
 //
 // A quantifier is copied if its values take steps or have effects, or if it is a part of a label. A `choose` of one
-// step stays a loop. One with labels or further steps is copied if it has few values, because reductions see more in
-// constants, or if the steps or the alphabet depend on its variable being a constant. Otherwise it keeps its value in a
-// scratch variable.
+// step stays a loop, unless it has a short and fixed range. One with labels or further steps is copied if it has few
+// values, because reductions see more in constants, or if the steps or the alphabet depend on its variable being a
+// constant. Otherwise it keeps its value in a scratch variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -111,12 +111,14 @@ public:
       return s;
     if (s->kind != Kind::Choose)
       return rewriteParts(s);
-    constexpr int64_t FewCopies = 64;
+    constexpr int64_t FewCopies = 64, ShortRange = 8;
     const Expr &domain = *s->value();
     bool isSingle = isWithinStep || isOneStep(s->child(0));
+    bool isFixed =
+        domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant);
     ChosenUses uses(*s);
     bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.decidesSteps);
-    if (isAtMost(domain, needsCopies ? MaxCopies : uses.isInLabel || !isSingle ? FewCopies : 0))
+    if (isAtMost(domain, needsCopies ? MaxCopies : uses.isInLabel || !isSingle ? FewCopies : isFixed ? ShortRange : 0))
       return unroll(*s);
     const Variable &bound = *s->target->variable;
     VariableRef kept =
