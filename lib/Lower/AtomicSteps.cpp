@@ -361,7 +361,9 @@ private:
     } else if (!isEarly(low) || !isEarly(high)) {
       refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
     }
-    choice.index = terms.index(FirstOwnIndex + ++choices, least, most);
+    // Each statement has an index of its own, by which the expansion knows its branches.
+    size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
+    choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
     Ways ways;
     auto take = [&](Term value) {
       Way &one = ways.emplace_back(way);

@@ -92,7 +92,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   }
 }
 
-/// The ways through one statement stay together for each value.
+/// Neighbors with the same choices are the branches of one `choose`, so those for each value stay together.
 void ProgramExpander::expandChoices(Program &program) {
   std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
   ptrdiff_t statement = 0;
@@ -104,7 +104,6 @@ void ProgramExpander::expandChoices(Program &program) {
     }
     ptrdiff_t own = std::ssize(list);
     if (position == 0 || written[position - 1].from != transition.from ||
-        written[position - 1].range.Start != transition.range.Start ||
         written[position - 1].action.choices != transition.action.choices)
       statement = own;
     addCopies(transition, transition.action, list);

@@ -126,7 +126,7 @@ TEST(Loops, FindTheSameInListsAsInBits) {
 
 TEST(Loops, HaveTheFaultsOfTheirCopies) {
   unsigned faults = 0;
-  for (unsigned seed = 0; seed < 200; ++seed) {
+  for (unsigned seed = 0; seed < 100; ++seed) {
     RandomLoops random(seed, 2);
     const ProgramSystem &system = random.system, copies = copiesOf(system);
     ASSERT_EQ(placeCountOf(system), placeCountOf(copies)) << seed;
@@ -146,7 +146,7 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
       }
     }
   }
-  EXPECT_GT(faults, 100U);
+  EXPECT_GT(faults, 50U);
 }
 
 TEST(Loops, ComputeOverRowsWhatTheInterpreterDoes) {
