@@ -51,7 +51,8 @@ LinearForm linearForm(Term term) {
     return form;
   case TermOp::Multiply: {
     LinearForm left = linearForm(term->operand(0)), right = linearForm(term->operand(1));
-    if (left.isConstant() || right.isConstant()) {
+    if ((left.isConstant() || right.isConstant()) &&
+        isComputable(TermOp::Multiply, term->sort(), {&left.constant, &right.constant})) {
       bool isLeft = left.isConstant();
       form = isLeft ? right : left;
       form.scale(isLeft ? left.constant : right.constant);

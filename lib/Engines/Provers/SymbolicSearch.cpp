@@ -232,7 +232,18 @@ void SymbolicSearch::take(const Frontier &from, const GraphStep &step) {
   enter(from.state, step.position, step.target, isCertain, std::move(next));
 }
 
+/// Whether a value has a product of constants that is too long to be computed, as repeated squaring makes it.
+static bool hasOutgrownNumbers(Term value) {
+  return value && !isConstant(value) && any_of(subtermsOf(value), [](Term part) {
+           return part->op() == TermOp::Multiply && all_of(part->operands(), isConstant);
+         });
+}
+
 void SymbolicSearch::enter(uint32_t parent, uint32_t position, uint32_t node, bool isCertain, SymbolicState set) {
+  if (any_of(set.store, hasOutgrownNumbers)) {
+    isUndecided = true;
+    return;
+  }
   graph.expanded(node);
   if (!graph.node(node).isRelevant || isSubsumed(node, set))
     return;
