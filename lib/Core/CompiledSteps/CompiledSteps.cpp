@@ -283,7 +283,9 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   const ProgramSystem &planned = plan.copies ? *plan.copies : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
-  if (table->plan.copies && !reducers->facts)
+  // Sets that fit into one word together are so small that their copies are quicker.
+  bool isNarrow = table->layout.words() == 1 && !hasLists();
+  if (table->plan.copies && !reducers->facts && !isNarrow)
     if (std::optional<StepPlan> same = planForLoops(system, table->plan))
       loops = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
 }

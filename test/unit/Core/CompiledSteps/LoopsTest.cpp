@@ -128,6 +128,8 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
   unsigned faults = 0;
   for (unsigned seed = 0; seed < 100; ++seed) {
     RandomLoops random(seed, 2);
+    // In a state of one word, a plan with copies would always search these.
+    random.system.variables.emplace_back().sort = Sort::array(Sort::boolean(), 64);
     const ProgramSystem &system = random.system, copies = copiesOf(system);
     ASSERT_EQ(placeCountOf(system), placeCountOf(copies)) << seed;
     bool isDeadlock = seed % 2 == 0, isExpected = faultOf(copies, planSteps(copies, {}), isDeadlock).has_value();
