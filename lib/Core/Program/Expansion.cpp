@@ -92,7 +92,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   }
 }
 
-/// Neighbors with the same choices are the branches of one statement, so those for each value stay together.
+/// Neighbors with the same choices are the branches of one `choose`, so those for each value stay together.
 void ProgramExpander::expandChoices(Program &program) {
   std::vector<ProgramTransition> written = std::exchange(program.transitions, {}), &list = program.transitions;
   ptrdiff_t statement = 0;
