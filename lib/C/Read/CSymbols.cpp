@@ -7,7 +7,7 @@
 
 using namespace llvm;
 
-namespace tenon::lsp {
+namespace tenon {
 
 /// Scopes are blocks; functions and global variables are known from where they stand.
 class CSymbolCollector {
@@ -148,4 +148,4 @@ SymbolTable collectSymbols(const std::deque<ast::CFile> &files) {
   return CSymbolCollector().run(files);
 }
 
-} // namespace tenon::lsp
+} // namespace tenon

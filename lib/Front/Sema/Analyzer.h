@@ -14,6 +14,7 @@
 
 #include "DataSyntax.h"
 #include "Declarations.h"
+#include "MeaningRecorder.h"
 #include "Scope.h"
 
 #include "tenon/Front/Sema/Sema.h"
@@ -182,9 +183,9 @@ public:
   ir::ExprRef constantNamed(const ast::Identifier &name, bool &found);
   ir::ExprRef sizeOf(const ast::SetSizeExpr &size);
 
-  // NameSurvey.cpp
-  /// Remarks on the names without a declaration in a definition that has no errors.
-  void surveyNames(const ast::Definition &definition);
+  // UnusedCode.cpp
+  /// Checks what has not been `reached`, and remarks on the mistakes in all code that is never used.
+  void checkUnusedCode(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // SharedVariables.cpp
   void collectShared(const ast::SharedDefinition &definition);
@@ -257,6 +258,9 @@ public:
   DiagnosticEngine &diagnostics;
   std::unique_ptr<Model> model;
   Evaluator evaluator;
+  MeaningRecorder recorder{options.meanings};
+  llvm::DenseSet<const void *> reached; ///< The functions and the actions of automata that have been checked.
+  std::vector<Diagnostic> unusedMistakes;
 
   std::shared_ptr<Declarations> declarations;
   Table &constants = declarations->constants, &ranges = declarations->ranges, &sets = declarations->sets,

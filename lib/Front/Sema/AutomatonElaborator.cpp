@@ -422,6 +422,7 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
     const ast::Action &action = *alternative.actions[position];
     Transition transition;
     transition.action.range = action.range;
+    analyzer.reached.insert(&action);
     if (!describe(action, transition)) {
       unsigned errors = analyzer.diagnostics.errorCount();
       const LabelPattern *pattern = refuseData(*action.label) ? nullptr : analyzer.resolve(*action.label);

@@ -3,6 +3,8 @@
 #include "AutomatonElaborator.h"
 #include "ComponentChecker.h"
 
+#include "tenon/Front/Sema/Effects.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -60,16 +62,7 @@ private:
 
   /// `name` is that of the channel, if the elaborator has found it.
   bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
-    using Syntax = ast::SimpleStatement::Kind;
-    ast::SimpleStatement step;
-    step.kind = action.kind == ast::Action::Kind::Assign ? Syntax::Assign
-                : action.place                           ? Syntax::Read
-                : action.value                           ? Syntax::Write
-                                                         : Syntax::Label;
-    step.range = action.range;
-    step.target = action.label;
-    step.place = action.place;
-    step.value = action.value;
+    ast::SimpleStatement step = asSimpleStatement(action);
     ExprChecker::Region region(values);
     values.situation.isWithinStep = &action == guardedAction;
     StatementChecker statements(values, /*isInAutomaton=*/true);

@@ -51,6 +51,7 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     ExprRef low = bound(*index.low), high = bound(*index.high);
     domain = low && high ? ir::binary(Op::Span, low, high) : nullptr;
   }
+  analyzer.recorder.domain(index, domain);
   return domain ? std::optional(IndexDomain{domain}) : std::nullopt;
 }
 

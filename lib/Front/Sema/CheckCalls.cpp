@@ -114,6 +114,7 @@ ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::E
     declared = function->name.range;
   else if (!signature)
     return nullptr;
+  analyzer.recorder.use(callee.parts.back().range, declared);
   if (size_t wanted = function ? function->formals.size() : signature->parameters.size(); arguments.size() != wanted) {
     analyzer.diagnostics
         .error(range, "'" + word + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") +

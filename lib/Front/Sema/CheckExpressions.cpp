@@ -32,11 +32,15 @@ OperatorChecker ExprChecker::operators() const {
 }
 
 void ExprChecker::checkUnused(function_ref<void()> run) {
+  append_range(analyzer.unusedMistakes, attempt(run));
+}
+
+std::vector<Diagnostic> ExprChecker::attempt(function_ref<void()> run) {
   Region region(*this);
   situation.defersFailures = situation.isUnused = true;
   size_t mark = diagnostics.all().size();
   run();
-  diagnostics.takeSince(mark);
+  return diagnostics.takeSince(mark);
 }
 
 ExprRef ExprChecker::checkAs(const ast::Expr &e, DataType wanted, const Twine &what) {
@@ -108,7 +112,7 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
   if (isa<ast::ListExpr>(first))
     depth += depthOfEmptySet(wanted);
   if (wanted.isArray() && !lacksType(*first))
-    checkUnused([&] {
+    attempt([&] {
       ExprRef value = check(*first);
       depth += value ? braceDepthOf(value->type) : 0;
     });
@@ -284,12 +288,17 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   }
   // The other arm need not make sense for this value of an index. If it does, it can widen an integer.
   ExprRef value = check(chosen, expected), other;
-  checkUnused([&] { other = check(&chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue); });
+  const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
+  checkUnused([&] { other = check(unused, value ? value->type : expected); });
   ExprRef wider = value && other ? converted(value, other->type) : nullptr;
   return wider ? wider : value;
 }
 
 ExprRef ExprChecker::check(const ast::Expr &e, Expected expected) {
+  return analyzer.recorder.expression(e, checkByKind(e, expected));
+}
+
+ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   switch (e.kind()) {
   case ast::Expr::Kind::Integer:
     return numeral(cast<ast::IntegerExpr>(e).spelling, e.range);

@@ -69,7 +69,7 @@ std::optional<StringRef> ExprChecker::labelOf(const ast::Expr &index) const {
 
 bool ExprChecker::isData(const ast::Expr &e) const {
   const auto *name = dyn_cast<ast::NameExpr>(&e);
-  return (name && (findValue(name->name) || findShared(name->name))) || isDataOnly(e);
+  return (name && (name->isHole() || findValue(name->name) || findShared(name->name))) || isDataOnly(e);
 }
 
 bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
@@ -119,6 +119,10 @@ static ExprRef valueOfSymbol(const DataSymbol &symbol, SMRange range) {
 }
 
 ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
+  if (e.isHole()) {
+    analyzer.diagnostics.error(e.range, "a hole has no value");
+    return analyzer.recorder.hole(e, expected);
+  }
   if (const DataSymbol *symbol = findValue(e.name))
     return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range)
                                                   : member(symbol->label, e.range, expected);
@@ -172,6 +176,7 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
                                         : ", and has no members";
       return operators().reject(step.range, Twine("'") + written + "' is of type " + type.name() + lack);
     } else if (std::optional<uint32_t> field = type.find(step.name.name)) {
+      analyzer.recorder.member(step.name, type);
       whole = memberOf(whole, *field);
     } else {
       return operators().reject(step.range, "'" + type.name() + "' has no member '" + step.name.name + "'",
@@ -245,6 +250,8 @@ ExprRef ExprChecker::place(const ast::LabelElement &label, Expected wanted) {
   if (isQueue(first.name))
     return operators().reject(first.range, "'" + first.name + "' is a channel, and cannot be assigned",
                               "it changes by `!`, `?` and `.clear`");
+  if (symbol)
+    analyzer.recorder.use(first.range, symbol->name.range);
   if (symbol && symbol->variable)
     symbol->variable->isAssigned = true;
   if (symbol)

@@ -161,7 +161,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
 
 std::optional<DataType> StatementChecker::declaredType(const ast::Declaration &declaration,
                                                        const ast::Declarator &item) {
-  return analyzer.arrayOf(analyzer.resolveType(declaration.type, values), item.sizes, values);
+  return analyzer.recorder.declaration(
+      item.name.range, analyzer.arrayOf(analyzer.resolveType(declaration.type, values), item.sizes, values));
 }
 
 StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ExprRef &value) {

@@ -21,6 +21,10 @@ StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange rang
   StringRef root = written.target->parts.front().name;
   if (written.kind == Syntax::Assign || written.kind == Syntax::Step)
     return assignment(written);
+  if (root == HoleSpelling) { // It stands for any step, so that the code around it gets its types.
+    analyzer.diagnostics.error(written.range, "a hole does nothing");
+    return simple(Kind::Assert, written.range, nullptr, ir::truth(true));
+  }
   bool callsMutex = written.kind == Syntax::Call && written.target->parts.size() > 1 && values.isMutex(root);
   if (written.kind == Syntax::Call && !callsMutex) {
     ExprRef call = values.call(*written.target, written.arguments, range, /*needsValue=*/false);
@@ -100,6 +104,7 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
 }
 
 StmtRef StatementChecker::withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel) {
+  analyzer.recorder.channel(*written.target, channel.range);
   if (written.value) {
     ExprRef value =
         use.operands.emplace_back(values.checkAs(*written.value, channel.type, "channel '" + channel.name + "'"));

@@ -32,7 +32,8 @@ void ComponentChecker::run() {
 }
 
 bool ComponentChecker::compile() {
-  if (!component.checked)
+  // A hole in a function is reported only for the first component that calls it.
+  if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;
   Model &model = *analyzer.model;
   for (int stage = 0; stage <= static_cast<int>(ir::Stage::Layout); ++stage) {

@@ -170,7 +170,7 @@ private:
     ExprRef rest;
     for (const auto &entry : reverse(names)) {
       ExprRef value;
-      checker.checkUnused([&] { value = goOn(entry.second); });
+      checker.attempt([&] { value = goOn(entry.second); });
       if (!value)
         continue;
       ExprRef isMeant =

@@ -55,8 +55,10 @@ public:
   /// A constant that a range does not have is legal, and hardly meant.
   void warnOutside(const ir::ExprRef &value, DataType type);
   OperatorChecker operators() const;
-  /// Checks code that has no effect on the model, and so must not make it invalid.
+  /// Checks code that has no effect on the model, and so must not make it invalid. Its mistakes become remarks.
   void checkUnused(llvm::function_ref<void()> run);
+  /// Checks code on trial, and returns what that would have reported.
+  std::vector<Diagnostic> attempt(llvm::function_ref<void()> run);
 
   // CheckNames.cpp
   /// Returns false after an error.
@@ -99,6 +101,7 @@ public:
 
 private:
   // CheckExpressions.cpp
+  ir::ExprRef checkByKind(const ast::Expr &e, Expected expected);
   bool lacksType(const ast::Expr &e) const;
   std::pair<ir::ExprRef, ir::ExprRef> checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
                                                 const ir::ExprRef &chooses = nullptr);

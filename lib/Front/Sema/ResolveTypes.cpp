@@ -208,7 +208,7 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
     base = resolveRange(type, checker);
     break;
   }
-  return arrayOf(base, type.sizes, checker);
+  return recorder.type(type, arrayOf(base, type.sizes, checker));
 }
 
 bool Analyzer::checkScalars(uint64_t count, SMRange where) {

@@ -94,12 +94,12 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
       defineSpec(*spec);
   checkConditions();
   checkOverrides();
+  checkUnusedCode(definitions);
+  recorder.finish(*this);
   if (options.values)
     copyValues(*options.values);
   if (diagnostics.hasErrors())
     return nullptr;
-  for (const ast::Definition *definition : definitions)
-    surveyNames(*definition);
   keepSource(std::move(definitions));
   return std::move(model);
 }

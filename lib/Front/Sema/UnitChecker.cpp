@@ -106,6 +106,7 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
   SaveAndRestore values(analyzer.environment, Environment());
   SaveAndRestore place(analyzer.order, std::max(order, analyzer.functionOrders.lookup(&function)));
   declareParameters(function);
+  analyzer.reached.insert(&function);
   active.push_back({&function, call});
   ExprChecker inner(*this, situation);
   instance.function = StatementChecker(inner).function(function, std::move(prefixes));

@@ -1,1 +1,1 @@
-tenon_add_library(Edits OPTIMIZE g DEPENDS Support Syntax)
+tenon_add_library(Edits OPTIMIZE g DEPENDS Support Syntax Sema)

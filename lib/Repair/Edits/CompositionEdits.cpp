@@ -67,7 +67,7 @@ private:
         return two(spellingOf(piece.set->range), spellingOf(members[0]->range),
                    members.size() > 2 ? cat("{", rest, "}") : rest.str());
       }
-      if (ResolvedType range = ResolvedType::of(piece.index, system.words.system); range.low) {
+      if (WrittenType range = system.meanings.typeOf(piece.index); range.low) {
         StringRef low = spellingOf(range.low->range);
         return two(spellingOf({piece.index.low->range.Start, piece.index.range.End}),
                    piece.index.variable ? cat(low, "..", low) : low.str(),
@@ -85,8 +85,8 @@ private:
   std::vector<std::string> factorsOf(const ast::LabelElement *prefix) const {
     std::vector<std::string> factors;
     for (const ast::LabelPart &part : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
-      ResolvedType type = ResolvedType::of(part.index, system.words.system);
-      if (const ast::LabelSet *set = part.set ? part.set : type.set)
+      WrittenType type = system.meanings.typeOf(part.index);
+      if (const ast::LabelSet *set = part.set ? part.set : type.labels)
         factors.push_back(set->elements.empty() ? keyOf(spellingOf(set->range)) : std::to_string(set->elements.size()));
       else if (type.low)
         factors.push_back(keyOf(cat(spellingOf(type.low->range), "..", spellingOf(type.high->range))));

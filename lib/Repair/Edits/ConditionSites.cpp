@@ -3,7 +3,6 @@
 #include "tenon/Repair/Edits/ConditionSites.h"
 
 #include "ConditionTerms.h"
-#include "Effects.h"
 #include "SparedTests.h"
 
 using namespace llvm;
@@ -20,21 +19,11 @@ public:
         hasData(!isa<ast::ProcessDefinition>(own)), sites(sites) {}
 
   void run() {
-    Scope scope;
-    for (const ast::Definition *other : hasData ? ArrayRef(words.system) : ArrayRef<const ast::Definition *>())
-      if (const auto *shared = dyn_cast<ast::SharedDefinition>(other); shared && !shared->isMutex)
-        declare(shared->declaration, scope, /*isShared=*/true);
+    const Scope scope;
     auto visitAll = [&](const auto &definition, ArrayRef<const ast::Statement *> items) {
-      for (const ast::Parameter &parameter : definition.parameters)
-        if (!Contents(parameter.defaultValue).quotesLabel)
-          scope.variables.push_back({.name = parameter.name.name, .isParameter = true});
       visitRow(items, scope, Row::Plain);
-      for (const ast::LocalProcess &local : definition.locals) {
-        Scope inner = scope;
-        for (const ast::IndexSpec &index : local.indices)
-          declare(index, inner);
-        visit(local.body, inner);
-      }
+      for (const ast::LocalProcess &local : definition.locals)
+        visit(local.body, scope);
     };
     if (const auto *process = dyn_cast<ast::ProcessDefinition>(&own)) {
       visitAll(*process, {});
@@ -58,16 +47,6 @@ private:
   SourceEdit before(StringRef place, std::string text) const { return edit(place.take_front(0), std::move(text)); }
   SourceEdit after(StringRef place, std::string text) const { return edit(place.take_back(0), std::move(text)); }
 
-  void declare(const ast::Declaration &declaration, Scope &scope, bool isShared = false) const {
-    for (const ast::Declarator &item : declaration.items)
-      scope.variables.push_back(
-          {item.name.name, ResolvedType::of(declaration.type, words.system), item.sizes, isShared});
-  }
-  void declare(const ast::IndexSpec &index, Scope &scope) const {
-    if (index.variable)
-      scope.variables.push_back({index.variable->name, ResolvedType::of(index, own, words.system)});
-  }
-
   /// Begins a site, with its terms.
   ConditionSite &open(Form form, StringRef text, const Scope &scope, bool hasOtherWay) {
     ConditionSite &site = sites.emplace_back();
@@ -76,7 +55,8 @@ private:
     site.function = scope.function;
     site.text = site.name = text;
     site.hasOtherWay = hasOtherWay;
-    terms = termFinder.termsIn(scope, /*mayCall=*/hasData && hasOtherWay && !scope.isAtomic);
+    terms = termFinder.termsIn(SMLoc::getFromPointer(text.begin()), scope,
+                               /*mayCall=*/hasData && hasOtherWay && !scope.isAtomic);
     site.terms.assign(terms.begin(), terms.end());
     return site;
   }
@@ -162,7 +142,7 @@ private:
     }
   }
 
-  void visit(const ast::Alternative &alternative, Scope scope, bool hasElse) {
+  void visit(const ast::Alternative &alternative, const Scope &scope, bool hasElse) {
     for (const ast::Action *action : alternative.actions) {
       bool isFirst = action == alternative.actions.front();
       const ast::Expr *guard = isFirst ? alternative.guard : nullptr;
@@ -173,7 +153,7 @@ private:
         if (!isFirst || !hasElse)
           addProbe({edit(text, cat("atomic {", probeStatements(), "assume(probe_free); }"))});
       } else if (isFirst && action->kind != ast::Action::Kind::Else) {
-        open(guard ? Form::Written : Form::NewGuard, guard ? conditionOf(*guard) : text, within(scope, action),
+        open(guard ? Form::Written : Form::NewGuard, guard ? conditionOf(*guard) : text, within(scope, action, guard),
              /*hasOtherWay=*/false);
         if (hasData && !hasElse)
           addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", text, "; }"))});
@@ -184,8 +164,6 @@ private:
       }
       if (action->statement)
         visit(*action->statement, scope, /*mayWait=*/false);
-      for (const ast::LabelPart &part : action->label ? action->label->parts : ArrayRef<ast::LabelPart>())
-        declare(part.index, scope);
     }
     visit(alternative.body, scope);
   }
@@ -194,14 +172,22 @@ private:
   // Statements
   //===--------------------------------------------------------------------===//
 
-  template <typename Step> static Scope within(Scope scope, const Step *step) {
+  template <typename Code> bool namesShared(const Code *code) const {
+    return any_of(Contents(code).names, [&](const Contents::Name &use) {
+      const Symbol *symbol = words.meanings->symbolAt({use.start, use.start});
+      return symbol && symbol->kind == SymbolKind::SharedVariable;
+    });
+  }
+
+  template <typename Step> Scope within(Scope scope, const Step *step, const ast::Expr *guard = nullptr) const {
     Contents contents(step);
     scope.isAtomic = true;
-    scope.seesShared &= contents.calls.empty() && !contents.communicates;
+    scope.seesShared &= (contents.calls.empty() && !contents.communicates) || namesShared(guard) ||
+                        (ast::Node(step).is<ast::AtomicStatement>() && namesShared(step));
     return scope;
   }
 
-  void visitBody(const ast::Statement *body, Scope scope, Row row = Row::Plain) {
+  void visitBody(const ast::Statement *body, const Scope &scope, Row row = Row::Plain) {
     if (const auto *block = dyn_cast_or_null<ast::BlockStatement>(body))
       visitRow(block->items, scope, row);
     else if (body)
@@ -232,7 +218,8 @@ private:
     }
   }
 
-  void visitRow(ArrayRef<const ast::Statement *> statements, Scope &scope, Row row, bool lacksBraces = false) {
+  void visitRow(ArrayRef<const ast::Statement *> statements, const Scope &scope, Row row, bool lacksBraces = false) {
+    auto isShared = [](const Symbol *variable) { return variable->kind == SymbolKind::SharedVariable; };
     for (auto [at, statement] : enumerate(statements)) {
       if (onlyAsserts(statement))
         continue;
@@ -242,17 +229,14 @@ private:
       // A new guard would hold a thread up for ever, unless it has another offer or somebody else can change a term.
       visit(*statement, scope,
             !scope.isAtomic &&
-                (isOffer || isProvider || any_of(scope.variables, std::mem_fn(&Scope::Variable::isShared))));
+                (isOffer || isProvider || any_of(words.meanings->variablesAt(statement->range.Start, own), isShared)));
     }
   }
 
   void visit(const ast::FunctionStatement &function, Scope scope) {
     scope.function = function.name.name;
     scope.isAtomic = function.isOperation;
-    scope.seesShared = !function.isOperation;
-    for (const ast::Formal &formal : function.formals)
-      if (function.body && formal.type.sizes.empty())
-        scope.variables.push_back({formal.name.name, ResolvedType::of(formal.type, words.system)});
+    scope.seesShared = !function.isOperation || namesShared(&function);
     if (function.body && function.isOperation) {
       StringRef body = spellingOf(function.body->range), guard = function.guard ? conditionOf(*function.guard) : body;
       open(function.guard ? Form::Written : Form::NewGuard, guard, scope, /*hasOtherWay=*/false).name = scope.function;
@@ -277,9 +261,7 @@ private:
     visitBody(conditional.otherwise, scope);
   }
 
-  void visit(const ast::LoopStatement &loop, Scope scope) {
-    if (loop.declaration)
-      declare(*loop.declaration, scope);
+  void visit(const ast::LoopStatement &loop, const Scope &scope) {
     if (!isEndlessLoop(loop)) {
       StringRef condition = conditionOf(*loop.condition);
       open(Form::Written, condition, scope, /*hasOtherWay=*/true);
@@ -291,38 +273,32 @@ private:
     visitBody(loop.body, scope);
   }
 
-  void visit(const ast::Statement &statement, Scope &scope, bool mayWait) {
+  void visit(const ast::Statement &statement, const Scope &scope, bool mayWait) {
     StringRef text = spellingOf(statement.range);
     if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement)) {
       open(Form::NewGuard, text, within(scope, &statement), /*hasOtherWay=*/false).name = withoutSemicolon(text);
       probeGuarded(text, text);
     }
-    if (const auto *declaration = dyn_cast<ast::DeclareStatement>(&statement)) {
-      declare(declaration->declaration, scope);
-    } else if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
+    if (const auto *function = dyn_cast<ast::FunctionStatement>(&statement)) {
       visit(*function, scope);
     } else if (const auto *conditional = dyn_cast<ast::IfStatement>(&statement)) {
       visit(*conditional, scope);
     } else if (const auto *loop = dyn_cast<ast::LoopStatement>(&statement)) {
       visit(*loop, scope);
     } else if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
-      for (ArrayRef<const ast::Statement *> branch : select->branches) {
-        Scope inner = scope;
-        visitRow(branch, inner, Row::Branch);
-      }
+      for (ArrayRef<const ast::Statement *> branch : select->branches)
+        visitRow(branch, scope, Row::Branch);
     } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
       StringRef step = spellingOf(guarded->step->range);
-      open(Form::Written, conditionOf(*guarded->condition), within(scope, guarded->step), /*hasOtherWay=*/false);
+      open(Form::Written, conditionOf(*guarded->condition), within(scope, guarded->step, guarded->condition),
+           /*hasOtherWay=*/false);
       probeGuarded(text, step);
       visit(*guarded->step, scope, /*mayWait=*/false);
     } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
       open(Form::Written, conditionOf(*claim->condition), scope, /*hasOtherWay=*/false);
       probeGuarded(text, ";");
     } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
-      Scope inner = scope;
-      for (const ast::IndexSpec &index : choice->indices)
-        declare(index, inner);
-      visit(*choice->body, inner, mayWait);
+      visit(*choice->body, scope, mayWait);
     } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
       visit(*unfair->body, scope, mayWait);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

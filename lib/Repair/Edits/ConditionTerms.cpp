@@ -10,34 +10,36 @@ namespace tenon {
 
 SiteTermFinder::SiteTermFinder(const EditWords &words, const ast::Definition &own)
     : words(words), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
-  for (Outline outline(own, words.system); const Outline::Expression &expression : outline.expressions)
+  for (Outline outline(own, words); const Outline::Expression &expression : outline.expressions)
     collectFormulas(*expression.root);
   for (const ast::Definition *other : words.system)
     if (other != &own && isa<ast::ComponentDefinition, ast::FunctionDefinition>(other))
       ofOthers.add(other);
 }
 
-std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCall) {
+std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scope, bool mayCall) {
   constexpr size_t MaxFormulas = 4;
   constexpr size_t MaxTerms = 16; // No call is borrowed beyond these.
-  StringSet<> seen;               // The innermost variable of a name hides the others.
-  for (const SiteScope::Variable &variable : reverse(scope.variables)) {
-    if (!seen.insert(variable.name).second || (variable.isShared && !scope.seesShared))
-      continue;
-    if (variable.sizes.empty())
-      addTerm(variable.name, variable.type, variable.isParameter ? Role::Parameter : Role::Variable);
+  variables = meanings.variablesAt(place, own);
+  erase_if(variables, [&](const Symbol *variable) {
+    return (variable->kind == SymbolKind::SharedVariable && !scope.seesShared) ||
+           (variable->kind == SymbolKind::Parameter && !meanings.typeOf(*variable).isNumber());
+  });
+  for (const Symbol *variable : reverse(variables))
+    if (variable->sizes.empty())
+      addTerm(variable->name, meanings.typeOf(*variable),
+              variable->kind == SymbolKind::Parameter ? Role::Parameter : Role::Variable);
     else
-      addElements(variable, scope);
-  }
-  addMemberships(scope);
+      addElements(*variable);
+  addMemberships();
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const Contents::Call &call : contents.calls)
-      addCallsLike(call, scope);
+      addCallsLike(call);
     source = SiteTerm::Source::BorrowedCall;
     for (const Contents::Call &call : ofOthers.calls)
       if (terms.size() < MaxTerms)
-        addCallsLike(call, scope);
+        addCallsLike(call);
     source = SiteTerm::Source::Data;
   }
   for (size_t most = terms.size() + MaxFormulas; const ast::Expr *formula : formulas)
@@ -48,51 +50,48 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCa
 }
 
 /// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
-void SiteTermFinder::addMemberships(const SiteScope &scope) {
+void SiteTermFinder::addMemberships() {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
     return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
   };
-  for (const SiteScope::Variable &set : scope.variables) {
-    if (!set.type.member || !set.sizes.empty() || (set.isShared && !scope.seesShared))
+  for (const Symbol *set : variables) {
+    if (!meanings.typeOf(*set).type.isSet())
       continue;
-    ResolvedType member = ResolvedType::of(*set.type.member, words.system);
-    for (const SiteScope::Variable &variable : scope.variables)
-      if (!variable.isShared && variable.sizes.empty() && member.goesWith(variable.type) &&
-          areSame(member.low, variable.type.low) && areSame(member.high, variable.type.high))
-        addTerm(cat(variable.name, " in ", set.name), {ResolvedType::Kind::Truth}, Role::Variable);
+    WrittenType member = meanings.typeOf(*set).element();
+    for (const Symbol *variable : variables)
+      if (WrittenType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
+                                                         goTogether(member, type) && areSame(member.low, type.low) &&
+                                                         areSame(member.high, type.high))
+        addTerm(cat(variable->name, " in ", set->name), {DataType::boolean()}, Role::Variable);
   }
 }
 
 /// Processes have no truth values. They use a range between two constants that are 0 and 1.
-bool SiteTermFinder::standsForTruth(const ResolvedType &type) const {
+bool SiteTermFinder::standsForTruth(const WrittenType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
-    const auto *name = dyn_cast_or_null<ast::NameExpr>(bound);
-    const auto *constant = name ? definitionNamed<ast::ConstDefinition>(name->name, words.system) : nullptr;
+    const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
+    const ast::ConstDefinition *constant = name ? name->as<ast::ConstDefinition>() : nullptr;
     return constant && isNumberLiteral(*constant->value, value);
   };
   return hasData ? type.isTruth() : isConstant(type.low, 0) && isConstant(type.high, 1);
 }
 
 /// `isDefined` is the condition under which the term has a value, if there is one.
-void SiteTermFinder::addTerm(StringRef text, const ResolvedType &type, Role role, StringRef isDefined) {
-  if (type.member)
+void SiteTermFinder::addTerm(StringRef text, const WrittenType &type, Role role, StringRef isDefined) {
+  if (type.type.isSet())
     return addTerm(cat("#", text), {}, role, isDefined);
-  if (type.record) {
-    for (const ast::Declaration &member : type.record->members)
-      for (const ast::Declarator &item : member.items)
-        if (item.sizes.empty() && source == SiteTerm::Source::Data)
-          addTerm(cat(text, ".", item.name.name), ResolvedType::of(member.type, words.system), role, isDefined);
-    return;
-  }
-  if (type.kind == ResolvedType::Kind::Real || type.kind == ResolvedType::Kind::Array ||
+  for (const Symbol *member : meanings.membersOf(type))
+    if (source == SiteTerm::Source::Data)
+      addTerm(cat(text, ".", member->name), meanings.typeOf(*member), role, isDefined);
+  if (!type.type.isScalar() || type.type == DataType::real() ||
       any_of(terms, [&](const SiteTerm &term) { return keys.areSame(term.text, text); }))
     return;
   SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, standsForTruth(type)}, source});
   auto isOneLabel = [](const ast::LabelElement *member) {
     return all_of(member->parts, [](const ast::LabelPart &part) { return part.kind == ast::LabelPart::Kind::Name; });
   };
-  if (type.set && all_of(type.set->elements, isOneLabel))
-    for (const ast::LabelElement *member : type.set->elements) {
+  if (type.labels && all_of(type.labels->elements, isOneLabel))
+    for (const ast::LabelElement *member : type.labels->elements) {
       auto names = map_range(member->parts, std::mem_fn(&ast::LabelPart::name));
       term.members.push_back(cat(hasData ? "" : "'", join(names, ".")));
     }
@@ -105,16 +104,16 @@ void SiteTermFinder::addTerm(StringRef text, const ResolvedType &type, Role role
 }
 
 /// Whether some indices or arguments use only plain variables of the scope.
-static bool usesOnlyPlainVariables(const Contents &used, const SiteScope &scope) {
+bool SiteTermFinder::usesOnlyPlainVariables(const Contents &used) const {
   return used.calls.empty() && all_of(used.freeNames(), [&](StringRef name) {
-           return any_of(scope.variables, [&](const SiteScope::Variable &variable) {
-             return variable.name == name && variable.sizes.empty() && !variable.isShared;
+           return any_of(variables, [&](const Symbol *variable) {
+             return variable->name == name && variable->sizes.empty() && variable->kind != SymbolKind::SharedVariable;
            });
          });
 }
 
 /// Adds the elements of an array that the definition uses.
-void SiteTermFinder::addElements(const SiteScope::Variable &array, const SiteScope &scope) {
+void SiteTermFinder::addElements(const Symbol &array) {
   for (const Contents::Name &use : contents.names) {
     if (use.name != array.name || use.indices.size() < array.sizes.size())
       continue;
@@ -122,27 +121,29 @@ void SiteTermFinder::addElements(const SiteScope::Variable &array, const SiteSco
     Contents indices;
     for (auto [size, index] : zip(array.sizes, use.indices)) {
       indices.add(index.first);
-      if (StringRef text = spellingOf(index.first->range); !ResolvedType::namedBy(*size, words.system).isRangeOrSet())
-        isDefined += cat(" && (", text, ") >= 0 && (", text, ") < (", spellingOf(size->range), ")");
+      std::string text = spellingOf(index.first->range).str();
+      if (!meanings.typeOf(*index.first).isNumber())
+        text = cat("int(", text, ")");
+      isDefined += cat(" && (", text, ") >= 0 && (", text, ") < (", spellingOf(size->range), ")");
     }
-    if (usesOnlyPlainVariables(indices, scope))
-      addTerm(spellingOf({use.start, use.indices[array.sizes.size() - 1].second}), array.type, Role::Variable,
-              isDefined);
+    if (usesOnlyPlainVariables(indices))
+      addTerm(spellingOf({use.start, use.indices[array.sizes.size() - 1].second}), meanings.typeOf(*array.type),
+              Role::Variable, isDefined);
   }
 }
 
-bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation, const ast::Definition &provider) const {
+bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
   if (operation.guard || operation.result.kind == ast::TypeName::Kind::Void)
     return false;
   Contents body(operation.body);
-  return EffectFinder(words.system).of(*operation.body, provider).writes.empty() && body.calls.empty() &&
+  return EffectFinder(meanings, words.system).of(operation.body).writes.empty() && body.calls.empty() &&
          none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
 /// Adds the operations of the same provider that only read and need no new arguments.
-void SiteTermFinder::addCallsLike(const Contents::Call &call, const SiteScope &scope) {
+void SiteTermFinder::addCallsLike(const Contents::Call &call) {
   Contents used(call.callee);
-  if (!usesOnlyPlainVariables(used, scope))
+  if (!usesOnlyPlainVariables(used))
     return;
   for (const ast::Expr *argument : call.arguments)
     used.add(argument);
@@ -152,12 +153,12 @@ void SiteTermFinder::addCallsLike(const Contents::Call &call, const SiteScope &s
     if (!provider || provider == &own || none_of(operationsOf(*provider), isCalled))
       continue;
     for (const ast::FunctionStatement *operation : operationsOf(*provider)) {
-      if (!onlyReads(*operation, *provider))
+      if (!onlyReads(*operation))
         continue;
-      ResolvedType type = ResolvedType::of(operation->result, words.system);
+      WrittenType type = meanings.typeOf(operation->result);
       if (operation->formals.empty())
         addTerm(cat(labelPrefixOf(*call.callee), operation->name.name, "()"), type, Role::Variable);
-      else if (isCalled(operation) && usesOnlyPlainVariables(used, scope))
+      else if (isCalled(operation) && usesOnlyPlainVariables(used))
         addTerm(spellingOf(call.range), type, Role::Variable);
     }
   }

@@ -10,18 +10,11 @@
 
 namespace tenon {
 
-/// What is declared at a site.
+/// What stands around a site.
 struct SiteScope {
-  struct Variable {
-    llvm::StringRef name;
-    ResolvedType type = {}; ///< For an array, it is that of the elements.
-    llvm::ArrayRef<const ast::Expr *> sizes = {};
-    bool isShared = false, isParameter = false;
-  };
-  std::vector<Variable> variables;
   llvm::StringRef function;
   bool isAtomic = false;
-  bool seesShared = true; ///< A step that communicates or calls cannot also read shared variables.
+  bool seesShared = true; ///< A step with a partner reads shared variables only if it has done so before.
 };
 
 struct SiteTerm : ConditionTerm {
@@ -36,27 +29,30 @@ class SiteTermFinder {
 public:
   SiteTermFinder(const EditWords &words, const ast::Definition &own);
 
-  std::vector<SiteTerm> termsIn(const SiteScope &scope, bool mayCall);
+  std::vector<SiteTerm> termsIn(llvm::SMLoc place, const SiteScope &scope, bool mayCall);
 
 private:
   using Role = ConditionTerm::Role;
-  void addTerm(llvm::StringRef text, const ResolvedType &type, Role role, llvm::StringRef isDefined = {});
-  bool standsForTruth(const ResolvedType &type) const;
-  void addMemberships(const SiteScope &scope);
-  void addElements(const SiteScope::Variable &array, const SiteScope &scope);
-  bool onlyReads(const ast::FunctionStatement &operation, const ast::Definition &provider) const;
-  void addCallsLike(const Contents::Call &call, const SiteScope &scope);
+  void addTerm(llvm::StringRef text, const WrittenType &type, Role role, llvm::StringRef isDefined = {});
+  bool standsForTruth(const WrittenType &type) const;
+  void addMemberships();
+  bool usesOnlyPlainVariables(const Contents &used) const;
+  void addElements(const Symbol &array);
+  bool onlyReads(const ast::FunctionStatement &operation) const;
+  void addCallsLike(const Contents::Call &call);
   void collectFormulas(const ast::Expr &expression);
   void addFormula(const ast::Expr &formula);
   void addConstants();
 
   const EditWords &words;
+  const Meanings &meanings = *words.meanings;
   const ast::Definition &own;
   bool hasData;
   Contents contents, ofOthers;
   std::vector<const ast::Expr *> formulas;
   CodeKeys keys;
   // These are about the present site.
+  std::vector<const Symbol *> variables;
   std::vector<SiteTerm> terms;
   std::vector<const ast::Expr *> bounds; ///< Of the types of the terms.
   SiteTerm::Source source = SiteTerm::Source::Data;

@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_REPAIR_EDITS_CONTENTS_H
 #define TENON_LIB_REPAIR_EDITS_CONTENTS_H
 
+#include "tenon/Front/Sema/Effects.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 
 namespace tenon {
@@ -25,16 +26,11 @@ struct Contents {
   Contents() = default;
   template <typename Node> explicit Contents(const Node *node) { add(node); }
 
-  // A null pointer adds nothing.
-  void add(const ast::Definition *definition);
-  void add(const ast::ProcessBody *body);
-  void add(const ast::Action *action);
-  void add(const ast::Statement *statement);
-  void add(const ast::SimpleStatement *step);
-  void add(const ast::Expr *expression);
-  void add(const ast::IndexSpec *index);
-  void add(const ast::LabelElement *label);
-  void add(const ast::LabelSet *set);
+  /// A null pointer adds nothing.
+  template <typename Node> void add(const Node *node) {
+    if (node)
+      addNode(node);
+  }
 
   /// Returns the names in lower case that the code does not bind itself. They are variables or members of sets.
   std::vector<llvm::StringRef> freeNames() const;
@@ -51,31 +47,19 @@ struct Contents {
   bool quotesLabel = false;
 
 private:
-  void add(const ast::FormulaNode *formula);
-  void add(const ast::CompositeBody *body);
-  void add(const ast::RelabelClause *clause);
-  void add(const ast::Declaration *declaration);
-  void add(const ast::LoopStatement *loop);
-  void addIndices(const ast::LabelElement &label);
+  void addNode(ast::Node node);
+  void addChildren(ast::Node node);
+  void addDefinition(const ast::Definition &definition);
+  void addStep(const ast::SimpleStatement &step);
+  void addExpression(const ast::Expr &expression);
   void addPlace(const ast::LabelElement &place);
-  template <typename Nodes> void addEach(const Nodes &nodes) {
-    for (const auto *node : nodes)
-      add(node);
-  }
 };
 
-/// Returns the expressions of which an expression is directly made.
-std::vector<const ast::Expr *> subexpressionsOf(const ast::Expr &expression);
-const ast::Expr &withoutParentheses(const ast::Expr &expression);
 bool isComparisonOperator(ast::BinaryOperator op);
 llvm::StringRef signOf(ast::BinaryOperator op);
 bool isNumberLiteral(const ast::Expr &expression, int32_t value);
 bool isTruthLiteral(const ast::Expr &expression);
-/// Whether a loop has no condition, or the condition `true`.
-bool isEndlessLoop(const ast::LoopStatement &loop);
 
-/// Returns the statement that does the same as an action, which must have a label.
-ast::SimpleStatement asSimpleStatement(const ast::Action &action);
 /// Returns the condition of an action of the form `[e]`, or null for any other.
 const ast::Expr *constraintIn(const ast::Action &action);
 /// Returns the last part of a label that is no index, or the first part if all are.

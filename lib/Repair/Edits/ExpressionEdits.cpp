@@ -95,7 +95,7 @@ private:
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) // The words stand in pairs.
       put(EditKind::Operator, codeTokensOf(text).front().text,
           ast::QuantifierExpr::Spellings[static_cast<size_t>(quantifier->word) ^ 1]);
-    if (where->isCondition && isa<ast::CallExpr, ast::PathExpr>(e))
+    if (where->isCondition && isa<ast::CallExpr, ast::PathExpr, ast::PartExpr>(e))
       put(EditKind::Operand, e, cat("!", text));
     for (const ast::Expr *part : subexpressionsOf(e))
       change(*part, isa<ast::UnaryExpr>(e));
@@ -110,10 +110,13 @@ private:
         {Op::Divide, Op::Remainder, Op::Multiply},
         {Op::BitAnd, Op::BitOr, Op::BitXor},
         {Op::ShiftLeft, Op::ShiftRight}};
+    // The order of an enumeration or of sets counts only where the model has made use of it.
+    bool lacksOrder =
+        (binary.op == Op::Equal || binary.op == Op::NotEqual) && !system.meanings.typeOf(*binary.lhs).isNumber();
     bool isLogical = binary.op == Op::And || binary.op == Op::Or;
     for (const std::vector<Op> &group : Groups)
       for (auto [i, other] : enumerate(group)) {
-        if (other == binary.op || !is_contained(group, binary.op))
+        if (other == binary.op || !is_contained(group, binary.op) || (lacksOrder && other >= Op::Less))
           continue;
         bool isTypo = !isLogical && (i ^ 1) < group.size() && group[i ^ 1] == binary.op;
         put(isTypo ? EditKind::Operator : EditKind::Operand, spellingOf(binary.opRange), signOf(other));
@@ -126,35 +129,24 @@ private:
     }
   }
 
-  ResolvedType typeOfConstant(const ast::Expr &operand) const {
-    if (isTruthLiteral(operand))
-      return {ResolvedType::Kind::Truth};
-    for (const ast::Definition *definition : reverse(system.words.system))
-      if (const auto *set = dyn_cast<ast::SetDefinition>(definition)) {
-        ResolvedType type{.kind = ResolvedType::Kind::Set, .set = set->value};
-        if (is_contained(vocabulary.valuesOf(type), spellingOf(operand.range)))
-          return type;
-      }
-    return {};
-  }
-
   void changeOperand(const ast::Expr &operand, bool isTight) {
-    if (ResolvedType::namedBy(operand, system.words.system).isRangeOrSet())
+    if (const Symbol *symbol = system.meanings.symbolAt(operand.range);
+        symbol && is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, symbol->kind))
       return;
     const auto *name = dyn_cast<ast::NameExpr>(&operand);
     const Outline::Variable *variable = name ? where->scope.find(name->name) : nullptr;
-    ResolvedType type = variable ? variable->resolved : typeOfConstant(operand);
+    WrittenType type = variable ? variable->resolved : system.meanings.typeOf(operand);
     if (!variable)
       for (StringRef value : vocabulary.valuesOf(type))
         put(EditKind::Number, operand, value);
     for (const Outline::Variable &other : where->scope.variables)
-      if (type.goesWith(other.resolved))
+      if (goTogether(type, other.resolved))
         put(EditKind::Operand, operand, other.name);
     if (where->isCondition && variable && !variable->isParameter() && (type.isTruth() || !own.hasData()))
       put(EditKind::Operand, operand, cat("!", variable->name));
-    if (type.low && isNumberLiteral(*type.low, 0) && !where->isCondition && &operand == where->root)
+    if (type.isNumber() && type.low && isNumberLiteral(*type.low, 0) && !where->isCondition && &operand == where->root)
       takeNextInCircle(operand, *type.high);
-    if (type.isNumeric())
+    if (type.isNumber())
       changeNumber(operand, isTight);
   }
 

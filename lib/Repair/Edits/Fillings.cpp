@@ -24,18 +24,27 @@ struct Fillings::Operator {
 
 Fillings::Fillings(Hole given) : hole(std::move(given)) {
   for (const HoleTerm &term : hole.terms)
-    if (term.type.sort != HoleType::Truth && !is_contained(sorts, term.type.sort))
-      sorts.push_back(term.type.sort);
+    if (term.sort() != DataType::boolean() && !is_contained(sorts, term.sort()))
+      sorts.push_back(term.sort());
 }
 
 /// Draws from the constants of a type and their neighbors, since comparisons change their value there.
-std::vector<double> Fillings::sample(const HoleType &type, unsigned seed) const {
-  std::set<double> values{type.low.value_or(0), type.high.value_or(1)};
-  double distance = type.isReal ? 0.5 : type.sort == HoleType::Number ? 1 : 0;
+std::vector<double> Fillings::sample(const HoleTerm &sampled, unsigned seed) const {
+  DataType type = sampled.type;
+  if (sampled.role >= HoleTerm::Role::Constant)
+    return std::vector<double>(FillingValuations, static_cast<double>(sampled.value));
+  // A bound that no constant can pass is as good as none.
+  auto bound = [&](const DynamicAPInt &number) {
+    return type.hasBounds() && abs(number) < INT32_MAX ? std::optional<double>(int64_t(number)) : std::nullopt;
+  };
+  std::optional<double> low = bound(type.low()), high = bound(type.high());
+  std::set<double> values{low.value_or(0), type == labelType() ? 1 : high.value_or(1)};
+  double distance = type == DataType::real() ? 0.5 : sampled.sort() == DataType() ? 1 : 0;
   for (const HoleTerm &term : hole.terms)
-    if (term.role >= HoleTerm::Role::Constant && term.type.sort == type.sort)
-      for (double value : {*term.type.low - distance, *term.type.low, *term.type.low + distance})
-        if (value >= type.low.value_or(value) && value <= type.high.value_or(value))
+    if (auto known = static_cast<double>(term.value);
+        term.role >= HoleTerm::Role::Constant && term.type == sampled.sort())
+      for (double value : {known - distance, known, known + distance})
+        if (value >= low.value_or(value) && value <= high.value_or(value))
           values.insert(value);
   std::vector<double> pool(values.begin(), values.end()), drawn(FillingValuations);
   std::mt19937 random(seed);
@@ -44,30 +53,30 @@ std::vector<double> Fillings::sample(const HoleType &type, unsigned seed) const 
   return drawn;
 }
 
-void Fillings::keep(StringRef sort, unsigned size, Expression expression) {
+void Fillings::keep(DataType sort, unsigned size, Expression expression) {
   uint64_t hash = 0;
   for (double value : expression.values) // Adding zero makes a negative zero positive.
     hash = std::rotl((hash + std::bit_cast<uint64_t>(value + 0.0) + 1) * 0x9e3779b97f4a7c15, 29);
   if (size + 2 > MaxSize)
     expression.values = std::vector<double>();
-  if (seen.emplace(sort, hash).second)
-    built[{sort, size}].push_back(std::move(expression));
+  if (seen.emplace(sort.name(), hash).second)
+    built[{sort.name(), size}].push_back(std::move(expression));
 }
 
-void Fillings::addTerms(StringRef sort, unsigned size) {
+void Fillings::addTerms(DataType sort, unsigned size) {
   for (auto [number, term] : enumerate(hole.terms)) {
-    bool isNegated = sort == HoleType::Truth && term.size + 1 == size;
-    if (term.type.sort != sort || (term.size != size && !isNegated))
+    bool isNegated = sort == DataType::boolean() && term.size + 1 == size;
+    if (term.sort() != sort || (term.size != size && !isNegated))
       continue;
     bool hasSign = isNegated || term.text.starts_with("-");
     Expression expression{(isNegated ? "!" : "") + term.text, hasSign ? Tightness::Negation : Tightness::Word,
-                          term.role, sample(term.type, number)};
+                          term.role, sample(term, number)};
     if (isNegated)
       for (double &value : expression.values)
         value = 1 - value;
     keep(sort, size, std::move(expression));
   }
-  if (sort != HoleType::Truth || size != 1)
+  if (sort != DataType::boolean() || size != 1)
     return;
   for (bool value : {true, false}) {
     std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
@@ -75,14 +84,14 @@ void Fillings::addTerms(StringRef sort, unsigned size) {
   }
 }
 
-/// A condition begins with something that varies, and a factor or divisor is constant, as Sema may demand.
-void Fillings::combine(const Operator &op, StringRef operands, StringRef sort, unsigned size) {
+/// A condition begins with something that varies, and a factor or divisor is constant, which all engines can take.
+void Fillings::combine(const Operator &op, DataType operands, DataType sort, unsigned size) {
   using Role = HoleTerm::Role;
-  const std::vector<Expression> &results = built[{sort, size}];
+  const std::vector<Expression> &results = built[{sort.name(), size}];
   size_t most = results.size() + MaxFillingsOfOperator, pairs = 0;
   auto tighter = static_cast<Tightness>(static_cast<int>(op.tightness) + 1);
   auto fits = [&](const Expression &left, const Expression &right) {
-    if (sort == HoleType::Truth)
+    if (sort == DataType::boolean())
       return left.role < Role::Constant;
     bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
     return std::min(left.role, right.role) != Role::Literal && (op.tightness != Tightness::Product || isFactor);
@@ -104,7 +113,7 @@ void Fillings::combine(const Operator &op, StringRef operands, StringRef sort, u
         }
 }
 
-const std::vector<Fillings::Expression> &Fillings::expressions(StringRef sort, unsigned size) {
+const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, unsigned size) {
   using enum Tightness;
   static constexpr Operator Operators[] = {
       {"&&", And, [](double a, double b) { return std::min(a, b); }},
@@ -121,16 +130,16 @@ const std::vector<Fillings::Expression> &Fillings::expressions(StringRef sort, u
       {"*", Product, [](double a, double b) { return a * b; }},
       {"/", Product, [](double a, double b) { return b == 0 ? 0 : std::trunc(a / b); }},
   };
-  auto [entry, isNew] = built.try_emplace({sort, size});
+  auto [entry, isNew] = built.try_emplace({sort.name(), size});
   if (!isNew || size == 0)
     return entry->second;
   expressions(sort, size - 1); // Of two equal expressions, the shorter has to come first.
   addTerms(sort, size);
   for (const Operator &op : Operators) {
-    if (sort != (op.tightness <= Comparison ? HoleType::Truth : HoleType::Number))
+    if (sort != (op.tightness <= Comparison ? DataType::boolean() : DataType()))
       continue;
-    for (StringRef operands : sorts)
-      if (op.tightness == Comparison && (!op.needsNumbers || operands == HoleType::Number))
+    for (DataType operands : sorts)
+      if (op.tightness == Comparison && (!op.needsNumbers || operands == DataType()))
         combine(op, operands, sort, size);
     if (op.tightness != Comparison || !op.needsNumbers)
       combine(op, sort, sort, size);
@@ -139,10 +148,14 @@ const std::vector<Fillings::Expression> &Fillings::expressions(StringRef sort, u
 }
 
 void Fillings::addValues(unsigned size) {
-  for (StringRef sort : hole.type.sort.empty() ? ArrayRef(sorts) : ArrayRef(hole.type.sort))
+  for (DataType sort : hole.type ? std::vector{fillingSortOf(*hole.type)} : sorts)
     for (const Expression &expression : expressions(sort, size)) {
       // Brackets without a variable are a label.
       if (hole.role == Hole::Role::Constraint && expression.role >= HoleTerm::Role::Parameter)
+        continue;
+      // A member of some enumeration says less about the position in an array than its number does.
+      if (sort.isEnum() && expression.role == HoleTerm::Role::Constant &&
+          hole.around.end()[-2].is<ast::PathExpr, ast::PartExpr>())
         continue;
       bool isDecided = hole.role != Hole::Role::Value && expression.role == HoleTerm::Role::Literal;
       texts[size].push_back({expression.within(hole.tightness),
@@ -155,17 +168,17 @@ void Fillings::addAssignments(unsigned size) {
   for (const HoleTerm &place : hole.terms) {
     if (place.role != HoleTerm::Role::Variable || place.size >= size)
       continue;
-    if (isStatement && place.type.sort == HoleType::Number && place.size + 1 == size)
+    if (isStatement && place.sort() == DataType() && place.size + 1 == size)
       for (const char *op : {"++", "--"})
         texts[size].push_back({place.text + op});
-    for (const Expression &value : expressions(place.type.sort, size - 1 - place.size))
+    for (const Expression &value : expressions(place.sort(), size - 1 - place.size))
       if (value.text != place.text)
         texts[size].push_back({place.text + (isStatement ? " = " : " := ") + value.text});
   }
 }
 
 /// Completes a call with arguments whose sizes add up to `rest`.
-void Fillings::addCalls(const std::string &head, ArrayRef<StringRef> operands, unsigned rest, unsigned size) {
+void Fillings::addCalls(const std::string &head, ArrayRef<DataType> operands, unsigned rest, unsigned size) {
   if (operands.empty()) {
     if (rest == 0)
       texts[size].push_back({head + ")"});

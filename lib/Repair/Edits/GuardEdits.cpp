@@ -167,7 +167,7 @@ private:
     if (!conditional || conditional->otherwise || conditional->branches.size() > 1)
       return;
     const ast::IfStatement::Branch &branch = conditional->branches.front();
-    Effects body = system.effects.of(*branch.body, own.definition);
+    Effects body = system.effects.of(branch.body);
     if (body.isShared() || !body.writes.empty())
       replace(EditKind::Sibling, codeTokensOf(spellingOf(branch.head)).front().text, "while", step.text);
   }

@@ -1,363 +1,324 @@
-//===- Holes.cpp - What a `??` stands for ---------------------------------===//
+//===- Holes.cpp - What a filling can be made of --------------------------===//
 
 #include "tenon/Repair/Edits/Holes.h"
 
-#include "HoleWords.h"
+#include "Contents.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 
-#include "llvm/Support/SaveAndRestore.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
+static Tightness tightnessWithin(ast::Node user) {
+  using enum ast::BinaryOperator;
+  if (const auto *binary = user.as<ast::BinaryExpr>())
+    return binary->op == Or                                       ? Tightness::Or
+           : binary->op == And                                    ? Tightness::And
+           : binary->op == In || isComparisonOperator(binary->op) ? Tightness::Sum
+                                                                  : Tightness::Word;
+  return user.is<ast::UnaryExpr, ast::QuantifierExpr, ast::Alternative>() ? Tightness::Word : Tightness::Or;
+}
+
+/// Whether another statement stands right behind that of a hole, so that a jump would cut it off.
+static bool isFollowed(const Hole &hole) {
+  const auto *own = hole.around.end()[-3].as<ast::StepStatement>();
+  ast::Node outer = hole.around.end()[-4];
+  auto goesOn = [&](ArrayRef<const ast::Statement *> row) { return is_contained(row, own) && row.back() != own; };
+  if (const auto *select = outer.as<ast::SelectStatement>())
+    return any_of(select->branches, goesOn);
+  if (const auto *component = outer.as<ast::ComponentDefinition>())
+    return goesOn(component->items);
+  return outer.is<ast::BlockStatement>() && goesOn(outer.as<ast::BlockStatement>()->items);
+}
+
 namespace {
 
-/// Walks through a definition, and hands down what a hole would be at each place.
-class HoleFinder {
+/// What the definitions of a model have written outside of assertions, and a filling may borrow.
+struct HoleUsage {
+  explicit HoleUsage(const Meanings &meanings) {
+    for (const ast::Definition *definition : meanings.definitions())
+      if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition))
+        append_range(channels, channel->names);
+      else if (isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+        ast::walk(definition, [&](ast::Node node) { return add(node, *definition); });
+  }
+
+  bool add(ast::Node node, const ast::Definition &owner) {
+    if (const auto *step = node.as<ast::SimpleStatement>())
+      add(*step);
+    if (const auto *action = node.as<ast::Action>();
+        action && action->label && (isa<ast::ProcessDefinition>(owner) || !constraintIn(*action)))
+      add(asSimpleStatement(*action));
+    if (const auto *call = node.as<ast::CallExpr>(); call && call->label)
+      callees.push_back(call->label);
+    if (node.is<ast::PathExpr, ast::CallExpr>())
+      readings.push_back(node.as<ast::Expr>());
+    return !node.is<ast::ClaimStatement>() || !node.as<ast::ClaimStatement>()->isAssert;
+  }
+
+  void add(const ast::SimpleStatement &step) {
+    using Kind = ast::SimpleStatement::Kind;
+    if (step.kind != Kind::Assign && step.kind != Kind::Step)
+      (step.kind == Kind::Label ? actions : step.kind == Kind::Call ? callees : channels).push_back(step.target);
+  }
+
+  std::vector<const ast::LabelElement *> actions, channels, callees;
+  std::vector<const ast::Expr *> readings; ///< These are elements, fields and calls.
+};
+
+class HoleWordCollector {
 public:
-  HoleFinder(const ast::Definition &own, const HoleTypes &types, HoleUsage &usage, std::vector<Hole> &holes)
-      : own(own), types(types), usage(usage), holes(holes) {}
+  HoleWordCollector(Hole &hole, const Meanings &meanings, const NamedValues &values, StringRef file)
+      : hole(hole), meanings(meanings), values(values), file(file), usage(meanings),
+        scope(meanings.variablesAt(hole.range.Start, *hole.definition)) {}
 
   void run() {
-    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&own)) {
-      append_range(usage.channels, channel->names);
-    } else if (const auto *process = dyn_cast<ast::ProcessDefinition>(&own)) {
-      declare(process->parameters);
-      visit(process->locals);
-    } else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&own)) {
-      declareShared();
-      declare(component->parameters);
-      visitInScope(component->items);
-      visit(component->locals);
-    } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&own)) {
-      declareShared();
-      visitFunction(*function->function);
-    }
+    for (const Symbol *name : reverse(scope))
+      add({name->name.str(), inAllCopies(meanings.typeOf(*name)),
+           name->type                            ? Role::Variable
+           : name->kind == SymbolKind::Parameter ? Role::Parameter
+                                                 : Role::Reading});
+    addNumbers();
+    addMembers(hole.type.value_or(DataType()));
+    if (hole.isStep())
+      addSteps();
+    addReadings();
+    // The parts of a term are appended, and so get their own turn.
+    for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < MaxTerms;)
+      addPartsOf(HoleTerm(hole.terms[next++]));
+    if (hole.role == Hole::Role::Value && !hole.type)
+      addOtherMembers();
+    erase_if(hole.terms, [&](const HoleTerm &term) {
+      return (term.type.isArray() || term.type.isSet()) && term.type != hole.type;
+    });
+    std::stable_partition(hole.terms.begin(), hole.terms.end(),
+                          [](const HoleTerm &term) { return term.role < Role::Parameter; });
   }
 
 private:
-  using Role = Hole::Role;
+  using Role = HoleTerm::Role;
+  using Form = HoleStep::Form;
+  static constexpr size_t MaxTerms = 500;
 
-  static Hole value(HoleType type = {}, Tightness tightness = Tightness::Or) {
-    return {Role::Value, std::move(type), tightness};
+  /// A bound that depends on a parameter can be any number, since each copy may have another.
+  DataType inAllCopies(const WrittenType &written) const {
+    DataType type = written.type;
+    if (type.isArray())
+      return DataType::array(inAllCopies(written.element()), type.size());
+    if (!type.is(DataType::Kind::Range) || !written.low)
+      return type;
+    return DataType::range(
+        meanings.isConstant(*written.low) ? type.low() : std::min(type.low(), DynamicAPInt(INT32_MIN)),
+        meanings.isConstant(*written.high) ? type.high() : std::max(type.high(), DynamicAPInt(INT32_MAX)));
   }
-  static Hole condition(bool hasOtherWay) { return {hasOtherWay ? Role::Branch : Role::Guard, {HoleType::Truth}}; }
 
-  void noteIfHole(SMRange range, Hole hole) {
-    if (spellingOf(range) != HoleSpelling)
+  void add(const HoleTerm &term) {
+    if (known.insert(term.text).second)
+      hole.terms.push_back(term);
+  }
+
+  /// Of several texts for one number, the first is used. A number that the file does not have counts as two words.
+  void addNumbers() {
+    constexpr int LargestInvented = 16;
+    auto addLiteral = [&](int64_t value, unsigned size) {
+      add({std::to_string(value), DataType(), Role::Literal, size, value});
+    };
+    addLiteral(0, 1);
+    addLiteral(1, 1);
+    SetVector<StringRef> earlier;
+    for (const ast::Definition *definition :
+         meanings.definitions().take_until([&](const auto *one) { return one == hole.definition; }))
+      earlier.insert(definition->name.name);
+    auto addConstant = [&](StringRef name) {
+      if (int32_t value = 0; earlier.contains(name) && to_integer(values.constants.lookup(name), value))
+        add({name.str(), DataType(), Role::Constant, 1, value});
+    };
+    for (const TextToken &token : tokenize(spellingOf(hole.definition->range)))
+      addConstant(token.text);
+    for_each(earlier, addConstant);
+    for (const TextToken &token : tokenize(file))
+      if (int64_t value = 0; token.kind == TextToken::Kind::Number && to_integer(token.text, value))
+        addLiteral(value, 1);
+    for (int value = -1; value <= LargestInvented; ++value)
+      addLiteral(value, 2);
+  }
+
+  void addMembers(DataType set, unsigned size = 1) {
+    const char *quote = isa<ast::ProcessDefinition>(hole.definition) ? "'" : "";
+    if (set.isEnum() && set != labelType() && sets.insert(set.name()).second)
+      for (int64_t position = 0; const std::string &member : set.members())
+        hole.terms.push_back({quote + member, set, Role::Constant, size, position++});
+  }
+
+  /// A member of an enumeration that nothing in scope points to counts as two words, as an invented number does.
+  void addOtherMembers() {
+    auto isWord = [](StringRef member) { return !member.empty() && isLower(member.front()) && !member.contains('.'); };
+    for (const ast::Definition *definition : meanings.definitions())
+      if (isa<ast::SetDefinition>(definition))
+        if (DataType set = meanings.typeOf(*meanings.symbolAt(definition->name.range)).type;
+            all_of(set.members(), isWord))
+          addMembers(set, 2);
+  }
+
+  void addUsesOfSet(const HoleTerm &set) {
+    DataType member = fillingSortOf(set.type.element());
+    addMembers(member);
+    add({"#" + set.text, DataType::range(DynamicAPInt(0), DynamicAPInt(INT32_MAX)), Role::Reading, set.size + 1});
+    if (hole.role == Hole::Role::Statement && set.role == Role::Variable)
+      addStep({Form::Member, set.text, {member}});
+    for (const HoleTerm &value : std::vector(hole.terms))
+      if (value.size == 1 && value.sort() == member)
+        add({"(" + value.text + " in " + set.text + ")", DataType::boolean(), Role::Reading, set.size + 2});
+  }
+
+  void addPartsOf(const HoleTerm &whole) {
+    addMembers(whole.type.innermost());
+    if (whole.type.isSet())
+      addUsesOfSet(whole);
+    else if (whole.type.hasFields())
+      for (auto [i, field] : enumerate(whole.type.members()))
+        add({whole.text + "." + field, whole.type.part(i), whole.role, whole.size});
+    else if (whole.type.isArray())
+      for (const HoleTerm &index : std::vector(hole.terms))
+        if (index.size == 1 && index.sort() == DataType())
+          add({whole.text + "[" + index.text + "]", whole.type.element(), whole.role, whole.size + 1});
+  }
+
+  /// Returns a text without its layout. It is empty if the text has a hole, or an index or argument that is not in
+  /// scope.
+  std::string borrowed(SMRange range) const {
+    std::string text;
+    int depth = 0;
+    for (const TextToken &token : tokenize(spellingOf(range))) {
+      depth += int(is_contained({"[", "("}, token.text)) - int(is_contained({"]", ")"}, token.text));
+      bool isName = token.kind == TextToken::Kind::LowerName && !text.ends_with(".");
+      if (token.text == "?" || (depth > 0 && isName && !known.contains(token.text)))
+        return "";
+      if (token.kind != TextToken::Kind::Comment)
+        text += token.text == "," ? StringRef(", ") : token.text;
+    }
+    return text;
+  }
+
+  void addReadings() {
+    if (isa<ast::ProcessDefinition>(hole.definition))
       return;
-    hole.range = range;
-    hole.definition = &own;
-    hole.terms.assign(scope.begin() + (isInOperation ? sharedCount : 0), scope.end());
-    holes.push_back(std::move(hole));
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Scopes
-  //===--------------------------------------------------------------------===//
-
-  /// What is declared while the result lives is forgotten with it.
-  SaveAndRestore<std::vector<HoleTerm>> openScope() { return {scope}; }
-
-  void declareShared() {
-    for (const ast::Definition *definition : types.context.definitions)
-      if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && !shared->isMutex)
-        for (const ast::Declarator &item : shared->declaration.items)
-          scope.push_back({item.name.name.str(), types.of(shared->declaration.type, item.sizes, {})});
-    sharedCount = std::ssize(scope);
-  }
-
-  void declare(ArrayRef<ast::Parameter> parameters) {
-    for (const ast::Parameter &parameter : parameters) {
-      HoleType type = isa<ast::LabelConstantExpr>(parameter.defaultValue) ? HoleType() : HoleType{HoleType::Number};
-      scope.push_back({parameter.name.name.str(), type, HoleTerm::Role::Parameter});
+    for (const ast::Expr *reading : usage.readings) {
+      const auto *path = dyn_cast<ast::PathExpr>(reading);
+      bool isField = path && none_of(path->steps, [](const ast::PathStep &step) { return step.index != nullptr; });
+      if (std::string text = borrowed(reading->range); !text.empty() && !isField && isAvailable(*reading))
+        add({text, inAllCopies(meanings.typeOf(*reading)), path ? Role::Variable : Role::Reading, 2});
     }
+    for (const auto &[name, function] : callables())
+      if (function->formals.empty() && function->result.kind != ast::TypeName::Kind::Void)
+        add({name + "()", inAllCopies(meanings.typeOf(function->result)), Role::Reading, 2});
   }
 
-  void declare(const ast::Declaration &declaration) {
-    for (const ast::Declarator &item : declaration.items) {
-      HoleType type = types.of(declaration.type, item.sizes, scope);
-      visit(item.initial, value(type));
-      scope.push_back({item.name.name.str(), type});
+  /// It is null for the call of a mutex or a `def`.
+  const ast::FunctionStatement *calledBy(const ast::LabelElement &callee) const {
+    const Symbol *symbol = meanings.symbolAt(callee.parts.back().range);
+    return symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
+  }
+
+  /// Whether the hole can call the same function, or has a variable of the same name and type.
+  bool isAvailable(const ast::Expr &reading) const {
+    if (const auto *call = dyn_cast<ast::CallExpr>(&reading))
+      return call->label && is_contained(functions(), calledBy(*call->label));
+    const Symbol *root = meanings.symbolAt(reading.range);
+    return root && any_of(scope, [&](const Symbol *own) {
+             return own->name == root->name && meanings.typeOf(*own).type == meanings.typeOf(*root).type;
+           });
+  }
+
+  /// The functions and operations that the hole could call, those of its definition first.
+  std::vector<const ast::FunctionStatement *> functions() const {
+    std::vector<const ast::FunctionStatement *> own, others;
+    for (const ast::Definition *definition : meanings.definitions())
+      ast::forEachChild(definition, [&](ast::Node node) {
+        bool isGlobal = isa<ast::FunctionDefinition>(definition), isOwn = !isGlobal && definition == hole.definition;
+        if (const auto *function = node.as<ast::FunctionStatement>();
+            function && (isGlobal || isOwn || function->isOperation))
+          (isOwn ? own : others).push_back(function);
+      });
+    append_range(own, others);
+    return own;
+  }
+
+  /// An operation comes with each prefix under which the model calls any.
+  std::vector<std::pair<std::string, const ast::FunctionStatement *>> callables() const {
+    std::vector<std::string> prefixes{""};
+    for (const ast::LabelElement *callee : usage.callees) {
+      std::string text = borrowed(callee->range);
+      text.resize(text.rfind('.') + 1);
+      if (calledBy(*callee) && !is_contained(prefixes, text))
+        prefixes.push_back(text);
     }
+    std::vector<std::pair<std::string, const ast::FunctionStatement *>> found;
+    for (const ast::FunctionStatement *function : functions())
+      for (const std::string &prefix : prefixes)
+        if (prefix.empty() || function->isOperation)
+          found.emplace_back(prefix + function->name.name.str(), function);
+    return found;
   }
 
-  void declare(ArrayRef<ast::IndexSpec> indices) {
-    for (const ast::IndexSpec &index : indices)
-      if (index.variable) {
-        HoleType type =
-            index.setVariable() ? types.ofPart(types.of(*index.low, scope, own), "") : types.of(index, scope);
-        scope.push_back({index.variable->name.str(), type, HoleTerm::Role::Reading});
-      }
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Expressions and labels
-  //===--------------------------------------------------------------------===//
-
-  void visit(const ast::Expr *expression, Hole wanted) {
-    if (!expression)
+  void addStep(const HoleStep &step) {
+    if (step.name.empty() || step.name == HoleSpelling || is_contained(hole.steps, step))
       return;
-    noteIfHole(expression->range, wanted);
-    wanted.tightness = Tightness::Or;
-    if (const auto *paren = dyn_cast<ast::ParenExpr>(expression)) {
-      visit(paren->inner, wanted);
-    } else if (const auto *unary = dyn_cast<ast::UnaryExpr>(expression)) {
-      visit(unary->operand, value(types.of(*unary, scope, own), Tightness::Word));
-    } else if (const auto *binary = dyn_cast<ast::BinaryExpr>(expression)) {
-      visitOperands(*binary);
-    } else if (const auto *choice = dyn_cast<ast::ConditionalExpr>(expression)) {
-      visit(choice->condition, condition(/*hasOtherWay=*/true));
-      visit(choice->whenTrue, wanted);
-      visit(choice->whenFalse, wanted);
-    } else if (const auto *path = dyn_cast<ast::PathExpr>(expression)) {
-      usage.readings.push_back(path);
-      for (const ast::PathStep &step : path->steps)
-        visit(step.index, value());
-    } else if (const auto *call = dyn_cast<ast::CallExpr>(expression)) {
-      if (types.calledBy(call->label, own))
-        usage.readings.push_back(call);
-      visit(call->label);
-      visitCall(call->label, call->arguments);
-    } else if (const auto *list = dyn_cast<ast::ListExpr>(expression)) {
-      std::vector<HoleTerm> fields = types.fieldsOf(wanted.type.indices.empty() ? wanted.type.sort : "");
-      for (auto [i, item] : enumerate(list->items))
-        visit(item, value(i < fields.size() ? fields[i].type : types.ofPart(wanted.type, "")));
-    } else if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(expression)) {
-      auto inner = openScope();
-      declare(quantifier->indices);
-      bool takesNumbers = quantifier->word > ast::QuantifierExpr::Word::Count;
-      visit(quantifier->operand, value({takesNumbers ? HoleType::Number : HoleType::Truth}, Tightness::Word));
+    hole.steps.push_back(step);
+    for (DataType sort : step.operands)
+      addMembers(sort);
+  }
+
+  void addSteps() {
+    for (const auto &[name, function] : callables()) {
+      HoleStep call{Form::Call, name};
+      for (const ast::Formal &formal : function->formals)
+        call.operands.push_back(fillingSortOf(meanings.typeOf(formal.type).type));
+      addStep(call);
     }
-  }
-
-  void visitOperands(const ast::BinaryExpr &binary) {
-    using enum ast::BinaryOperator;
-    for (auto [operand, other] : {std::pair(binary.lhs, binary.rhs), std::pair(binary.rhs, binary.lhs)}) {
-      if (binary.op == Or || binary.op == And)
-        visit(operand, value({HoleType::Truth}, binary.op == Or ? Tightness::Or : Tightness::And));
-      else if (binary.op == In)
-        visit(operand, value(types.ofPart(types.of(*other, scope, own), ""), Tightness::Sum));
-      else if (binary.op >= Equal && binary.op <= GreaterEqual)
-        visit(operand, value(types.of(*other, scope, own), Tightness::Sum));
-      else
-        visit(operand, value({HoleType::Number}, Tightness::Word));
+    for (const ast::Definition *definition : meanings.definitions())
+      if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
+        for (const ast::Declarator &mutex : shared->declaration.items)
+          for (const char *operation : {".lock", ".unlock"})
+            addStep({Form::Call, mutex.name.name.str() + operation});
+    // An array of mutexes gets the indices that the model writes.
+    for (const ast::LabelElement *callee : usage.callees)
+      if (std::string text = borrowed(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
+        for (const char *operation : {".lock", ".unlock"})
+          addStep({Form::Call, text.substr(0, text.rfind('.')) + operation});
+    for (const ast::LabelElement *channel : usage.channels)
+      if (const ast::ChannelDefinition *declared = meanings.channelOf(*channel))
+        addStep({Form::Channel, borrowed(channel->range), {fillingSortOf(meanings.typeOf(declared->type).type)}});
+    for (const ast::LabelElement *action : usage.actions) {
+      // Another definition may name the action with the prefix that this one gets in the system.
+      addStep({Form::Plain, action->parts.back().name.str()});
+      addStep({Form::Plain, borrowed(action->range)});
     }
+    if (hole.role == Hole::Role::Statement && !isFollowed(hole))
+      for (const char *jump : {"break", "continue", "return"})
+        addStep({Form::Jump, jump});
   }
 
-  void visitCall(const ast::LabelElement *callee, ArrayRef<const ast::Expr *> arguments) {
-    const ast::FunctionStatement *function = types.calledBy(callee, own);
-    if (callee)
-      (function ? usage.callees : usage.builtInCallees).push_back(callee);
-    for (auto [i, argument] : enumerate(arguments)) {
-      bool isDeclared = function && i < function->formals.size();
-      visit(argument, isDeclared ? value(types.of(function->formals[i].type, {}, {})) : value());
-    }
-  }
-
-  void visit(const ast::LabelElement *label) {
-    for (const ast::LabelPart &part : label ? label->parts : ArrayRef<ast::LabelPart>()) {
-      if (!part.index.variable && !part.index.high)
-        visit(part.index.low, value());
-      declare(part.index);
-      for (const ast::LabelElement *member : part.set ? part.set->elements : ArrayRef<const ast::LabelElement *>()) {
-        auto inner = openScope();
-        visit(member);
-      }
-    }
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Statements
-  //===--------------------------------------------------------------------===//
-
-  void visit(const ast::SimpleStatement &step) {
-    using Kind = ast::SimpleStatement::Kind;
-    visit(step.target);
-    visit(step.place);
-    if (step.kind == Kind::Label) {
-      usage.actions.push_back(step.target);
-      noteIfHole(step.target->range, {Role::Statement});
-    } else if (step.kind == Kind::Call) {
-      visitCall(step.target, step.arguments);
-    } else if (HoleType place = types.ofPlace(*step.target, scope);
-               step.op >= ast::BinaryOperator::Add && isSetType(place)) {
-      visit(step.value, value(types.ofPart(place, "")));
-    } else {
-      visitTransfer(*step.target, step.value, /*isChannel=*/step.kind == Kind::Read || step.kind == Kind::Write);
-    }
-  }
-
-  void visitTransfer(const ast::LabelElement &target, const ast::Expr *transferred, bool isChannel) {
-    if (isChannel)
-      usage.channels.push_back(&target);
-    visit(transferred, value(isChannel ? types.ofChannel(target) : types.ofPlace(target, scope)));
-  }
-
-  void visit(ArrayRef<const ast::Statement *> row) {
-    auto inner = openScope();
-    visitInScope(row);
-  }
-
-  void visitInScope(ArrayRef<const ast::Statement *> row) {
-    for (const ast::Statement *statement : row) {
-      visit(statement);
-      if (!holes.empty() && holes.back().range.Start == statement->range.Start)
-        holes.back().isFollowed = statement != row.back();
-    }
-  }
-
-  void visitFunction(const ast::FunctionStatement &function) {
-    auto inner = openScope();
-    SaveAndRestore operation(isInOperation, function.isOperation);
-    SaveAndRestore type(result, types.of(function.result, {}, scope));
-    for (const ast::Formal &formal : function.formals)
-      scope.push_back({formal.name.name.str(), types.of(formal.type, {}, scope)});
-    visit(function.guard, condition(/*hasOtherWay=*/false));
-    visit(function.body);
-  }
-
-  void visitLoop(const ast::LoopStatement &loop) {
-    auto inner = openScope();
-    if (loop.declaration)
-      declare(*loop.declaration);
-    if (loop.initial)
-      visit(*loop.initial);
-    visit(loop.condition, condition(/*hasOtherWay=*/true));
-    if (loop.step)
-      visit(*loop.step);
-    visit(loop.body);
-  }
-
-  void visit(const ast::Statement *statement) {
-    if (!statement)
-      return;
-    if (const auto *simple = dyn_cast<ast::StepStatement>(statement)) {
-      visit(simple->step);
-    } else if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
-      visit(block->items);
-    } else if (const auto *declaring = dyn_cast<ast::DeclareStatement>(statement)) {
-      declare(declaring->declaration);
-    } else if (const auto *function = dyn_cast<ast::FunctionStatement>(statement)) {
-      visitFunction(*function);
-    } else if (const auto *loop = dyn_cast<ast::LoopStatement>(statement)) {
-      visitLoop(*loop);
-    } else if (const auto *conditional = dyn_cast<ast::IfStatement>(statement)) {
-      visitBranches(*conditional);
-    } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
-      for (ArrayRef<const ast::Statement *> branch : select->branches)
-        visit(branch);
-    } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(statement)) {
-      visit(guarded->condition, condition(/*hasOtherWay=*/false));
-      visit(guarded->step);
-    } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(statement); claim && !claim->isAssert) {
-      visit(claim->condition, condition(/*hasOtherWay=*/false));
-    } else if (const auto *returning = dyn_cast<ast::ReturnStatement>(statement)) {
-      visit(returning->value, value(result));
-    } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(statement)) {
-      auto inner = openScope();
-      declare(choice->indices);
-      visit(choice->body);
-    } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(statement)) {
-      visit(unfair->body);
-    } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
-      visit(idle->marked);
-    } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(statement)) {
-      visit(atomic->body);
-    } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(statement)) {
-      visit(locked->lock);
-      visit(locked->body);
-    }
-  }
-
-  template <typename If> void visitBranches(const If &conditional) {
-    for (const auto &branch : conditional.branches) {
-      visit(branch.condition, condition(conditional.otherwise || &branch != &conditional.branches.back()));
-      visit(branch.body);
-    }
-    visit(conditional.otherwise);
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Processes
-  //===--------------------------------------------------------------------===//
-
-  void visit(ArrayRef<ast::LocalProcess> all) {
-    locals = all;
-    for (const ast::LocalProcess &local : locals) {
-      auto inner = openScope();
-      declare(local.indices);
-      visit(local.body);
-    }
-  }
-
-  void visit(const ast::Action &action) {
-    bool isPlain = action.kind == ast::Action::Kind::Label;
-    if (isPlain && isa<ast::ComponentDefinition>(own)) {
-      noteIfHole(action.range, {Role::Action});
-      const ast::IndexSpec &index = action.label->parts.front().index;
-      if (action.label->parts.size() == 1 && index.low && !index.high && !index.variable)
-        return visit(index.low, {Role::Constraint, {HoleType::Truth}});
-    }
-    visit(action.label);
-    visit(action.place);
-    visit(action.statement);
-    if (isPlain)
-      usage.actions.push_back(action.label);
-    else if (action.label)
-      visitTransfer(*action.label, action.value, /*isChannel=*/action.kind != ast::Action::Kind::Assign);
-  }
-
-  void visitReference(const ast::ReferenceBody &reference) {
-    for (const ast::SequentialCall &call : reference.calls)
-      visitCall(nullptr, call.arguments);
-    const ast::LocalProcess *target = find_if(locals, [&](const ast::LocalProcess &local) {
-      return local.name.name == reference.target.name && local.indices.size() == reference.indices.size();
-    });
-    for (auto [i, index] : enumerate(reference.indices))
-      visit(index, target == locals.end() ? value() : value(types.of(target->indices[i], scope)));
-  }
-
-  void visit(const ast::ProcessBody *body) {
-    if (!body)
-      return;
-    if (const auto *reference = dyn_cast<ast::ReferenceBody>(body))
-      return visitReference(*reference);
-    if (const auto *conditional = dyn_cast<ast::IfBody>(body))
-      return visitBranches(*conditional);
-    for (const ast::Alternative *alternative : cast<ast::ChoiceBody>(body)->alternatives) {
-      auto inner = openScope();
-      visit(alternative->guard, {Role::Guard, {HoleType::Truth}, Tightness::Word});
-      for (const ast::Action *action : alternative->actions)
-        visit(*action);
-      visit(alternative->body);
-    }
-  }
-
-  const ast::Definition &own;
-  const HoleTypes &types;
-  HoleUsage &usage;
-  std::vector<Hole> &holes;
-  ArrayRef<ast::LocalProcess> locals;
-  std::vector<HoleTerm> scope; ///< It begins with the shared variables, which an operation cannot use.
-  ptrdiff_t sharedCount = 0;
-  bool isInOperation = false;
-  HoleType result; ///< Of the function that is being visited.
+  Hole &hole;
+  const Meanings &meanings;
+  const NamedValues &values;
+  StringRef file;
+  HoleUsage usage;
+  std::vector<const Symbol *> scope;
+  StringSet<> known{"true", "false"}, sets;
 };
 
 } // namespace
 
-std::vector<Hole> findHoles(const HoleContext &context) {
-  HoleTypes types(context);
-  HoleUsage usage;
-  std::vector<Hole> holes;
-  for (const ast::Definition *definition : context.definitions)
-    HoleFinder(*definition, types, usage, holes).run();
-  for (Hole &hole : holes)
-    addHoleWords(hole, types, usage);
-  return holes;
+Hole withWords(const HoleSite &site, const Meanings &meanings, const NamedValues &values, StringRef text) {
+  Hole hole{site, tightnessWithin(site.around.end()[-2])};
+  HoleWordCollector(hole, meanings, values, text).run();
+  return hole;
 }
 
 } // namespace tenon

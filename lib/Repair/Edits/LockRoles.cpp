@@ -57,8 +57,7 @@ bool isClosedBy(const ast::Expr &guard, StringRef variable, bool value) {
 
 class ProviderFacts {
 public:
-  ProviderFacts(const ast::ComponentDefinition &provider, const EffectFinder &finder)
-      : provider(provider), finder(finder) {
+  ProviderFacts(const ast::ComponentDefinition &provider, const EffectFinder &finder) : finder(finder) {
     for (const ast::Statement *item : provider.items)
       if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
         for (const ast::Declarator &variable : declare->declaration.items)
@@ -123,16 +122,17 @@ private:
       else if (const auto *guarded = dyn_cast<ast::WhenStatement>(item))
         facts.guards.push_back(guarded->condition);
     for (const ast::Expr *guard : facts.guards)
-      set_union(facts.awaited, ownOf(finder.of(*guard, provider).reads));
-    Effects body = finder.of(*operation.body, provider);
+      set_union(facts.awaited, ownOf(finder.of(guard).reads));
+    Effects body = finder.of(operation.body);
     facts.reads = ownOf(body.reads);
     facts.writes = ownOf(body.writes);
+    set_union(facts.writes, set_intersection(body.writes, body.shared));
     for (const ast::SimpleStatement *store : body.stores) {
       if (!initial.contains(variableOfStore(*store)))
         continue;
       facts.stores.push_back(store);
       for (const ast::Formal &formal : operation.formals)
-        facts.storesArgument |= store->value && finder.of(*store->value, provider).reads.contains(formal.name.name);
+        facts.storesArgument |= store->value && finder.of(store->value).reads.contains(formal.name.name);
     }
     return facts;
   }
@@ -149,7 +149,6 @@ private:
     return resets(back) && !resets(forth);
   }
 
-  const ast::ComponentDefinition &provider;
   const EffectFinder &finder;
   std::map<StringRef, std::string> initial;
 };
@@ -166,9 +165,9 @@ LockRoles::LockRoles(ArrayRef<const ast::Definition *> system, const EffectFinde
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition)) {
       addProvider(*component, finder);
       for (const ast::Statement *item : component->items)
-        append_range(own, finder.of(*item, *definition).calls);
+        append_range(own, finder.of(item).calls);
     } else if (const auto *global = dyn_cast<ast::FunctionDefinition>(definition); global && global->function->body) {
-      own = finder.of(*global->function->body, *definition).calls;
+      own = finder.of(global->function->body).calls;
     }
   }
   for (ArrayRef<OperationCall> own : make_second_range(calls))

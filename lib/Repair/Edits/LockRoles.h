@@ -3,7 +3,9 @@
 #ifndef TENON_LIB_REPAIR_EDITS_LOCKROLES_H
 #define TENON_LIB_REPAIR_EDITS_LOCKROLES_H
 
-#include "Effects.h"
+#include "tenon/Front/Sema/Effects.h"
+
+#include "llvm/ADT/StringSet.h"
 
 #include <map>
 

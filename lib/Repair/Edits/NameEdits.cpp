@@ -45,8 +45,8 @@ private:
   bool givesBack(const Operation &closing, const Operation &opening) const {
     if (!opening.function->guard || closing.function->guard || !opening.function->body || !closing.function->body)
       return false;
-    Effects taken = system.effects.of(*opening.function->body, *opening.provider);
-    return any_of(system.effects.of(*closing.function->body, *closing.provider).writes,
+    Effects taken = system.effects.of(opening.function->body);
+    return any_of(system.effects.of(closing.function->body).writes,
                   [&](StringRef variable) { return taken.writes.contains(variable); });
   }
 

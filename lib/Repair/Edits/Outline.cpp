@@ -4,7 +4,6 @@
 
 #include "Contents.h"
 #include "EditText.h"
-#include "Effects.h"
 #include "SparedTests.h"
 
 using namespace llvm;
@@ -50,20 +49,34 @@ static SMRange headOfState(const ast::LocalProcess &local) {
   return {local.name.range.Start, SMLoc::getFromPointer(bracket.end())};
 }
 
-Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definition *> system)
-    : definition(definition), system(system) {
-  Scope scope;
-  for (const ast::Definition *other : isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition)
-                                          ? system
-                                          : ArrayRef<const ast::Definition *>())
-    if (const auto *shared = dyn_cast<ast::SharedDefinition>(other); shared && !shared->isMutex)
-      add(shared->declaration, scope);
-  expressions.clear(); // Their initial values are not part of this definition.
+bool goTogether(const WrittenType &one, const WrittenType &other) {
+  if (one.labels && other.labels && one.labels != other.labels && one.type.isEnum() && other.type.isEnum())
+    return keyOf(spellingOf(one.labels->range)) == keyOf(spellingOf(other.labels->range));
+  return one.isNumber() ? other.isNumber() : one.type.valueType() == other.type.valueType();
+}
+
+Outline::Scope Outline::at(SMLoc place, Scope scope) const {
+  for (const Symbol *symbol : meanings.variablesAt(place, definition))
+    if (const auto *index = symbol->as<ast::IndexSpec>())
+      scope.variables.push_back(
+          {symbol->name, spellingOf({(index->set ? index->set->range : index->low->range).Start, index->range.End}),
+           meanings.typeOf(*symbol)});
+    else if (!symbol->type)
+      scope.variables.push_back({symbol->name, {}});
+    else if (symbol->sizes.empty())
+      scope.variables.push_back({symbol->name, spellingOf(symbol->type->range), meanings.typeOf(*symbol),
+                                 symbol->kind == SymbolKind::SharedVariable});
+  return scope;
+}
+
+Outline::Outline(const ast::Definition &definition, const EditWords &words)
+    : definition(definition), meanings(*words.meanings) {
+  const Scope scope;
   auto begin = [&](const auto &own) {
     for (const ast::Parameter &parameter : own.parameters) {
       subject = {parameter.name.range.Start, parameter.defaultValue->range.End};
       add(parameter.defaultValue, {});
-      scope.variables.push_back({parameter.name.name, {}});
+      expressions.back().scope = {};
     }
   };
   if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition)) {
@@ -77,7 +90,7 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
     ArrayRef<const ast::Statement *> items = component->items;
     auto isHead = [&](const ast::Statement *item) {
       return isa<ast::FunctionStatement>(item) || (isa<ast::DeclareStatement>(item) && Contents(item).calls.empty() &&
-                                                   !EffectFinder(system).of(*item, definition).readsShared);
+                                                   !EffectFinder(meanings, words.system).of(item).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
@@ -92,39 +105,34 @@ Outline::Outline(const ast::Definition &definition, ArrayRef<const ast::Definiti
     add(*function->function, scope, unused);
   }
   for (const ast::LocalProcess &local : locals) {
-    Scope inner = scope;
     subject = headOfState(local);
     for (const ast::IndexSpec &index : local.indices)
-      add(index, inner);
-    add(local.body, inner, &local);
+      add(index, scope);
+    add(local.body, scope, &local);
   }
 }
 
 void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondition) {
   if (expression)
-    expressions.push_back(
-        {.root = expression, .scope = scope, .isCondition = isCondition, .subject = spellingOf(subject)});
+    expressions.push_back({.root = expression,
+                           .scope = at(expression->range.Start, scope),
+                           .isCondition = isCondition,
+                           .subject = spellingOf(subject)});
 }
 
-void Outline::add(const ast::IndexSpec &index, Scope &scope) {
+void Outline::add(const ast::IndexSpec &index, const Scope &scope) {
   if (!index.setVariable())
     add(index.low, scope);
   add(index.high, scope);
   if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
     expressions.back().isSize = expressions.end()[-2].isSize = true;
-  if (!index.variable)
-    return;
-  StringRef type = spellingOf({index.set ? index.set->range.Start : index.low->range.Start, index.range.End});
-  scope.variables.push_back({index.variable->name, type, ResolvedType::of(index, definition, system)});
 }
 
-void Outline::add(const ast::LabelElement *label, Scope &scope) {
+void Outline::add(const ast::LabelElement *label, const Scope &scope) {
   for (const ast::LabelPart &part : label ? label->parts : ArrayRef<ast::LabelPart>()) {
     add(part.index, scope);
-    for (const ast::LabelElement *member : part.set ? part.set->elements : ArrayRef<const ast::LabelElement *>()) {
-      Scope inner = scope;
-      add(member, inner);
-    }
+    for (const ast::LabelElement *member : part.set ? part.set->elements : ArrayRef<const ast::LabelElement *>())
+      add(member, scope);
   }
 }
 
@@ -132,7 +140,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
   if (!body || isErrorBody(body))
     return;
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(body)) {
-    references.emplace_back(reference, scope);
+    references.emplace_back(reference, at(body->range.Start, scope));
     subject = reference->range;
     for (const ast::Expr *index : reference->indices)
       add(index, scope);
@@ -146,7 +154,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
                   any_of(conditional->branches, [](const auto &branch) { return isErrorBody(branch.body); });
     for (const ast::IfBody::Branch &branch : conditional->branches) {
       if (!isTest)
-        expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
+        expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasOtherWay=*/true});
       add(branch.body, scope);
       for (const ast::ProcessBody *way : {branch.body, conditional->otherwise})
         if (way && !isTest)
@@ -154,7 +162,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
     }
     return add(conditional->otherwise, scope);
   }
-  Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, scope};
+  Choice choice{spellingOf(body->range), {}, cast<ast::ChoiceBody>(body), local, at(body->range.Start, scope)};
   for (const ast::Alternative *alternative : choice.body->alternatives) {
     choice.branches.push_back(spellingOf(alternative->range));
     if (!isErrorBody(alternative->body))
@@ -163,17 +171,17 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
   choices.push_back(std::move(choice));
 }
 
-void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, Scope scope) {
+void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, const Scope &scope) {
   add(alternative.guard, scope, /*isCondition=*/true);
   Row row{.steps = {}, .alternative = &alternative, .choice = &choice};
   for (const ast::Action *action : alternative.actions) {
     StringRef text = spellingOf(action->range);
     const ast::Expr *constraint = hasData() ? constraintIn(*action) : nullptr;
     bool isSimple = !constraint && action->kind != ast::Action::Kind::Else;
-    Step &step = row.steps.emplace_back(Step{text, scope, isSimple, text, nullptr, action});
+    Step &step = row.steps.emplace_back(Step{text, at(action->range.Start, scope), isSimple, text, nullptr, action});
     subject = action->range;
     if (constraint)
-      expressions.push_back({constraint, scope, true, hasElseAlternative(choice)});
+      expressions.push_back({constraint, at(constraint->range.Start, scope), true, hasElseAlternative(choice)});
     else
       add(action->label, scope);
     add(action->place, scope);
@@ -181,12 +189,13 @@ void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &ch
     if (action->statement)
       add(*action->statement, scope, step);
   }
-  row.steps.push_back({spellingOf(alternative.body->range).take_front(0), scope, false, {}});
+  row.steps.push_back(
+      {spellingOf(alternative.body->range).take_front(0), at(alternative.body->range.Start, scope), false, {}});
   rows.push_back(std::move(row));
   add(alternative.body, scope);
 }
 
-void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel) {
+void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInParallel) {
   if (const auto *conditional = dyn_cast_or_null<ast::CompositeIf>(body)) {
     for (const ast::CompositeIf::Branch &branch : conditional->branches) {
       subject = branch.condition->range;
@@ -205,15 +214,14 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
     const ast::Decoration &decoration =
         instance ? instance->decoration : cast<ast::CompositeParallel>(body)->decoration;
     if (instance)
-      operands.push_back({instance, scope, isInParallel});
+      operands.push_back({instance, at(body->range.Start, scope), isInParallel});
     for (const ast::RelabelClause *clause : decoration.relabels) {
       subject = clause->range;
-      Scope inner = scope;
       for (const ast::IndexSpec &index : clause->indices)
-        add(index, inner);
+        add(index, scope);
       for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause)) {
         for (const ast::LabelElement *label : {one->newLabel, one->oldLabel})
-          add(label, inner);
+          add(label, scope);
         if (!one->isForall())
           relabelClauses.push_back(one);
       }
@@ -229,40 +237,41 @@ void Outline::add(const ast::CompositeBody *body, Scope scope, bool isInParallel
   }
 }
 
-void Outline::add(const ast::Declaration &declaration, Scope &scope) {
+void Outline::add(const ast::Declaration &declaration, const Scope &scope) {
   for (const ast::Declarator &item : declaration.items) {
     if (item.initial)
       subject = {item.name.range.Start, item.initial->range.End};
     add(item.initial, scope);
-    if (item.sizes.empty())
-      scope.variables.push_back(
-          {item.name.name, spellingOf(declaration.type.range), ResolvedType::of(declaration.type, system)});
   }
 }
 
-void Outline::addRow(ArrayRef<const ast::Statement *> statements, Scope scope, bool lacksBraces) {
+void Outline::addRow(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces) {
   if (statements.empty())
     return;
   Row row{{}, nullptr, lacksBraces};
   for (const ast::Statement *statement : statements)
-    add(*statement, scope, row.steps.emplace_back(Step{spellingOf(statement->range), scope, false, {}, statement}));
-  row.steps.push_back({row.steps.back().text.take_back(0), scope, false, {}});
+    add(*statement, scope,
+        row.steps.emplace_back(
+            Step{spellingOf(statement->range), at(statement->range.Start, scope), false, {}, statement}));
+  // At its semicolon, a declaration has taken effect. What another statement declares has ended with it.
+  const Step &last = row.steps.back();
+  const char *end = isa<ast::DeclareStatement>(last.core) ? last.text.end() - 1 : last.text.begin();
+  row.steps.push_back({last.text.take_back(0), at(SMLoc::getFromPointer(end), scope), false, {}});
   rows.push_back(std::move(row));
 }
 
 void Outline::addBody(const ast::Statement *body, const Scope &scope) {
   const auto *block = dyn_cast_or_null<ast::BlockStatement>(body);
   if (block && block->items.empty())
-    rows.push_back({{{spellingOf(block->range).substr(1, 0), scope, false, {}}}});
+    rows.push_back({{{spellingOf(block->range).substr(1, 0), at(block->range.Start, scope), false, {}}}});
   else if (body)
     addRow(block ? block->items : ArrayRef(body), scope, /*lacksBraces=*/!block);
 }
 
 void Outline::add(const ast::SimpleStatement &step, const Scope &scope) {
   subject = step.range;
-  Scope inner = scope;
   for (const ast::LabelElement *label : {step.target, step.place})
-    add(label, inner);
+    add(label, scope);
   add(step.value, scope);
   if (step.kind == ast::SimpleStatement::Kind::Call)
     calledLabels.push_back(step.target);
@@ -274,8 +283,6 @@ void Outline::addFunction(const ast::FunctionStatement &function, Scope scope) {
   functions.push_back(&function);
   scope.function = function.name.name;
   scope.isAtomic = function.isOperation;
-  for (const ast::Formal &formal : function.formals)
-    scope.variables.push_back({formal.name.name, spellingOf(formal.type.range), ResolvedType::of(formal.type, system)});
   add(function.guard, scope, /*isCondition=*/true);
   addBody(function.body, scope);
 }
@@ -283,7 +290,7 @@ void Outline::addFunction(const ast::FunctionStatement &function, Scope scope) {
 void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
   bool asserts = hasAssertion(&conditional);
   for (const ast::IfStatement::Branch &branch : conditional.branches) {
-    expressions.push_back({branch.condition, scope, true, /*hasOtherWay=*/true});
+    expressions.push_back({branch.condition, at(branch.condition->range.Start, scope), true, /*hasOtherWay=*/true});
     addBody(branch.body, scope);
     for (const ast::Statement *way : {branch.body, conditional.otherwise}) {
       if (way && !asserts)
@@ -293,7 +300,7 @@ void Outline::addIf(const ast::IfStatement &conditional, const Scope &scope) {
   addBody(conditional.otherwise, scope);
 }
 
-void Outline::addLoop(const ast::LoopStatement &loop, Scope scope) {
+void Outline::addLoop(const ast::LoopStatement &loop, const Scope &scope) {
   if (loop.declaration)
     add(*loop.declaration, scope);
   if (loop.initial) {
@@ -301,18 +308,18 @@ void Outline::addLoop(const ast::LoopStatement &loop, Scope scope) {
     add(loop.initial->value, scope);
   }
   if (!isEndlessLoop(loop))
-    expressions.push_back({loop.condition, scope, true, /*hasOtherWay=*/true});
+    expressions.push_back({loop.condition, at(loop.condition->range.Start, scope), true, /*hasOtherWay=*/true});
   addBody(loop.body, scope);
 }
 
 void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle) {
-  Choice choice{spellingOf(select.range), {}, nullptr, nullptr, scope, isIdle};
+  Choice choice{spellingOf(select.range), {}, nullptr, nullptr, at(select.range.Start, scope), isIdle};
   // One token stands in front of each branch, after the word `select` or the branch before.
   const char *end = codeTokensOf(choice.text).front().text.end();
   for (ArrayRef<const ast::Statement *> branch : select.branches) {
     if (branch.empty()) {
       end = codeTokensOf(between(end, choice.text.end())).front().text.end();
-      rows.push_back({{{between(end, end), scope, false, {}}}});
+      rows.push_back({{{between(end, end), choice.scope, false, {}}}});
       continue;
     }
     end = branch.back()->range.End.getPointer();
@@ -323,7 +330,7 @@ void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, 
   choices.push_back(std::move(choice));
 }
 
-void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
+void Outline::add(const ast::Statement &statement, const Scope &scope, Step &step) {
   step.core = &statement;
   if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
     step.plain = withoutSemicolon(spellingOf(statement.range));
@@ -347,12 +354,11 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
     branches.emplace_back(spellingOf(statement.range), spellingOf(guarded->step->range));
     add(*guarded->step, scope, step);
   } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
-    Scope inner = scope;
     for (const ast::IndexSpec &index : choice->indices) {
       subject = index.range;
-      add(index, inner);
+      add(index, scope);
     }
-    addBody(choice->body, inner);
+    addBody(choice->body, scope);
     rows.back().isChosen = true;
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
     addBody(unfair->body, scope);
@@ -360,9 +366,7 @@ void Outline::add(const ast::Statement &statement, Scope &scope, Step &step) {
     step.isIdle = true;
     add(*idle->marked, scope, step);
   } else if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement)) {
-    Scope inner = scope;
-    inner.isAtomic = true;
-    addBody(atomic->body, inner);
+    addBody(atomic->body, {{}, scope.function, /*isAtomic=*/true});
   } else if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&statement)) {
     addBody(locked->body, scope);
   } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {

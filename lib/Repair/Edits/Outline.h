@@ -3,27 +3,28 @@
 #ifndef TENON_LIB_REPAIR_EDITS_OUTLINE_H
 #define TENON_LIB_REPAIR_EDITS_OUTLINE_H
 
-#include "ResolvedType.h"
+#include "tenon/Front/Sema/Meanings.h"
+#include "tenon/Repair/Edits/ModelEdits.h"
 
 namespace tenon {
 
 /// A definition of any kind as flat lists. All texts point into the source.
 struct Outline {
-  /// The shared variables among `system` are in scope in components and functions. A mutex is not.
-  Outline(const ast::Definition &definition, llvm::ArrayRef<const ast::Definition *> system);
+  Outline(const ast::Definition &definition, const EditWords &words);
 
   struct Variable {
     llvm::StringRef name, type; ///< `0..N`, `R`, `bool`; empty for a parameter.
-    ResolvedType resolved = {};
+    WrittenType resolved = {};
+    bool isShared = false;
 
     bool isParameter() const { return type.empty(); }
   };
   struct Scope {
-    std::vector<Variable> variables;
+    std::vector<Variable> variables; ///< Arrays are left out.
     llvm::StringRef function;
     bool isAtomic = false;
 
-    /// Returns the innermost variable of this name, or null.
+    /// Returns the variable of this name, or null.
     const Variable *find(llvm::StringRef name) const;
   };
   struct Step {
@@ -86,27 +87,31 @@ struct Outline {
   std::vector<const ast::RelabelClause *> relabelClauses; ///< Each has a new and an old label.
 
 private:
+  /// The scope with the variables that it has at a place.
+  Scope at(llvm::SMLoc place, Scope scope) const;
   void add(const ast::Expr *expression, const Scope &scope, bool isCondition = false);
-  void add(const ast::IndexSpec &index, Scope &scope);
-  void add(const ast::LabelElement *label, Scope &scope);
+  void add(const ast::IndexSpec &index, const Scope &scope);
+  void add(const ast::LabelElement *label, const Scope &scope);
   void add(const ast::ProcessBody *body, const Scope &scope, const ast::LocalProcess *local = nullptr);
-  void add(const ast::CompositeBody *body, Scope scope, bool isInParallel = false);
-  void add(const ast::Declaration &declaration, Scope &scope);
-  void add(const ast::Statement &statement, Scope &scope, Step &step);
-  void addRow(llvm::ArrayRef<const ast::Statement *> statements, Scope scope, bool lacksBraces = false);
+  void add(const ast::CompositeBody *body, const Scope &scope, bool isInParallel = false);
+  void add(const ast::Declaration &declaration, const Scope &scope);
+  void add(const ast::Statement &statement, const Scope &scope, Step &step);
+  void addRow(llvm::ArrayRef<const ast::Statement *> statements, const Scope &scope, bool lacksBraces = false);
   void addBody(const ast::Statement *body, const Scope &scope);
-  void add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, Scope scope);
+  void add(const ast::Alternative &alternative, const ast::ChoiceBody &choice, const Scope &scope);
   void add(const ast::SimpleStatement &step, const Scope &scope);
   void addFunction(const ast::FunctionStatement &function, Scope scope);
   void addIf(const ast::IfStatement &conditional, const Scope &scope);
-  void addLoop(const ast::LoopStatement &loop, Scope scope);
+  void addLoop(const ast::LoopStatement &loop, const Scope &scope);
   void addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle);
 
   // These are used only by the constructor.
-  llvm::ArrayRef<const ast::Definition *> system;
+  const Meanings &meanings;
   llvm::SMRange subject; ///< Of the next expressions.
 };
 
+/// Whether a value of one type could stand for a value of the other.
+bool goTogether(const WrittenType &one, const WrittenType &other);
 /// Whether a body is ERROR itself.
 bool isErrorBody(const ast::ProcessBody *body);
 /// Whether an alternative begins with `[else]`.

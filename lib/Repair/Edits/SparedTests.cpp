@@ -45,7 +45,7 @@ public:
   void addAssertions() {
     for (const Outline *outline : editable)
       for (Contents all(&outline->definition); const ast::Statement *statement : all.statements) {
-        if (!onlyAsserts(statement) && !callsOnlyAssertions(*statement, *outline))
+        if (!onlyAsserts(statement) && !callsOnlyAssertions(*statement))
           continue;
         StringRef text = spellingOf(statement->range);
         tests.push_back({text, /*mayBeEnclosed=*/true});
@@ -145,7 +145,7 @@ private:
 
   /// Whether a function does nothing but compute a truth value from variables outside of it.
   bool isStatePredicate(const ast::FunctionStatement &function, const Outline &owner) const {
-    if (function.isOperation || !function.body || !ResolvedType::of(function.result, system.words.system).isTruth())
+    if (function.isOperation || !function.body || !system.meanings.typeOf(function.result).isTruth())
       return false;
     StringSet<> members;
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(&owner.definition))
@@ -153,8 +153,8 @@ private:
         if (const auto *declare = dyn_cast<ast::DeclareStatement>(item))
           for (const ast::Declarator &variable : declare->declaration.items)
             members.insert(variable.name.name);
-    auto isState = [&](StringRef name) { return members.contains(name) || system.effects.findShared(name); };
-    Effects effects = system.effects.of(*function.body, owner.definition);
+    Effects effects = system.effects.of(function.body);
+    auto isState = [&](StringRef name) { return members.contains(name) || effects.shared.contains(name); };
     for (const ast::Formal &formal : function.formals)
       effects.reads.erase(formal.name.name);
     return any_of(effects.reads, isState) && none_of(effects.writes, isState) && effects.calls.empty() &&
@@ -185,16 +185,13 @@ private:
     });
   }
 
-  bool callsOnlyAssertions(const ast::Statement &statement, const Outline &caller) const {
+  bool callsOnlyAssertions(const ast::Statement &statement) const {
     const auto *call = dyn_cast<ast::StepStatement>(&statement);
     if (!call || call->step.kind != ast::SimpleStatement::Kind::Call)
       return false;
-    for (const Outline &outline : system.outlines)
-      for (const ast::FunctionStatement *function : outline.functions)
-        if (function->name.name == lastWordIn(*call->step.target).name && !function->isOperation &&
-            (&outline == &caller || isa<ast::FunctionDefinition>(outline.definition)))
-          return onlyAsserts(function->body);
-    return false;
+    const Symbol *callee = system.meanings.symbolAt(call->step.target->parts.back().range);
+    const ast::FunctionStatement *function = callee ? callee->as<ast::FunctionStatement>() : nullptr;
+    return function && !function->isOperation && onlyAsserts(function->body);
   }
 
   /// Returns the condition of the innermost `if` around some code, and the way in which the code lies.

@@ -176,7 +176,7 @@ private:
     if (passed && (passed->reads.contains(target) || passed->writes.contains(target)))
       return true;
     bool isConstant = !form.contents.counts && Contents(form.simple->value).freeNames().empty();
-    return !system.effects.findShared(target) && !(passed && isConstant);
+    return !form.effects.shared.contains(target) && !(passed && isConstant);
   }
 
   void exchange(const Row &row, size_t at) {

@@ -10,14 +10,14 @@ using namespace llvm;
 namespace tenon {
 
 SyncCode::SyncCode(const EditWords &words)
-    : EditText(words.text), words(words), finder(words.system), roles(words.system, finder) {
+    : EditText(words.text), words(words), finder(*words.meanings, words.system), roles(words.system, finder) {
   for (const ast::Definition *definition : words.editable)
-    for (const Outline::Row &row : outlines.emplace_back(*definition, words.system).rows) {
+    for (const Outline::Row &row : outlines.emplace_back(*definition, words).rows) {
       if (row.alternative || row.steps.front().scope.isAtomic)
         continue;
       Block &block = blocks.emplace_back(Block{definition, &row, {}});
       for (const Outline::Step &step : drop_end(row.steps))
-        block.effects.push_back(finder.of(*step.statement, *definition));
+        block.effects.push_back(finder.of(step.statement));
     }
   std::vector<StringRef> texts{words.text};
   for (const ast::Definition *definition : words.system)
@@ -121,7 +121,7 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) 
 }
 
 LockWords lockWordsOf(const EditWords &words) {
-  EffectFinder finder(words.system);
+  EffectFinder finder(*words.meanings, words.system);
   LockRoles roles(words.system, finder);
   LockWords found;
   for (const ast::Definition *definition : words.system)

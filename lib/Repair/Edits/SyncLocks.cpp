@@ -60,9 +60,8 @@ private:
   Footprint footprintOf(ArrayRef<Effects> statements) const {
     Footprint footprint;
     for (const Effects &effects : statements) {
-      for (StringRef variable : concat<const StringRef>(effects.reads, effects.writes))
-        if (code.finder.findShared(variable))
-          footprint[variable.str()] |= effects.writes.contains(variable);
+      for (StringRef variable : effects.shared)
+        footprint[variable.str()] |= effects.writes.contains(variable);
       // Two indices may select the same provider.
       for (const OperationCall &call : effects.calls)
         if (CallRole role = code.roles.of(call); role != CallRole::Take && role != CallRole::Release)

@@ -21,8 +21,8 @@ namespace {
 class RetestFamily {
 public:
   RetestFamily(SyncCode &code, const SyncCode::Block &block, size_t at, const ast::IfStatement::Branch &branch)
-      : code(code), block(block), at(at), branch(branch), test(code.finder.of(*branch.condition, *block.owner)),
-        body(code.finder.of(*branch.body, *block.owner)) {}
+      : code(code), block(block), at(at), branch(branch), test(code.finder.of(branch.condition)),
+        body(code.finder.of(branch.body)) {}
 
   void run() {
     if (!test.isShared() || test.writesShared || test.isVisible() ||

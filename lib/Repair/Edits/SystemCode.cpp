@@ -17,9 +17,9 @@ const ast::LabelElement *WrittenStep::callee() const {
   return call ? call->label : nullptr;
 }
 
-SystemCode::SystemCode(const EditWords &words) : words(words), effects(words.system) {
+SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings, words.system) {
   for (const ast::Definition *definition : words.system) {
-    const Outline &outline = outlines.emplace_back(*definition, words.system);
+    const Outline &outline = outlines.emplace_back(*definition, words);
     for (const Outline::Row &row : outline.rows)
       add(row, outline);
   }
@@ -27,7 +27,7 @@ SystemCode::SystemCode(const EditWords &words) : words(words), effects(words.sys
 
 void SystemCode::add(const Outline::Row &row, const Outline &owner) {
   for (const Outline::Step &step : row.steps) {
-    written[&step] = describe(step, owner.definition);
+    written[&step] = describe(step);
     rowsWith[written[&step].key].insert(&row);
   }
   // The next state ends the sequence of an alternative.
@@ -64,18 +64,18 @@ static StepForm::Kind stepKindOf(const ast::SimpleStatement &step) {
   }
 }
 
-WrittenStep SystemCode::describe(const Outline::Step &step, const ast::Definition &owner) const {
+WrittenStep SystemCode::describe(const Outline::Step &step) const {
   WrittenStep found;
   if (const ast::Statement *whole = step.statement ? step.statement : step.core) {
     found.contents.add(whole);
-    found.effects = effects.of(*whole, owner);
+    found.effects = effects.of(whole);
     if (const auto *simple = dyn_cast<ast::StepStatement>(step.core))
       found.simple = simple->step;
   } else if (step.action && step.action->label) {
     found.simple = asSimpleStatement(*step.action);
     found.contents.add(&*found.simple);
-    found.effects = effects.of(ast::StepStatement(step.action->range, *found.simple), owner);
-    found.effects.stores.clear(); // They would point into the temporary statement.
+    found.effects = effects.of(&*found.simple);
+    found.effects.stores.clear(); // They would point into `found`, which moves.
   }
   // Two assumptions about the same variables are alike, whichever values they select.
   if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.core); claim && !claim->isAssert) {

@@ -5,7 +5,6 @@
 
 #include "Contents.h"
 #include "EditText.h"
-#include "Effects.h"
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
@@ -83,6 +82,7 @@ public:
   std::string freshName(llvm::StringRef base) const;
 
   const EditWords &words;
+  const Meanings &meanings = *words.meanings;
   const EffectFinder effects;
   std::deque<Outline> outlines;
   mutable CodeKeys keys;
@@ -94,7 +94,7 @@ private:
     const char *start;
     bool endsInState = false; ///< It is only one step and the next state.
   };
-  WrittenStep describe(const Outline::Step &step, const ast::Definition &owner) const;
+  WrittenStep describe(const Outline::Step &step) const;
   void add(const Outline::Row &row, const Outline &owner);
   std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
 
@@ -103,6 +103,15 @@ private:
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.
 };
+
+/// Returns the definition of this kind and name, or null if the system has none.
+template <typename Kind>
+const Kind *definitionNamed(llvm::StringRef name, llvm::ArrayRef<const ast::Definition *> system) {
+  for (const ast::Definition *definition : system)
+    if (llvm::isa<Kind>(definition) && definition->name.name == name)
+      return llvm::cast<Kind>(definition);
+  return nullptr;
+}
 
 /// Returns `cond[i].` for `cond[i].signal[2]`.
 std::string labelPrefixOf(const ast::LabelElement &label);

@@ -67,14 +67,16 @@ void Vocabulary::readAbduced() {
   }
 }
 
-std::vector<StringRef> Vocabulary::valuesOf(const ResolvedType &type) const {
+std::vector<StringRef> Vocabulary::valuesOf(const WrittenType &type) const {
+  if (!type.type.isScalar())
+    return {};
   if (type.low)
     return {spellingOf(type.low->range), spellingOf(type.high->range)};
   if (type.isTruth())
     return {"false", "true"};
   std::vector<StringRef> members;
-  if (type.set && own.hasData())
-    for (const ast::LabelElement *member : type.set->elements)
+  if (type.labels && own.hasData())
+    for (const ast::LabelElement *member : type.labels->elements)
       members.push_back(spellingOf(member->range));
   return members;
 }
@@ -98,7 +100,7 @@ void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const 
       continue;
     }
     for (auto [i, value] : enumerate(valuesOf(variable.resolved))) {
-      const char *differs = !variable.resolved.isNumeric() ? " != " : i == 0 ? " > " : " < ";
+      const char *differs = !variable.resolved.isNumber() ? " != " : i == 0 ? " > " : " < ";
       for (StringRef sign : {differs, " == "})
         add(all, {cat(variable.name, sign, oneLineOf(value)), {variable.name, value}});
     }
@@ -111,15 +113,16 @@ void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
     if (variable.isParameter() || variable.resolved.isTruth())
       continue;
     std::vector<StringRef> others, values = valuesOf(variable.resolved);
-    if (variable.resolved.isNumeric())
+    if (variable.resolved.isNumber())
       others = constants;
     for (const Outline::Variable &other : scope.variables)
-      if (variable.resolved.goesWith(other.resolved) && (other.isParameter() || &other < &variable))
+      if (goTogether(variable.resolved, other.resolved) && (other.isParameter() || &other < &variable))
         others.push_back(other.name);
     for (StringRef other : others)
       if (!is_contained(values, other))
         for (StringRef sign : {" == ", " != ", " < ", " > ", " <= ", " >= "})
-          add(all, {cat(variable.name, sign, other), {variable.name, other}});
+          if (variable.resolved.isNumber() || sign.contains("==") || sign.contains("!="))
+            add(all, {cat(variable.name, sign, other), {variable.name, other}});
   }
 }
 

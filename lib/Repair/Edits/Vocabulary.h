@@ -35,7 +35,7 @@ public:
   Vocabulary(const SystemCode &system, const Outline &own);
 
   /// Returns the bounds of a range, the members of a set, or the truth values.
-  std::vector<llvm::StringRef> valuesOf(const ResolvedType &type) const;
+  std::vector<llvm::StringRef> valuesOf(const WrittenType &type) const;
   /// Returns the conditions of abduction, simple comparisons, and the conditions that the definition has.
   List<Condition> conditionsIn(const Scope &scope) const;
   List<State> statesIn(const Scope &scope) const;
@@ -70,8 +70,8 @@ private:
   std::vector<std::vector<ActionPart>> actionFamilies() const;
   std::vector<std::string> indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const;
   bool mayJoinIn(const StepForm &action) const;
-  std::vector<llvm::StringRef> operandsOf(const ResolvedType &type, const Scope &scope) const;
-  std::vector<std::string> fieldsOf(const ResolvedType &type, const Scope &scope) const;
+  std::vector<llvm::StringRef> operandsOf(const WrittenType &type, const Scope &scope) const;
+  std::vector<std::string> fieldsOf(const WrittenType &type, const Scope &scope) const;
   std::vector<std::string> membersOf(const ast::LabelElement &channel, const Scope &scope) const;
   StepForm storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
   void addStores(List<StepForm> &all, const Scope &scope) const;

@@ -125,27 +125,23 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
 // Statements
 //===----------------------------------------------------------------------===//
 
-std::vector<StringRef> Vocabulary::operandsOf(const ResolvedType &type, const Scope &scope) const {
+std::vector<StringRef> Vocabulary::operandsOf(const WrittenType &type, const Scope &scope) const {
   std::vector<StringRef> operands = valuesOf(type);
-  if (operands.empty() && type.isNumeric())
+  if (operands.empty() && type.isNumber())
     operands = {"0"};
   for (const Outline::Variable &variable : scope.variables)
-    if (type.goesWith(variable.resolved))
+    if (goTogether(type, variable.resolved))
       operands.push_back(variable.name);
   return operands;
 }
 
 /// Returns the fields of the records in scope that could stand for a value of this type, such as `message.round`.
-std::vector<std::string> Vocabulary::fieldsOf(const ResolvedType &type, const Scope &scope) const {
+std::vector<std::string> Vocabulary::fieldsOf(const WrittenType &type, const Scope &scope) const {
   std::vector<std::string> fields;
-  for (const Outline::Variable &variable : scope.variables) {
-    if (!variable.resolved.record)
-      continue;
-    for (const ast::Declaration &member : variable.resolved.record->members)
-      for (const ast::Declarator &item : member.items)
-        if (item.sizes.empty() && type.goesWith(ResolvedType::of(member.type, system.words.system)))
-          fields.push_back(cat(variable.name, ".", item.name.name));
-  }
+  for (const Outline::Variable &variable : scope.variables)
+    for (const Symbol *member : system.meanings.membersOf(variable.resolved))
+      if (goTogether(type, system.meanings.typeOf(*member)))
+        fields.push_back(cat(variable.name, ".", member->name));
   return fields;
 }
 
@@ -184,12 +180,12 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
       StepForm count = storeOf(variable.name, cat(variable.name, sign, "1"), scope);
       if (own.locals.empty() || scope.isAtomic)
         count.rest = cat(variable.name, sign, sign);
-      if (variable.resolved.isNumeric())
+      if (variable.resolved.isNumber())
         add(all, count);
     }
     std::vector<StringRef> stored = operandsOf(variable.resolved, scope);
     for (const Outline &reader : system.outlines)
-      if (&reader == &own || system.effects.findShared(variable.name))
+      if (&reader == &own || variable.isShared)
         for (const Outline::Expression &expression : reader.expressions)
           collectTestedValues(*expression.root, variable.name, stored);
     for (StringRef value : stored)
@@ -201,7 +197,7 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
       add(all, store);
     }
   }
-  std::vector<StringRef> places, values = operandsOf({ResolvedType::Kind::Truth}, scope);
+  std::vector<StringRef> places, values = operandsOf({DataType::boolean()}, scope);
   values.insert(values.end(), {"0", "1"});
   append_range(values, operandsOf({}, scope));
   for (const Outline::Expression &expression : own.expressions)
@@ -235,13 +231,14 @@ static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
 /// select, and for a parameter also the next one in a ring.
 std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel, const Scope &scope) const {
   const ast::LabelPart &word = lastWordIn(channel), &end = channel.parts.back();
-  ResolvedType range = ResolvedType::of(end.index, system.words.system);
-  if (!range.isRangeOrSet())
+  WrittenType range = system.meanings.typeOf(end.index);
+  if (!range.low && !range.labels)
     return {spellingOf({word.range.Start, channel.range.End}).str()};
   StringRef name = spellingOf({word.range.Start, end.range.Start});
   std::vector<std::string> members;
   for (const Outline::Variable &variable : scope.variables) {
-    if (variable.isParameter() || (variable.resolved.isRangeOrSet() && range.goesWith(variable.resolved)))
+    if (variable.isParameter() ||
+        ((variable.resolved.low || variable.resolved.labels) && goTogether(range, variable.resolved)))
       members.push_back(cat(name, "[", variable.name, "]"));
     if (variable.isParameter() && range.low && isNumberLiteral(*range.low, 0))
       members.push_back(cat(name, "[", nextInRing(variable.name, *range.high), "]"));
@@ -263,7 +260,7 @@ void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &
                   .target = direction == "?" ? value : "",
                   .value = direction == "!" ? value.str() : ""});
     };
-    for (StringRef value : operandsOf(ResolvedType::of(channel.type, system.words.system), scope)) {
+    for (StringRef value : operandsOf(system.meanings.typeOf(channel.type), scope)) {
       addMessage("!", value);
       if (isAssignableIn(scope, value))
         addMessage("?", value);
@@ -274,14 +271,14 @@ void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &
 void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const {
   std::vector<StringRef> arguments(1);
   if (!callee.formals.empty())
-    arguments = operandsOf(ResolvedType::of(callee.formals.front().type, system.words.system), scope);
+    arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
     if (callee.result.kind == ast::TypeName::Kind::Void) {
       add(all, {StepForm::Kind::Call, "", call, callee.name.name, callee.formals.empty()});
       continue;
     }
-    for (StringRef target : operandsOf(ResolvedType::of(callee.result, system.words.system), scope))
+    for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope))
       if (isAssignableIn(scope, target))
         add(all, storeOf(target, call, scope));
   }

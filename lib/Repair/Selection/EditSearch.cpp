@@ -122,7 +122,10 @@ private:
     uint64_t before = judge.work;
     Look look;
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates);
-    if (version.lowering())
+    bool joins = version.joinsSharedWithPartner(base.theModel());
+    if (joins && isRepairLogged())
+      look.assessment.notes = {"it would use shared variables in a step with a partner"};
+    if (version.lowering() && !joins)
       look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
     // Some errors show only when the judge lowers the version.
     if (isRepairLogged() && !version.lowering())

@@ -33,7 +33,7 @@ static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
 }
 
 /// Returns whether the definition around a hole allows it. `hole` is null if it stands for nothing that can be filled.
-static bool checkPlaceOfHole(SMRange place, const Hole *hole, Frontend &frontend) {
+static bool checkPlaceOfHole(SMRange place, const HoleSite *hole, Frontend &frontend) {
   const ast::Definition *around = nullptr;
   for (const ast::Definition *definition : frontend.files().back().definitions)
     if (StringRef text = spellingOf(definition->range);
@@ -80,24 +80,15 @@ bool HoleSketch::locate(SemaOptions options) {
         .note("each hole multiplies the search, so write out those that you know");
   if (diagnostics.hasErrors())
     return false;
-  // Constants, ranges and sets have their values without the rest of the model.
-  std::vector<const ast::Definition *> definitions;
-  std::deque<ast::SourceFile> files = frontend.files();
-  for (ast::SourceFile &source : files) {
-    append_range(definitions, source.definitions);
-    erase_if(source.definitions, [](const ast::Definition *definition) {
-      return !isa<ast::ConstDefinition, ast::RangeDefinition, ast::SetDefinition, ast::MacroDefinition>(definition);
-    });
-  }
   NamedValues values;
   options.values = &values;
-  DiagnosticEngine ignored(frontend.sourceManager());
-  analyze(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, ignored);
-  std::vector<Hole> found = findHoles({text, definitions, values.constants, values.sets});
+  Meanings meanings(frontend.files());
+  meanings.check(frontend.sourceManager(), options);
+  ArrayRef<HoleSite> found = meanings.holes();
   for (SMRange place : places) {
-    auto hole = find_if(found, [&](const Hole &one) { return one.range.Start == place.Start; });
-    if (checkPlaceOfHole(place, hole == found.end() ? nullptr : &*hole, frontend))
-      holes.emplace_back(*hole);
+    const HoleSite *hole = find_if(found, [&](const HoleSite &one) { return one.range.Start == place.Start; });
+    if (checkPlaceOfHole(place, hole == found.end() ? nullptr : hole, frontend))
+      holes.emplace_back(withWords(*hole, meanings, values, text));
   }
   return !diagnostics.hasErrors();
 }

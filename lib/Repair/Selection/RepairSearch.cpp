@@ -106,7 +106,8 @@ public:
         regret.allowFor(aim.question);
     if (failsByStep(question))
       regret.findRace(question);
-    if (std::optional<EditWords> words = expectedToStdOptional(wordsFor(original, Mentions(original), question, {}))) {
+    if (std::optional<EditWords> words =
+            expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
       regret.lockWords = lockWordsOf(*words).all;
       regret.receiving = receivingVariablesOf(*words);
     }
@@ -116,7 +117,7 @@ public:
   Expected<RepairSearchResult> run() {
     if (Error error = prepare(options.asWritten))
       return error;
-    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {}, settings.sema);
     if (!words)
       return words.takeError();
     RepairSearchResult result;
@@ -333,7 +334,7 @@ private:
       if (isTraceAim(aim.question)) // What is lowered here, the versions take over.
         regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
     }
-    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions));
+    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions, settings.sema));
     if (!words)
       return {};
     failure.reset();

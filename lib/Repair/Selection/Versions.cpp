@@ -3,10 +3,12 @@
 #include "tenon/Repair/Selection/Versions.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Front/Sema/Meanings.h"
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/IR/Code/Unit.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/Participants.h"
-#include "tenon/Repair/Edits/Symbols.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
@@ -22,10 +24,10 @@ namespace tenon {
 
 /// Where names stand for something within a definition, and not for another definition that is spelled alike.
 static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
-  using Kind = lsp::SymbolKind;
-  lsp::SymbolTable symbols = lsp::collectSymbols(loaded.frontend().files());
+  using Kind = SymbolKind;
+  SymbolTable symbols = Meanings(loaded.frontend().files()).table();
   DenseSet<const char *> places;
-  for (const lsp::Occurrence &name : symbols.occurrences())
+  for (const Occurrence &name : symbols.occurrences())
     if (is_contained({Kind::Parameter, Kind::Variable, Kind::LocalProcess, Kind::DataVariable, Kind::Member},
                      symbols[name.symbol].kind))
       places.insert(name.range.Start.getPointer());
@@ -147,6 +149,38 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
 }
 
+static bool usesSharedWithPartner(const ir::Stmt &step) {
+  using Kind = ir::Stmt::Kind;
+  bool usesShared = false, hasPartner = false;
+  auto noteStatement = [&](const ir::Stmt &s) {
+    hasPartner |= is_contained({Kind::Send, Kind::Receive, Kind::Lock, Kind::Unlock, Kind::Synchronized}, s.kind);
+  };
+  auto noteExpression = [&](const ir::Expr &e) {
+    hasPartner |= e.op == ir::Op::Invoke;
+    usesShared |= e.variable && e.variable->storage == ir::Storage::Shared;
+  };
+  walk(step, {noteStatement, noteExpression, /*entersCalls=*/true});
+  return usesShared && hasPartner;
+}
+
+static bool usesSharedWithPartner(const ComponentModel &component) {
+  bool isFound = false;
+  auto note = [&](const ir::Stmt &s) { isFound |= s.isAtomic() && usesSharedWithPartner(s); };
+  if (component.checked && !component.checked->shared.empty())
+    walk(*component.checked, {.statement = note, .entersCalls = true});
+  return isFound;
+}
+
+bool ModelVersion::joinsSharedWithPartner(const Model &base) const {
+  return model && any_of(model->components, [&](const ComponentModel &component) {
+           auto didSo = [&](const ComponentModel &old) {
+             return old.declaredName == component.declaredName && usesSharedWithPartner(old);
+           };
+           return changed.contains(component.declaredName) && usesSharedWithPartner(component) &&
+                  none_of(base.components, didSo);
+         });
+}
+
 std::string ModelVersion::firstError() const {
   for (const Diagnostic &diagnostic : diagnostics.all())
     if (diagnostic.severity == Severity::Error)
@@ -228,8 +262,14 @@ static StringSet<> givenOrInConditions(const LoadedModel &loaded) {
   return names;
 }
 
+static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &frontend, const SemaOptions &options) {
+  auto meanings = std::make_shared<Meanings>(frontend.files());
+  meanings->check(frontend.sourceManager(), options);
+  return meanings;
+}
+
 Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
-                             ArrayRef<RepairQuestion> others) {
+                             ArrayRef<RepairQuestion> others, const SemaOptions &options) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
               fixed = givenOrInConditions(loaded);
@@ -265,6 +305,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     dropMessages(actions, participants, *model.labels);
 
   EditWords words{loaded.text(), {}, {}, fixed, {}, {}};
+  words.meanings = checkedMeaningsOf(loaded.frontend(), options);
   for (StringRef name : specification.keys())
     words.fixed.insert(name);
   std::vector<StringRef> known;

@@ -99,7 +99,7 @@ private:
     known = exercise.compare(visiblePart(*original), reference);
     maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
     forget();
-    EditWords words = cantFail(wordsFor(loaded, mentions, {system.own, "", ""}, {}));
+    EditWords words = cantFail(wordsFor(loaded, mentions, {system.own, "", ""}, {}, exercise.settings.sema));
     if (system.own != system.called) {
       erase(words.system, loaded.definitionOf(system.own));
       erase(words.editable, loaded.definitionOf(system.own));

@@ -61,7 +61,15 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const 
         note(target);
         imports.push_back(target.str().str());
       }
-  symbols = collectSymbols(model->files());
+  symbols = Meanings(model->files()).table();
+}
+
+void ParsedText::checkNames(const SemaOptions &options) {
+  if (!model || diagnostics().hasErrors() || none_of(symbols.symbols(), std::mem_fn(&Symbol::type)))
+    return;
+  Meanings meanings(model->files());
+  meanings.check(sources(), options);
+  symbols = meanings.table();
 }
 
 ArrayRef<const ast::Definition *> ParsedText::definitions() const {

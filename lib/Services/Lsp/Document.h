@@ -8,7 +8,7 @@
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Read/CSymbols.h"
 #include "tenon/Front/Sema/Frontend.h"
-#include "tenon/Repair/Edits/Symbols.h"
+#include "tenon/Front/Sema/Meanings.h"
 #include "tenon/Services/Lsp/Positions.h"
 #include "tenon/Services/Report/Report.h"
 
@@ -42,6 +42,10 @@ public:
   ParsedText(llvm::StringRef text, const std::string &path, bool isC, const GivenMacros &macros, Overlay overlay);
   ParsedText(const ParsedText &) = delete;
   ParsedText &operator=(const ParsedText &) = delete;
+
+  /// Lets the checkers decide on the names that depend on types. That takes as long as an analysis, so only workers do
+  /// it.
+  void checkNames(const SemaOptions &options);
 
   bool isC() const { return program != nullptr; }
   bool isForeign() const { return foreign != nullptr; }

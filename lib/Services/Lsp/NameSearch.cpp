@@ -117,8 +117,10 @@ std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<s
     auto other = changed.find(file);
     return other != changed.end() ? other->second : allFiles[file].text;
   };
-  return std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, document.macros,
-                                      overlay);
+  auto parsed =
+      std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, document.macros, overlay);
+  parsed->checkNames(surroundings.sema);
+  return parsed;
 }
 
 //===----------------------------------------------------------------------===//

@@ -25,6 +25,7 @@ struct Surroundings {
   std::vector<const Document *> documents; ///< Of two that are the same file, the first counts.
   std::vector<std::string> folders;
   PositionEncoding encoding = PositionEncoding::Utf16;
+  SemaOptions sema = {};
 };
 
 class NameSearch {

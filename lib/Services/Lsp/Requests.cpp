@@ -75,7 +75,7 @@ void Session::searchName(OpenDocument &open, const Params &params, const Request
                          std::function<json::Value(NameSearch &)> task, std::function<void(json::Value)> done) {
   size_t offset = offsetIn(open, params).value_or(0);
   Job job = jobAbout(open, kind, [this, offset, task = std::move(task)](const Snapshot &snapshot) {
-    Surroundings around{latestDocuments(), folders, encoding};
+    Surroundings around{latestDocuments(), folders, encoding, options.workspace.sema};
     NameSearch search(snapshot.document, offset, around);
     return task(search);
   });

@@ -4,13 +4,15 @@
 #define TENON_C_READ_CSYMBOLS_H
 
 #include "tenon/C/Read/AstC.h"
-#include "tenon/Repair/Edits/Symbols.h"
+#include "tenon/Front/Sema/Symbols.h"
 
-namespace tenon::lsp {
+#include <deque>
+
+namespace tenon {
 
 /// Collects the symbols of a C program from its syntax alone.
 SymbolTable collectSymbols(const std::deque<ast::CFile> &files);
 
-} // namespace tenon::lsp
+} // namespace tenon
 
 #endif // TENON_C_READ_CSYMBOLS_H

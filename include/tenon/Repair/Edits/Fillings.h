@@ -44,18 +44,18 @@ private:
   };
   struct Operator;
 
-  std::vector<double> sample(const HoleType &type, unsigned seed) const;
-  const std::vector<Expression> &expressions(llvm::StringRef sort, unsigned size);
-  void keep(llvm::StringRef sort, unsigned size, Expression expression);
-  void addTerms(llvm::StringRef sort, unsigned size);
-  void combine(const Operator &op, llvm::StringRef operands, llvm::StringRef sort, unsigned size);
+  std::vector<double> sample(const HoleTerm &sampled, unsigned seed) const;
+  const std::vector<Expression> &expressions(DataType sort, unsigned size);
+  void keep(DataType sort, unsigned size, Expression expression);
+  void addTerms(DataType sort, unsigned size);
+  void combine(const Operator &op, DataType operands, DataType sort, unsigned size);
   void addValues(unsigned size);
   void addAssignments(unsigned size);
-  void addCalls(const std::string &head, llvm::ArrayRef<llvm::StringRef> operands, unsigned rest, unsigned size);
+  void addCalls(const std::string &head, llvm::ArrayRef<DataType> operands, unsigned rest, unsigned size);
   void addSteps(unsigned size);
 
-  std::vector<llvm::StringRef> sorts; ///< These are the sorts of the terms, except for truth values.
-  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>> built;
+  std::vector<DataType> sorts; ///< These are the sorts of the terms, except for truth values.
+  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>> built; ///< By the name of a sort, and size.
   std::set<std::pair<llvm::StringRef, uint64_t>> seen; ///< It has a hash of the values of each expression.
   std::map<unsigned, std::vector<Text>> texts;
 };

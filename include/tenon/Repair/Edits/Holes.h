@@ -1,40 +1,29 @@
-//===- tenon/Repair/Edits/Holes.h - What a `??` stands for ----------------===//
-//
-// The parser reports each hole as an error, and then reads it as a name. So a syntax tree shows its role and its scope.
-//
-//===----------------------------------------------------------------------===//
+//===- tenon/Repair/Edits/Holes.h - What a filling can be made of ---------===//
 
 #ifndef TENON_REPAIR_EDITS_HOLES_H
 #define TENON_REPAIR_EDITS_HOLES_H
 
-#include "tenon/Front/Syntax/Ast.h"
-
-#include "llvm/ADT/StringMap.h"
-
-#include <string>
+#include "tenon/Front/Sema/Meanings.h"
+#include "tenon/Front/Sema/Sema.h"
 
 namespace tenon {
 
-constexpr llvm::StringLiteral HoleSpelling = "??";
-
-/// As much of a type as it takes to propose texts. Sema has the last word on them.
-struct HoleType {
-  static constexpr llvm::StringLiteral Truth = "bool", Number = "int";
-  /// It is one of these two, or the name of a set or record. It is empty if a number or a member of any set may do.
-  llvm::StringRef sort = {};
-  std::optional<double> low = {}, high = {};
-  bool isReal = false;
-  std::vector<llvm::StringRef> indices = {}; ///< An array has the sorts of its indices here, the outermost first.
-};
+/// Values of one *sort* can stand for each other in a filling. All numbers have the sort `int`.
+inline DataType fillingSortOf(DataType type) {
+  return WrittenType{type}.isNumber() ? DataType() : type;
+}
 
 /// Something that has a value at a hole.
 struct HoleTerm {
-  /// Only a variable can be assigned. The last two have one value, which is both bounds of their type.
+  /// Only a variable can be assigned.
   enum class Role { Variable, Reading, Parameter, Constant, Literal };
   std::string text;
-  HoleType type;
+  DataType type;
   Role role = Role::Variable;
   unsigned size = 1;
+  int64_t value = 0; ///< A constant or a literal has this number, or this position in its set.
+
+  DataType sort() const { return fillingSortOf(type); }
 };
 
 /// A statement without its operands.
@@ -42,7 +31,7 @@ struct HoleStep {
   enum class Form { Plain, Jump, Call, Channel, Member };
   Form form = Form::Plain;
   std::string name;
-  std::vector<llvm::StringRef> operands = {}; ///< These are their sorts.
+  std::vector<DataType> operands = {}; ///< These are their sorts.
 
   bool operator==(const HoleStep &) const = default;
 };
@@ -50,33 +39,14 @@ struct HoleStep {
 /// How tightly an expression holds together.
 enum class Tightness { Or, And, Comparison, Sum, Product, Negation, Word };
 
-struct Hole {
-  /// A `Branch` is a condition with code for either outcome. A `Constraint` and an `Action` are steps of the automaton
-  /// form.
-  enum class Role { Value, Guard, Branch, Constraint, Statement, Action };
-  Role role = Role::Value;
-  HoleType type = {};
+struct Hole : HoleSite {
   Tightness tightness = Tightness::Or; ///< A looser text needs parentheses here.
-  bool isFollowed = false;             ///< It is a statement with another right behind it, which a jump would cut off.
-  llvm::SMRange range = {};
-  const ast::Definition *definition = nullptr;
-  std::vector<HoleTerm> terms = {}; ///< Those that are more likely to be meant come first.
+  std::vector<HoleTerm> terms = {};    ///< Those that are more likely to be meant come first.
   std::vector<HoleStep> steps = {};
-
-  bool isStep() const { return role == Role::Statement || role == Role::Action; }
 };
 
-/// The model around the holes. The values are as in NamedValues.
-struct HoleContext {
-  llvm::StringRef text;                             ///< Of the main file.
-  std::vector<const ast::Definition *> definitions; ///< Of all files, in the order in which they count.
-  llvm::StringMap<std::string> constants;
-  llvm::StringMap<std::vector<std::string>> sets;
-};
-
-/// Returns the holes of processes, components and functions. It leaves out those that stand for anything but a
-/// condition, a value or a simple statement, and those in an `assert`. The time is linear in the text for each hole.
-std::vector<Hole> findHoles(const HoleContext &context);
+/// Returns a hole with its words. `text` is that of the main file. The time is linear in the text.
+Hole withWords(const HoleSite &site, const Meanings &meanings, const NamedValues &values, llvm::StringRef text);
 
 } // namespace tenon
 

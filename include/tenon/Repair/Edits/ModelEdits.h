@@ -15,6 +15,8 @@
 
 namespace tenon {
 
+class Meanings;
+
 /// The kinds of edits. Those that mend the most common mistakes come first.
 enum class EditKind {
   Operator, ///< `<` for `<=`, `-` for `+`, `!=` for `==`
@@ -126,6 +128,7 @@ struct EditWords {
   std::vector<ModelEdit> computed = {};                   ///< These edits have conditions that a game has found.
   bool guessesConditions = true;                          ///< Simple comparisons are tried as conditions, too.
   std::vector<const ast::Definition *> editableData = {}; ///< These shared variables and records may change.
+  std::shared_ptr<const Meanings> meanings = {};          ///< They are those of the whole file, and checked.
 };
 
 /// All edits, by weight, by kind, by the number of tokens and then in the order of the text. Layout and comments have

@@ -43,6 +43,9 @@ public:
 
   /// Null if the text has an error.
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
+  /// Whether a component has begun to use shared variables in a step in which it communicates, calls or locks. The
+  /// language allows that, but a real thread has such a step only if its author says so.
+  bool joinsSharedWithPartner(const Model &base) const;
   /// The message of the first error, or nothing if there is none.
   std::string firstError() const;
 
@@ -60,9 +63,9 @@ private:
 
 /// Collects the definitions that may be edited for a question, and the words that edits may use. `others` are the
 /// questions of the file, whose properties are never edited. Fails if the question names a component that cannot be
-/// edited.
+/// edited. The words get their types from an analysis with `options`.
 llvm::Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, const RepairQuestion &question,
-                                   llvm::ArrayRef<RepairQuestion> others);
+                                   llvm::ArrayRef<RepairQuestion> others, const SemaOptions &options = {});
 
 } // namespace tenon
 

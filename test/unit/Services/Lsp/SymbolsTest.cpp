@@ -1,18 +1,25 @@
 //===- SymbolsTest.cpp - What names stand for -----------------------------===//
 
-#include "tenon/Repair/Edits/Symbols.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Read/CSymbols.h"
 #include "tenon/Front/Sema/Frontend.h"
+#include "tenon/Front/Sema/Meanings.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 using namespace tenon;
-using namespace tenon::lsp;
 
 namespace {
+
+SymbolTable symbolsOf(const CFrontend &frontend) {
+  return collectSymbols(frontend.files());
+}
+
+SymbolTable symbolsOf(const Frontend &frontend) {
+  return Meanings(frontend.files()).table();
+}
 
 /// A text in which `«` and `»` stand around names: `«1 N»` is a name that belongs to the group 1. Names of a group are
 /// one symbol; those of different groups are not.
@@ -33,7 +40,7 @@ public:
       marked = behind;
     }
     isGood = frontend.parseText(text, "test");
-    table = collectSymbols(frontend.files());
+    table = symbolsOf(frontend);
     buffer = frontend.sourceManager().getMemoryBuffer(1)->getBufferStart();
   }
 
@@ -67,8 +74,18 @@ private:
   bool isGood = false;
 };
 
+void checkWithTypes(llvm::StringRef marked) {
+  MarkedText<Frontend> text(marked);
+  Meanings meanings(text.frontend.files());
+  meanings.check(text.frontend.sourceManager(), {});
+  text.table = meanings.table();
+  text.check();
+}
+
+/// The scopes alone and the checkers have to agree.
 void checkModel(llvm::StringRef text) {
   MarkedText<Frontend>(text).check();
+  checkWithTypes(text);
 }
 
 TEST(Symbols, ConstantsRangesSetsAndParameters) {
@@ -114,6 +131,31 @@ TEST(Symbols, VariablesInProperties) {
       "channel c : int;\ncomponent «1 A» { int «2 x»; c!«2 x»; }\ncomponent «3 B» { int «4 x»; c?«4 x»; }\n"
       "||S = («1 A» || «5 q»:«3 B»).\n"
       "property T = Z, Z = (c -> Y | «5 q».c -> Z), Y = ([«1 A».«2 x» == «5 q».«4 x»] -> Z | [else] -> ERROR).\n");
+}
+
+TEST(Symbols, InnerVariablesHideOuterOnes) {
+  checkModel("shared 0..3 «1 n» = 0;\n"
+             "component A { operation void put(0..3 «2 n») when («2 n» > 0) { } operation void up() { «1 n»++; }\n"
+             "  choose [«3 n»:0..«1 n»] show[«3 n»];\n"
+             "  select { 0..3 «4 n» = «1 n»; «4 n»++; or «1 n» = sum [«5 n»:1..«1 n»] («5 n»); } }\n"
+             "component B { 0..3 «6 n» = 0; } = (to[«7 n»:0..3] -> «6 n» := «7 n» -> B).\n");
+}
+
+TEST(Symbols, MembersOfResultsAndMessages) {
+  checkModel("struct P { bool «1 a»; }\nstruct Q { bool «2 a»; P «3 p»[2]; }\nshared channel «4 net» : Q buffer 1;\n"
+             "Q «5 get»() { Q q; return q; }\n"
+             "component A { assert(«5 get»().«2 a» || m.«5 get»().«3 p»[0].«1 a» || «4 net».item[0].«2 a»); }\n");
+}
+
+TEST(Symbols, NamesBehindErrorsAreKnown) {
+  checkModel("struct P { 0..Missing «1 a»; }\n"
+             "component A { P «2 p»; choose [«3 i»:Unknown] nothing(«3 i», «2 p».«1 a», «4 N»); }\nconst «4 N» = 1\n");
+}
+
+TEST(Symbols, SomeNamesDependOnTypes) {
+  checkWithTypes("set Mode = {«1 busy», free}\nshared bool «2 busy» = false;\nstruct P { bool «3 a»; }\n"
+                 "component A { Mode m = «1 busy»; P p, q; «2 busy» = («2 busy» ? p : q).«3 a»; }\n"
+                 "bool unused(set<P> s) { return exists [e: s | s] (e.«3 a»); }\n");
 }
 
 TEST(Symbols, UnfinishedTextsKeepWhatTheyHave) {

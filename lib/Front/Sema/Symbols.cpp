@@ -1,6 +1,6 @@
-//===- Symbols.cpp - What the names of a text stand for -------------------===//
+//===- Symbols.cpp - The names of a text ----------------------------------===//
 
-#include "tenon/Repair/Edits/Symbols.h"
+#include "tenon/Front/Sema/Symbols.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -8,7 +8,7 @@
 
 using namespace llvm;
 
-namespace tenon::lsp {
+namespace tenon {
 
 StringRef symbolKindName(SymbolKind kind) {
   static constexpr const char *Names[] = {
@@ -53,4 +53,4 @@ std::optional<SymbolId> SymbolTable::findGlobal(StringRef name) const {
   return std::nullopt;
 }
 
-} // namespace tenon::lsp
+} // namespace tenon

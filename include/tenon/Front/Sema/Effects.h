@@ -1,14 +1,14 @@
-//===- Effects.h - What a statement reads, writes and waits for -----------===//
+//===- tenon/Front/Sema/Effects.h - What written code reads, writes and waits for -===//
 //
-// All of this follows from the syntax tree and from the bodies of the functions and operations that are called. No
-// name has a meaning of its own.
+// These effects name the variables, stores and calls as the source has them, for those who edit it. The passes need
+// only the flags of ir::Effects.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_REPAIR_EDITS_EFFECTS_H
-#define TENON_LIB_REPAIR_EDITS_EFFECTS_H
+#ifndef TENON_FRONT_SEMA_EFFECTS_H
+#define TENON_FRONT_SEMA_EFFECTS_H
 
-#include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Front/Sema/Meanings.h"
 
 #include <set>
 
@@ -29,6 +29,7 @@ struct OperationCall {
 /// What some code may do, with the functions that it calls. An element or a field counts as its whole variable.
 struct Effects {
   std::set<llvm::StringRef> reads, writes; ///< These also have constants, parameters, buffers and declared variables.
+  std::set<llvm::StringRef> shared; ///< The shared variables among them, with those of the operations that it calls.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
   std::vector<OperationCall> calls;                 ///< In the order of the text.
   bool readsShared = false, writesShared = false;
@@ -46,26 +47,30 @@ struct Effects {
   bool isVisible() const { return acts || communicates; }
 };
 
-/// Resolves the names in the code of a system. Each question takes time linear in the code and in what it calls.
+/// Each question takes time linear in the code and in what it calls.
 class EffectFinder {
 public:
-  explicit EffectFinder(llvm::ArrayRef<const ast::Definition *> system) : system(system) {}
+  /// The meanings must be checked. `system` has the definitions among which the providers of operations are.
+  EffectFinder(const Meanings &meanings, llvm::ArrayRef<const ast::Definition *> system)
+      : meanings(meanings), system(system) {}
 
-  /// `owner` is the definition in which the code stands.
-  Effects of(const ast::Statement &statement, const ast::Definition &owner) const;
-  Effects of(const ast::Expr &expression, const ast::Definition &owner) const;
-
-  /// Returns the declaration of a shared variable or mutex, or null if there is none with this name.
-  const ast::SharedDefinition *findShared(llvm::StringRef name) const;
+  /// The code is a statement or an expression. A function has effects only where it is called.
+  Effects of(ast::Node code) const;
 
 private:
   class Walk;
+  const Meanings &meanings;
   llvm::ArrayRef<const ast::Definition *> system;
 };
 
+/// Returns the statement that does the same as an action, which must have a label.
+ast::SimpleStatement asSimpleStatement(const ast::Action &action);
+/// Whether a loop has no condition, or the condition `true`.
+bool isEndlessLoop(const ast::LoopStatement &loop);
+const ast::Expr &withoutParentheses(const ast::Expr &expression);
 /// Returns the operations of a component in the order of the text.
 std::vector<const ast::FunctionStatement *> operationsOf(const ast::ComponentDefinition &provider);
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_EDITS_EFFECTS_H
+#endif // TENON_FRONT_SEMA_EFFECTS_H

@@ -1,7 +1,4 @@
-//===- tenon/Repair/Edits/Symbols.h - What the names of a text stand for --===//
-//
-// Definitions and uses of all names, found in the syntax alone, so that they are there while a model is being written
-// and has errors. Scopes are those of the analysis (Sema).
+//===- tenon/Front/Sema/Symbols.h - The names of a text -------------------===//
 //
 // An action has no definition in FSP: its symbol stands for a part of labels, wherever that is written (`put` in
 // `left.put`). Labels are sequences of such parts, so that changing one everywhere leaves a model as it is. A channel,
@@ -9,16 +6,15 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_REPAIR_EDITS_SYMBOLS_H
-#define TENON_REPAIR_EDITS_SYMBOLS_H
+#ifndef TENON_FRONT_SEMA_SYMBOLS_H
+#define TENON_FRONT_SEMA_SYMBOLS_H
 
-#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Front/Syntax/Walk.h"
 
-#include <deque>
 #include <optional>
 #include <vector>
 
-namespace tenon::lsp {
+namespace tenon {
 
 enum class SymbolKind {
   Constant,
@@ -60,6 +56,16 @@ struct Symbol {
   llvm::SMRange extent;           ///< All of the definition or declaration.
   std::optional<SymbolId> parent; ///< The definition within which it can be used; none: everywhere.
   bool isInMacro = false;         ///< C: some use comes out of a macro.
+
+  // Only the symbols of a model have these.
+  std::optional<ast::Node> node = {};           ///< It declares the name. A plain action has none.
+  const ast::TypeName *type = nullptr;          ///< Of a variable or a member, of messages, or of a result.
+  llvm::ArrayRef<const ast::Expr *> sizes = {}; ///< They stand behind the name of an array.
+  llvm::SMRange scope = {}; ///< A parameter, an index or a variable that is not shared is in scope here.
+
+  /// The node, if it belongs to this class. Otherwise null.
+  template <typename Class> const Class *as() const { return node ? node->as<Class>() : nullptr; }
+  bool isMutex() const { return as<ast::SharedDefinition>() && as<ast::SharedDefinition>()->isMutex; }
 };
 
 struct Occurrence {
@@ -82,7 +88,7 @@ public:
   std::optional<SymbolId> findGlobal(llvm::StringRef name) const;
 
 private:
-  friend class SymbolCollector;
+  friend class Meanings;
   friend class CSymbolCollector;
   void sort();
 
@@ -90,10 +96,6 @@ private:
   std::vector<Occurrence> uses;
 };
 
-/// Collects the symbols of a model in nearly linear time. Included files come first in `files`. Definitions with syntax
-/// errors are left out.
-SymbolTable collectSymbols(const std::deque<ast::SourceFile> &files);
+} // namespace tenon
 
-} // namespace tenon::lsp
-
-#endif // TENON_REPAIR_EDITS_SYMBOLS_H
+#endif // TENON_FRONT_SEMA_SYMBOLS_H

@@ -1,0 +1,216 @@
+//===- Effects.cpp - What written code reads, writes and waits for --------===//
+
+#include "tenon/Front/Sema/Effects.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<const ast::FunctionStatement *> operationsOf(const ast::ComponentDefinition &provider) {
+  std::vector<const ast::FunctionStatement *> operations;
+  for (const ast::Statement *item : provider.items)
+    if (const auto *function = dyn_cast<ast::FunctionStatement>(item);
+        function && function->isOperation && function->body)
+      operations.push_back(function);
+  return operations;
+}
+
+const ast::Expr &withoutParentheses(const ast::Expr &expression) {
+  const auto *parentheses = dyn_cast<ast::ParenExpr>(&expression);
+  return parentheses ? withoutParentheses(*parentheses->inner) : expression;
+}
+
+bool isEndlessLoop(const ast::LoopStatement &loop) {
+  if (!loop.condition)
+    return true;
+  const auto *name = dyn_cast<ast::NameExpr>(&withoutParentheses(*loop.condition));
+  return name && name->name == "true";
+}
+
+ast::SimpleStatement asSimpleStatement(const ast::Action &action) {
+  ast::SimpleStatement step;
+  if (action.kind == ast::Action::Kind::Read)
+    step.kind = ast::SimpleStatement::Kind::Read;
+  else if (action.kind == ast::Action::Kind::Write)
+    step.kind = ast::SimpleStatement::Kind::Write;
+  else if (action.kind == ast::Action::Kind::Assign)
+    step.kind = ast::SimpleStatement::Kind::Assign;
+  step.range = action.range;
+  step.target = action.label;
+  step.place = action.place;
+  step.value = action.value;
+  return step;
+}
+
+class EffectFinder::Walk {
+public:
+  explicit Walk(const EffectFinder &finder) : finder(finder) {}
+
+  void visit(ast::Node node) {
+    found.statements += node.is<ast::Statement>();
+    if (node.is<ast::FunctionStatement, ast::TypeName>())
+      return;
+    if (const auto *loop = node.as<ast::LoopStatement>())
+      return visitLoop(*loop);
+    if (const auto *locked = node.as<ast::SynchronizedStatement>())
+      return visitLocked(*locked);
+    const auto *claim = node.as<ast::ClaimStatement>();
+    bool awaits = claim ? !claim->isAssert : node.is<ast::WhenStatement, ast::ChooseStatement>();
+    forEachChild(node,
+                 [&](ast::Node child) { found.waits |= visitsShared(child) && awaits && !child.is<ast::Statement>(); });
+    found.asserts |= claim && claim->isAssert;
+    found.waits |= node.is<ast::IdleStatement>();
+    found.jumps |= node.is<ast::ReturnStatement>() && callers.empty();
+    exits += node.is<ast::JumpStatement, ast::ReturnStatement>();
+    if (node.is<ast::NameExpr, ast::PathExpr>())
+      access(node.as<ast::Expr>()->range, /*writes=*/false);
+    else if (const auto *called = node.as<ast::CallExpr>(); called && called->label)
+      call(*called->label);
+    else if (const auto *item = node.as<ast::Declarator>())
+      found.writes.insert(item->name.name);
+    else if (const auto *step = node.as<ast::SimpleStatement>())
+      perform(*step);
+    else if (const auto *jump = node.as<ast::JumpStatement>())
+      found.jumps |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop;
+  }
+
+  Effects found;
+
+private:
+  /// Visits a condition, and says whether another thread can change its value.
+  bool visitsShared(ast::Node condition) {
+    size_t before = sharedReads + found.calls.size();
+    visit(condition);
+    return sharedReads + found.calls.size() > before;
+  }
+
+  void perform(const ast::SimpleStatement &step) {
+    using Kind = ast::SimpleStatement::Kind;
+    if (step.kind == Kind::Call) {
+      call(*step.target);
+    } else if (step.kind == Kind::Label) {
+      found.acts = true;
+    } else if (step.kind == Kind::Assign || step.kind == Kind::Step) {
+      found.stores.push_back(&step);
+      if (step.op)
+        access(step.target->range, /*writes=*/false);
+      access(step.target->range, /*writes=*/true);
+    } else {
+      const ast::ChannelDefinition *channel = finder.meanings.channelOf(*step.target);
+      bool isBuffered = channel && channel->capacity;
+      found.communicates = true;
+      found.waits |= step.place || !isBuffered;
+      if (step.place)
+        access(step.place->range, /*writes=*/true);
+      if (isBuffered) // An expression can read the length of a buffer.
+        access(step.target->range, /*writes=*/true);
+    }
+  }
+
+  void visitLoop(const ast::LoopStatement &loop) {
+    SaveAndRestore inside(isInLoop, true);
+    if (loop.declaration)
+      visit(&*loop.declaration);
+    if (loop.initial)
+      visit(&*loop.initial);
+    bool dependsOnOthers = loop.condition && visitsShared(loop.condition);
+    size_t stores = found.stores.size(), earlierExits = exits;
+    visit(loop.body);
+    if (loop.step)
+      visit(&*loop.step);
+    found.isEndless |= exits == earlierExits && isEndlessLoop(loop);
+    // A loop that stores nothing is left when another thread has done something.
+    found.waits |= dependsOnOthers && found.stores.size() == stores;
+  }
+
+  void visitLocked(const ast::SynchronizedStatement &locked) {
+    ArrayRef<ast::LabelPart> lock = locked.lock ? locked.lock->parts : ArrayRef<ast::LabelPart>();
+    if (locked.lock)
+      visit(locked.lock);
+    callOperation(lock, MutexLock);
+    visit(locked.body);
+    callOperation(lock, MutexUnlock);
+  }
+
+  void access(SMRange name, bool writes) {
+    if (const Symbol *symbol = finder.meanings.symbolAt(name))
+      access(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
+  }
+
+  void access(StringRef name, bool isShared, bool writes) {
+    (writes ? found.writes : found.reads).insert(name);
+    (writes ? found.writesShared : found.readsShared) |= isShared;
+    sharedReads += isShared && !writes;
+    if (isShared)
+      found.shared.insert(name);
+  }
+
+  std::string prefixFor(ArrayRef<ast::LabelPart> parts) const {
+    if (parts.empty())
+      return prefix;
+    std::string whole = prefix;
+    const char *start = parts.front().range.Start.getPointer();
+    for (const TextToken &token : tokenize({start, static_cast<size_t>(parts.back().range.End.getPointer() - start)}))
+      if (token.kind != TextToken::Kind::Comment)
+        whole += token.text;
+    return whole + ".";
+  }
+
+  void call(const ast::LabelElement &callee) {
+    const Symbol *symbol = finder.meanings.symbolAt(callee.parts.back().range);
+    const ast::FunctionStatement *function = symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
+    if (symbol && symbol->as<ast::MacroDefinition>())
+      return;
+    if (!function || function->isOperation || is_contained(callers, function))
+      return callOperation(callee.parts.drop_back(), callee.parts.back().name);
+    SaveAndRestore inner(prefix, prefixFor(callee.parts.drop_back()));
+    found.callsFunction = true;
+    callers.push_back(function);
+    visit(function->body);
+    callers.pop_back();
+  }
+
+  void callOperation(ArrayRef<ast::LabelPart> parts, StringRef name) {
+    OperationCall &made = found.calls.emplace_back(OperationCall{prefixFor(parts), name});
+    const Symbol *root = parts.empty() ? nullptr : finder.meanings.symbolAt(parts.front().range);
+    made.isOfMutex = root && root->isMutex();
+    for (const ast::Definition *definition : finder.system)
+      if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition); provider && !made.isOfMutex)
+        for (const ast::FunctionStatement *operation : operationsOf(*provider))
+          if (operation->name.name == name && !made.operation) {
+            made.operation = operation;
+            made.provider = provider;
+          }
+    if (made.operation && !isInOperation)
+      addSharedUsesOf(*made.operation);
+  }
+
+  void addSharedUsesOf(const ast::FunctionStatement &operation) {
+    Walk inner(finder);
+    inner.isInOperation = true;
+    ast::forEachChild(&operation, [&](ast::Node child) { inner.visit(child); });
+    found.communicates |= inner.found.communicates;
+    for (StringRef variable : inner.found.shared)
+      for (bool writes : {false, true})
+        if ((writes ? inner.found.writes : inner.found.reads).contains(variable))
+          access(variable, /*isShared=*/true, writes);
+  }
+
+  const EffectFinder &finder;
+  std::vector<const ast::FunctionStatement *> callers;
+  std::string prefix; ///< The calls within a function get the prefix with which it was called.
+  size_t sharedReads = 0, exits = 0;
+  bool isInLoop = false, isInOperation = false;
+};
+
+Effects EffectFinder::of(ast::Node code) const {
+  Walk walk(*this);
+  walk.visit(code);
+  return std::move(walk.found);
+}
+
+} // namespace tenon

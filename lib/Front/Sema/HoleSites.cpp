@@ -1,0 +1,166 @@
+//===- HoleSites.cpp - What a `??` stands for -----------------------------===//
+//
+// The parser reads a hole as a name. Its place gives it a role, and perhaps a type. The checkers then take it for an
+// unknown value, and note the type that they expect.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Front/Sema/Meanings.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether a hole can stand somewhere within the last of these nodes, given that it can within the others.
+static bool admitsHoles(ArrayRef<ast::Node> around) {
+  ast::Node node = around.back();
+  if (around.size() == 1)
+    return node.is<ast::ProcessDefinition, ast::ComponentDefinition, ast::FunctionDefinition>();
+  ast::Node user = around.end()[-2];
+  if (const auto *index = node.as<ast::IndexSpec>())
+    return user.is<ast::LabelElement>() ? !index->variable && !index->high
+                                        : index->high && !user.is<ast::LocalProcess>();
+  if (const auto *claim = node.as<ast::ClaimStatement>())
+    return !claim->isAssert;
+  if (const auto *item = user.as<ast::Declarator>(); item && node.as<ast::Expr>() != item->initial)
+    return false;
+  if (const auto *call = user.as<ast::CallExpr>(); call && call->width && node.as<ast::Expr>() == call->width)
+    return false;
+  if (node.is<ast::LabelSet>())
+    return user.is<ast::LabelElement>();
+  return !node.is<ast::TypeName, ast::Parameter, ast::RelabelClause, ast::LabelConstantExpr, ast::SetElementExpr>();
+}
+
+/// Leaves out the parentheses around a hole and the `? :` of which it is an arm. The last node then has its value.
+static ArrayRef<ast::Node> upToValueOfHole(ArrayRef<ast::Node> around) {
+  ast::Node user = around.end()[-2];
+  const auto *choice = user.as<ast::ConditionalExpr>();
+  bool isArm = choice && choice->condition != around.back().as<ast::Expr>();
+  return isArm || user.is<ast::ParenExpr>() ? upToValueOfHole(around.drop_back()) : around;
+}
+
+static HoleSite::Role roleOfHole(ArrayRef<ast::Node> around) {
+  using Role = HoleSite::Role;
+  ast::Node user = around.end()[-2];
+  auto roleIn = [&](const auto &choice) {
+    bool isLast = choice.branches.back().condition == around.back().as<ast::Expr>();
+    return isLast && !choice.otherwise ? Role::Guard : Role::Branch;
+  };
+  if (const auto *choice = user.as<ast::IfStatement>())
+    return roleIn(*choice);
+  if (const auto *choice = user.as<ast::IfBody>())
+    return roleIn(*choice);
+  if (user.is<ast::ConditionalExpr, ast::LoopStatement>())
+    return Role::Branch;
+  if (user.is<ast::WhenStatement, ast::ClaimStatement, ast::FunctionStatement, ast::Alternative>())
+    return Role::Guard;
+  bool isInLabel = user.is<ast::IndexSpec>() && around.end()[-3].is<ast::LabelElement>();
+  const auto *action = isInLabel ? around.end()[-4].as<ast::Action>() : nullptr;
+  bool isWholeAction = action && action->kind == ast::Action::Kind::Label && action->label->parts.size() == 1;
+  return isWholeAction && around.front().is<ast::ComponentDefinition>() ? Role::Constraint : Role::Value;
+}
+
+static bool comparesOperands(const ast::BinaryExpr &e) {
+  using enum ast::BinaryOperator;
+  return e.op == In || (e.op >= Equal && e.op <= GreaterEqual);
+}
+
+/// The type that an operator or a binder takes as a rule.
+static std::optional<DataType> usualTypeOfOperand(ast::Node user) {
+  auto truthIf = [](bool isTruth) { return isTruth ? DataType::boolean() : DataType(); };
+  if (const auto *unary = user.as<ast::UnaryExpr>())
+    return truthIf(unary->op == ast::UnaryOperator::Not);
+  if (const auto *binary = user.as<ast::BinaryExpr>(); binary && !comparesOperands(*binary))
+    return truthIf(binary->op <= ast::BinaryOperator::And);
+  if (const auto *quantifier = user.as<ast::QuantifierExpr>())
+    return truthIf(quantifier->word <= ast::QuantifierExpr::Word::Count);
+  const auto *index = user.as<ast::IndexSpec>();
+  return index && index->high ? std::optional(DataType()) : std::nullopt;
+}
+
+static std::optional<HoleSite> holeAt(ArrayRef<ast::Node> around) {
+  using Role = HoleSite::Role;
+  if (const auto *name = around.back().as<ast::NameExpr>(); name && name->isHole()) {
+    ArrayRef<ast::Node> outer = upToValueOfHole(around);
+    Role role = roleOfHole(outer);
+    return HoleSite{role, role == Role::Value ? usualTypeOfOperand(outer.end()[-2]) : DataType::boolean(), name->range};
+  }
+  const auto *label = around.back().as<ast::LabelElement>();
+  if (!label || label->parts.size() != 1 || label->parts.front().name != HoleSpelling)
+    return std::nullopt;
+  ast::Node user = around.end()[-2];
+  if (const auto *step = user.as<ast::SimpleStatement>(); step && step->kind == ast::SimpleStatement::Kind::Label)
+    return HoleSite{Role::Statement, {}, label->range};
+  if (const auto *action = user.as<ast::Action>();
+      action && action->kind == ast::Action::Kind::Label && around.front().is<ast::ComponentDefinition>())
+    return HoleSite{Role::Action, {}, label->range};
+  return std::nullopt;
+}
+
+void Meanings::findHoles() {
+  std::vector<ast::Node> around;
+  auto enter = [&](ast::Node node) {
+    around.push_back(node);
+    if (!admitsHoles(around)) {
+      around.pop_back();
+      return false;
+    }
+    if (std::optional<HoleSite> site = holeAt(around))
+      sites.push_back({site->role, site->type, site->range, around.front().as<ast::Definition>(), around});
+    return true;
+  };
+  for (const ast::Definition *definition : allDefinitions)
+    ast::walk(definition, enter, [&](ast::Node) { around.pop_back(); });
+}
+
+/// The index of a local process that gets this value, or null.
+static const ast::IndexSpec *indexThatTakes(const ast::Expr *value, const ast::ReferenceBody &reference,
+                                            const ast::Definition &definition) {
+  const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
+  for (const ast::LocalProcess &local : process ? process->locals : cast<ast::ComponentDefinition>(definition).locals)
+    if (local.name.name == reference.target.name && local.indices.size() == reference.indices.size())
+      for (auto [index, given] : zip(local.indices, reference.indices))
+        if (given == value)
+          return &index;
+  return nullptr;
+}
+
+/// Where the checkers expect nothing, as in plain FSP, a hole has the type of what it is compared with or passed to.
+static std::optional<DataType> typeOfCounterpart(const ast::Expr *value, ast::Node user,
+                                                 const ast::Definition &definition, const Meanings &meanings) {
+  if (const auto *binary = user.as<ast::BinaryExpr>(); binary && comparesOperands(*binary)) {
+    const ast::Expr &other = binary->lhs == value ? *binary->rhs : *binary->lhs;
+    if (isa<ast::IntegerExpr, ast::BinaryExpr>(other) || !meanings.isConstant(other))
+      return meanings.typeOf(other).type;
+  } else if (const auto *reference = user.as<ast::ReferenceBody>()) {
+    if (const ast::IndexSpec *index = indexThatTakes(value, *reference, definition); index && index->variable)
+      return meanings.typeOf(*index).type;
+  } else if (const auto *step = user.as<ast::SimpleStatement>(); step && step->op) {
+    for (const ast::LabelPart &part : reverse(step->target->parts))
+      if (const Symbol *place = meanings.symbolAt(part.range))
+        return meanings.typeOf(*place).type.innermost();
+  }
+  return std::nullopt;
+}
+
+void Meanings::typeHoles() {
+  auto isHole = [](const ast::Expr *e) { return isa<ast::NameExpr>(e) && cast<ast::NameExpr>(e)->isHole(); };
+  for (HoleSite &site : sites) {
+    ArrayRef<ast::Node> outer = upToValueOfHole(site.around);
+    ast::Node user = outer.end()[-2];
+    const auto *binary = user.as<ast::BinaryExpr>();
+    // An index and a conversion take values of several types, and one hole says nothing about another.
+    const auto *call = user.as<ast::CallExpr>();
+    if (site.isStep() || site.type == DataType::boolean() || user.is<ast::PathExpr, ast::PartExpr, ast::IndexSpec>() ||
+        (call && !call->label) || (binary && isHole(binary->lhs) && isHole(binary->rhs)))
+      continue;
+    if (auto expected = types.find(site.around.back().as<ast::Expr>()); expected != types.end())
+      site.type = expected->second;
+    else if (!site.type)
+      site.type = typeOfCounterpart(outer.back().as<ast::Expr>(), user, *site.definition, *this);
+    if (site.type == labelType())
+      site.type.reset();
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,206 @@
+//===- ListDeclarations.cpp - The declarations of a text, with their scopes -===//
+
+#include "tenon/Front/Sema/Meanings.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// There is none for a definition whose names stand in its parts.
+static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition) {
+  using Kind = ast::Definition::Kind;
+  static constexpr std::pair<Kind, SymbolKind> Kinds[] = {{Kind::Const, SymbolKind::Constant},
+                                                          {Kind::Range, SymbolKind::Range},
+                                                          {Kind::Set, SymbolKind::Set},
+                                                          {Kind::Process, SymbolKind::Process},
+                                                          {Kind::Composite, SymbolKind::Composite},
+                                                          {Kind::Progress, SymbolKind::Progress},
+                                                          {Kind::Menu, SymbolKind::Menu},
+                                                          {Kind::Animation, SymbolKind::Menu},
+                                                          {Kind::Fluent, SymbolKind::Fluent},
+                                                          {Kind::Formula, SymbolKind::Assertion},
+                                                          {Kind::Import, SymbolKind::Import},
+                                                          {Kind::Component, SymbolKind::Component},
+                                                          {Kind::Struct, SymbolKind::Record},
+                                                          {Kind::Macro, SymbolKind::Function},
+                                                          {Kind::Spec, SymbolKind::Spec},
+                                                          {Kind::Invariant, SymbolKind::Invariant}};
+  const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
+  const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
+  ast::Modifiers modifiers = process ? process->modifiers : composite ? composite->modifiers : ast::Modifiers();
+  for (auto [kind, symbol] : Kinds)
+    if (kind == definition.kind())
+      return modifiers.property || modifiers.observer ? SymbolKind::Property : symbol;
+  return std::nullopt;
+}
+
+static SMLoc endOfNode(ast::Node node) {
+  if (const auto *local = node.as<ast::LocalProcess>())
+    return local->body->range.End;
+  if (const auto *parameter = node.as<ast::Parameter>())
+    return parameter->defaultValue->range.End;
+  if (const auto *item = node.as<ast::Declarator>(); item && (item->initial || !item->sizes.empty()))
+    return (item->initial ? item->initial : item->sizes.back())->range.End;
+  return std::visit(
+      [](const auto *held) {
+        if constexpr (requires { held->range; })
+          return held->range.End;
+        else
+          return held->name.range.End;
+      },
+      node.pointer);
+}
+
+class DeclarationLister {
+public:
+  DeclarationLister(Meanings &meanings, const ast::Definition &definition)
+      : meanings(meanings), definition(definition) {}
+
+  void run() {
+    if (std::optional<SymbolKind> kind = symbolKindOf(definition))
+      owner = meanings.idOf(define(*kind, definition.name, definition.range, &definition));
+    if (const auto *macro = dyn_cast<ast::MacroDefinition>(&definition))
+      for (const ast::Identifier &formal : macro->formals)
+        bind(SymbolKind::Variable, formal, formal.range, macro, macro->value->range);
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition))
+      defineChannels(*channel);
+    ast::walk(
+        &definition, [&](ast::Node node) { return enter(node); }, [&](ast::Node node) { leave(node); });
+  }
+
+private:
+  Symbol &add(const Symbol &symbol) {
+    meanings.declared[{symbol.parent.value_or(Meanings::File), symbol.name}].push_back(meanings.symbols.size());
+    return meanings.symbols.emplace_back(symbol);
+  }
+
+  Symbol &defineAs(const ast::Identifier &name, SymbolId id) {
+    meanings.uses[name.range.Start.getPointer()] = {name.range, id, /*isDefinition=*/true};
+    return meanings.symbols[id];
+  }
+
+  /// A second definition of a name belongs to the first.
+  Symbol &define(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node) {
+    const Symbol *first = meanings.find(name.name, kind, owner.value_or(Meanings::File));
+    return defineAs(name,
+                    meanings.idOf(first ? *first : add({kind, name.name, name.range, extent, owner, false, node})));
+  }
+
+  Symbol &bind(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node, SMRange scope) {
+    SymbolId id = meanings.idOf(add({kind, name.name, name.range, extent, owner, false, node, nullptr, {}, scope}));
+    meanings.variables[&definition].push_back(id);
+    return defineAs(name, id);
+  }
+
+  /// A channel and an operation belong to the file, wherever they are declared.
+  SymbolId defineWord(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node,
+                      const ast::TypeName &type) {
+    const Symbol *first = meanings.findWord(name.name);
+    return meanings.idOf(first ? *first : add({kind, name.name, name.range, extent, {}, false, node, &type}));
+  }
+
+  void defineChannels(const ast::ChannelDefinition &channel) {
+    for (const ast::LabelElement *label : channel.names) {
+      meanings.channels[label->range.Start.getPointer()] = &channel;
+      for (const ast::LabelPart &part : label->parts)
+        if (!part.name.empty())
+          defineWord(SymbolKind::Channel, {part.name, part.range}, channel.range, &channel, channel.type);
+    }
+  }
+
+  void defineFunction(const ast::FunctionStatement &function) {
+    const ast::Identifier &name = function.name;
+    if (function.isOperation)
+      defineAs(name, defineWord(SymbolKind::Operation, name, function.range, &function, function.result));
+    else
+      define(SymbolKind::Function, name, function.range, &function).type = &function.result;
+    owner = owner.value_or(meanings.idOf(*meanings.symbolAt(name.range)));
+    for (const ast::Formal &formal : function.formals)
+      if (!formal.name.name.empty())
+        bind(SymbolKind::DataVariable, formal.name, {formal.type.range.Start, formal.name.range.End}, &formal,
+             {function.formals.back().type.range.End, function.range.End})
+            .type = &formal.type;
+  }
+
+  /// Where the variables of the declaration at work go out of scope.
+  SMLoc endOfBlock() const {
+    ArrayRef<ast::Node> outer = ArrayRef(around).drop_back();
+    SMLoc end = endOfNode(outer.back());
+    if (outer.back().is<ast::LoopStatement>())
+      return end;
+    while (outer.back().is<ast::DeclareStatement, ast::IdleStatement>())
+      outer = outer.drop_back();
+    if (const auto *select = outer.back().as<ast::SelectStatement>())
+      for (ArrayRef<const ast::Statement *> branch : select->branches)
+        if (!branch.empty() && branch.back()->range.End.getPointer() >= end.getPointer())
+          return branch.back()->range.End;
+    return outer.back().is<ast::BlockStatement, ast::Definition>() ? endOfNode(outer.back()) : end;
+  }
+
+  /// The variable of a label lasts for the rest of an alternative, a relabelling or an operand, and else for that
+  /// label.
+  SMLoc endOfIndex() const {
+    if (!around.back().is<ast::LabelElement>())
+      return endOfNode(around.back());
+    ast::Node user = around.end()[-2];
+    const auto *instance = user.as<ast::CompositeInstance>();
+    if (const auto *parallel = user.as<ast::CompositeParallel>(); parallel || instance) {
+      const ast::Decoration &decoration = instance ? instance->decoration : parallel->decoration;
+      return decoration.relabels.empty() ? endOfNode(user) : decoration.relabels.front()->range.Start;
+    }
+    return endOfNode(user.is<ast::Action>() ? around.end()[-3] : user.is<ast::RelabelClause>() ? user : around.back());
+  }
+
+  void declare(const ast::Declarator &item, const ast::Declaration &declaration) {
+    Symbol &symbol =
+        isa<ast::SharedDefinition>(definition)
+            ? define(SymbolKind::SharedVariable, item.name, definition.range, &definition)
+        : isa<ast::StructDefinition>(definition)
+            ? define(SymbolKind::Member, item.name, declaration.range, &item)
+            : bind(SymbolKind::DataVariable, item.name, declaration.range, &item, {endOfNode(&item), endOfBlock()});
+    symbol.type = &declaration.type;
+    symbol.sizes = item.sizes;
+    if (symbol.kind == SymbolKind::SharedVariable)
+      meanings.variables[nullptr].push_back(meanings.idOf(symbol));
+  }
+
+  bool enter(ast::Node node) {
+    if (const auto *function = node.as<ast::FunctionStatement>())
+      defineFunction(*function);
+    else if (const auto *local = node.as<ast::LocalProcess>(); local && local->name.name == definition.name.name)
+      defineAs(local->name, *owner);
+    else if (local)
+      define(SymbolKind::LocalProcess, local->name, local->range, local);
+    around.push_back(node);
+    return true;
+  }
+
+  /// A variable comes behind those within its declaration, so the scopes begin in the order of the symbols.
+  void leave(ast::Node node) {
+    around.pop_back();
+    if (const auto *item = node.as<ast::Declarator>()) {
+      declare(*item, *around.back().as<ast::Declaration>());
+    } else if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable) {
+      bind(SymbolKind::Variable, *index->variable, index->range, index, {index->range.End, endOfIndex()});
+    } else if (const auto *parameter = node.as<ast::Parameter>()) {
+      SMRange scope = definition.range; // No default sees a parameter.
+      ast::forEachChild(&definition, [&](ast::Node other) {
+        if (other.is<ast::Parameter>())
+          scope.Start = endOfNode(other);
+      });
+      bind(SymbolKind::Parameter, parameter->name, {parameter->name.range.Start, endOfNode(node)}, parameter, scope);
+    }
+  }
+
+  Meanings &meanings;
+  const ast::Definition &definition;
+  std::optional<SymbolId> owner;
+  std::vector<ast::Node> around;
+};
+
+void Meanings::listDeclarations() {
+  for (const ast::Definition *definition : allDefinitions)
+    DeclarationLister(*this, *definition).run();
+}
+
+} // namespace tenon

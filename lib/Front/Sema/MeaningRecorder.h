@@ -1,0 +1,41 @@
+//===- MeaningRecorder.h - What the checkers publish ----------------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_MEANINGRECORDER_H
+#define TENON_LIB_FRONT_SEMA_MEANINGRECORDER_H
+
+#include "tenon/Front/Sema/Meanings.h"
+#include "tenon/IR/Code/Forward.h"
+
+namespace tenon {
+
+class Analyzer;
+
+/// Writes what the checkers find into the Meanings, and does nothing if nobody has asked for these. Code may be checked
+/// several times, and keeps its first type. The functions hand on the result that they are given, which may be null.
+class MeaningRecorder {
+public:
+  explicit MeaningRecorder(Meanings *meanings) : meanings(meanings) {}
+
+  ir::ExprRef expression(const ast::Expr &e, ir::ExprRef value) const;
+  /// Notes what is expected of a hole, and returns an unknown value of that type.
+  ir::ExprRef hole(const ast::Expr &e, std::optional<DataType> expected) const;
+  std::optional<DataType> type(const ast::TypeName &written, std::optional<DataType> found) const;
+  std::optional<DataType> declaration(llvm::SMRange name, std::optional<DataType> found) const;
+  void domain(const ast::IndexSpec &index, const ir::ExprRef &values) const;
+  /// `declared` is the place of the name in its declaration.
+  void use(llvm::SMRange name, llvm::SMRange declared) const;
+  void member(const ast::Identifier &name, DataType record) const;
+  void channel(const ast::LabelElement &label, llvm::SMRange declared) const;
+  /// Adds the types of the top level and of FSP, which the analyzer has in its tables.
+  void finish(Analyzer &analyzer) const;
+
+private:
+  std::optional<DataType> note(const void *key, std::optional<DataType> found) const;
+  std::optional<DataType> typeOfValues(const Symbol &symbol, Analyzer &analyzer) const;
+
+  Meanings *meanings;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_MEANINGRECORDER_H

@@ -1,0 +1,170 @@
+//===- Meanings.cpp - What names and expressions mean ---------------------===//
+
+#include "tenon/Front/Sema/Meanings.h"
+
+#include "tenon/Front/Sema/Sema.h"
+
+#include "llvm/ADT/IntEqClasses.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+DataType labelType() {
+  return DataType::enumeration("label", {"label"});
+}
+
+Meanings::Meanings(const std::deque<ast::SourceFile> &sources) {
+  for (const ast::SourceFile &file : sources) {
+    files.push_back(&file);
+    append_range(allDefinitions, file.definitions);
+  }
+  listDeclarations();
+  lookUpNames();
+}
+
+void Meanings::check(const SourceMgr &sources, SemaOptions options) {
+  options.meanings = this;
+  options.labels = nullptr;
+  options.readFile = [](StringRef) { return std::string(); };
+  DiagnosticEngine unheard(sources);
+  findHoles();
+  analyze(files, options, unheard);
+  typeHoles();
+}
+
+SymbolTable Meanings::table() const {
+  IntEqClasses same(symbols.size());
+  for (auto [one, other] : namesakes)
+    same.join(one, other);
+  SymbolTable result;
+  result.all = symbols;
+  for (const Occurrence &use : make_second_range(uses))
+    result.uses.push_back({use.range, same.findLeader(use.symbol), use.isDefinition});
+  result.sort();
+  return result;
+}
+
+const Symbol *Meanings::symbolAt(SMRange name) const {
+  auto use = uses.find(name.Start.getPointer());
+  return use == uses.end() ? nullptr : &symbols[use->second.symbol];
+}
+
+const Symbol *Meanings::find(StringRef name, ArrayRef<SymbolKind> kinds, SymbolId owner) const {
+  if (auto found = declared.find({owner, name}); found != declared.end())
+    for (SymbolKind kind : kinds)
+      for (SymbolId id : found->second)
+        if (symbols[id].kind == kind)
+          return &symbols[id];
+  return nullptr;
+}
+
+const Symbol *Meanings::refer(SMRange name, const Symbol *symbol) {
+  if (symbol && name.isValid())
+    uses.try_emplace(name.Start.getPointer(), Occurrence{name}).first->second.symbol = idOf(*symbol);
+  return symbol;
+}
+
+std::vector<const Symbol *> Meanings::variablesAt(SMLoc place, const ast::Definition &definition) const {
+  std::vector<SymbolId> candidates;
+  if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+    candidates = variables.lookup(nullptr);
+  append_range(candidates, variables.lookup(&definition));
+  std::vector<const Symbol *> found;
+  StringSet<> seen;
+  for (SymbolId id : reverse(candidates)) {
+    SMRange scope = symbols[id].scope;
+    bool isInScope = !scope.isValid() ||
+                     (scope.Start.getPointer() <= place.getPointer() && place.getPointer() < scope.End.getPointer());
+    if (isInScope && !symbols[id].isMutex() && seen.insert(symbols[id].name).second)
+      found.push_back(&symbols[id]);
+  }
+  std::reverse(found.begin(), found.end());
+  return found;
+}
+
+bool Meanings::isConstant(const ast::Expr &e) const {
+  return !anyPart(e, [&](const ast::Expr &part) {
+    const Symbol *symbol = symbolAt(part.range);
+    return symbol && (symbol->scope.isValid() || symbol->kind == SymbolKind::SharedVariable);
+  });
+}
+
+std::vector<const Symbol *> Meanings::membersOf(const WrittenType &type) const {
+  std::vector<const Symbol *> members;
+  if (type.record && type.type.is(DataType::Kind::Record))
+    for (const std::string &name : type.type.members())
+      members.push_back(find(name, SymbolKind::Member, idOf(*type.record)));
+  llvm::erase(members, nullptr);
+  return members;
+}
+
+WrittenType Meanings::withType(WrittenType words, const void *key) const {
+  words.type = types.contains(key) ? types.at(key) : words.type;
+  return words;
+}
+
+WrittenType Meanings::typeOf(const Symbol &symbol) const {
+  WrittenType words;
+  if (symbol.type)
+    words = typeOf(*symbol.type);
+  else if (const auto *index = symbol.as<ast::IndexSpec>())
+    words = typeOf(*index);
+  else if (const auto *range = symbol.as<ast::RangeDefinition>())
+    words = {.low = range->low, .high = range->high};
+  else if (const auto *set = symbol.as<ast::SetDefinition>())
+    words = {.type = labelType(), .labels = set->value};
+  else if (symbol.kind == SymbolKind::Record)
+    words.record = &symbol;
+  return withType(words, &symbol);
+}
+
+WrittenType Meanings::typeOf(const ast::TypeName &type) const {
+  const Symbol *named = find(type.name.name, {SymbolKind::Range, SymbolKind::Record, SymbolKind::Set});
+  return withType(named         ? typeOf(*named)
+                  : type.member ? typeOf(*type.member)
+                                : WrittenType{.low = type.low, .high = type.high},
+                  &type);
+}
+
+WrittenType Meanings::typeOf(const ast::IndexSpec &index) const {
+  if (index.set)
+    return {.type = labelType(), .labels = index.set};
+  if (index.high || !index.low)
+    return withType({.low = index.low, .high = index.high}, &index);
+  const Symbol *named = symbolAt(index.low->range);
+  bool hasValues = index.variable || (named && is_contained({SymbolKind::Range, SymbolKind::Set}, named->kind));
+  return withType(hasValues ? typeOf(*index.low) : WrittenType(), &index);
+}
+
+/// The name whose declaration spells the type of an expression. The range is invalid if there is none.
+static SMRange nameOfOrigin(const ast::Expr &e) {
+  const auto *path = dyn_cast<ast::PathExpr>(&e);
+  const auto *part = dyn_cast<ast::PartExpr>(&e);
+  for (ArrayRef<ast::PathStep> steps = path   ? path->steps
+                                       : part ? part->steps
+                                              : ArrayRef<ast::PathStep>();
+       const ast::PathStep &step : reverse(steps))
+    if (!step.index)
+      return step.name.range;
+  if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->label)
+    return call->label->parts.back().range;
+  if (part || isa<ast::ParenExpr>(e))
+    return nameOfOrigin(*subexpressionsOf(e).front());
+  return path || isa<ast::NameExpr>(e) ? e.range : SMRange();
+}
+
+WrittenType Meanings::typeOf(const ast::Expr &e) const {
+  const Symbol *origin = symbolAt(nameOfOrigin(e));
+  WrittenType found = withType(origin ? typeOf(*origin) : WrittenType(), &e);
+  DataType inner = found.type;
+  while (inner.isArray() || inner.isSet())
+    inner = inner.element();
+  const Symbol *named = find(inner.name(), {SymbolKind::Record, SymbolKind::Set});
+  if (named && !found.record && !found.labels)
+    return withType(typeOf(*named), &e);
+  return found;
+}
+
+} // namespace tenon

@@ -1,0 +1,296 @@
+//===- NameLookup.cpp - The declaration that a name has by its place ------===//
+//
+// The orders of lookup are those of docs/semantics.md, Names. A name also gets its declaration where it cannot be used,
+// as in front of its definition, so that the editor can follow it in a text with errors.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Front/Sema/Meanings.h"
+
+#include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+class NameLookup {
+public:
+  explicit NameLookup(Meanings &meanings) : meanings(meanings) {}
+
+  void run() {
+    for (const ast::Definition *next : meanings.definitions())
+      if (const auto *set = dyn_cast<ast::SetDefinition>(next))
+        for (const ast::LabelPart *member : plainMembersOf(*set))
+          members.insert(member->name);
+      else if (isa<ast::CompositeDefinition>(next))
+        notePrefixes(next, {});
+    for (const ast::Definition *next : meanings.definitions()) {
+      definition = next;
+      const Symbol *own = meanings.symbolAt(definition->name.range);
+      owner = own ? meanings.idOf(*own) : Meanings::File;
+      variables.clear();
+      for (SymbolId id : meanings.variables.lookup(definition))
+        variables[meanings.symbols[id].name].push_back(id);
+      visit(definition, definition);
+      lookUpHead();
+    }
+  }
+
+private:
+  using enum SymbolKind;
+  static constexpr SymbolKind Systems[] = {Process, Component, Import, Property, Composite, Assertion};
+  static constexpr SymbolKind Properties[] = {Process,   Component, Import,    Property,
+                                              Composite, Assertion, Invariant, Progress};
+
+  static std::vector<const ast::LabelPart *> plainMembersOf(const ast::SetDefinition &set) {
+    std::vector<const ast::LabelPart *> names;
+    for (const ast::LabelElement *label : set.value->elements)
+      if (label->parts.size() == 1 && !label->parts.front().name.empty())
+        names.push_back(&label->parts.front());
+    return names;
+  }
+
+  static void addWordsOf(const ast::LabelElement &label, SmallVectorImpl<ast::Identifier> &words) {
+    for (const ast::LabelPart &part : label.parts)
+      if (!part.name.empty())
+        words.push_back({part.name, part.range});
+  }
+
+  static SmallVector<ast::Identifier> withNamesOf(ArrayRef<ast::PathStep> steps, SmallVector<ast::Identifier> names) {
+    for (const ast::PathStep &step : steps)
+      if (!step.index)
+        names.push_back(step.name);
+    return names;
+  }
+
+  /// The labels right within an operand of a composition are its prefixes.
+  void notePrefixes(ast::Node node, SmallVector<ast::Identifier> prefixes) {
+    forEachChild(node, [&](ast::Node child) {
+      if (child.is<ast::CompositeBody>())
+        notePrefixes(child, prefixes);
+      else if (child.is<ast::LabelElement>())
+        walk(child, [&](ast::Node inner) {
+          if (const auto *label = inner.as<ast::LabelElement>())
+            addWordsOf(*label, prefixes);
+          return true;
+        });
+    });
+    if (const auto *instance = node.as<ast::CompositeInstance>())
+      if (const Symbol *component = meanings.find(instance->name.name, Component))
+        for (const ast::Identifier &prefix : prefixes)
+          prefixed[prefix.name].push_back(meanings.idOf(*component));
+  }
+
+  const Symbol *use(const ast::Identifier &name, ArrayRef<SymbolKind> kinds, SymbolId within = Meanings::File) {
+    return meanings.refer(name.range, meanings.find(name.name, kinds, within));
+  }
+
+  /// An action needs no declaration, so this may add a symbol, which moves the others.
+  const Symbol *useWord(const ast::Identifier &name) {
+    if (!meanings.findWord(name.name)) {
+      meanings.declared[{Meanings::File, name.name}].push_back(meanings.symbols.size());
+      meanings.symbols.push_back({Action, name.name, {}, {}, {}});
+    }
+    return meanings.refer(name.range, meanings.findWord(name.name));
+  }
+
+  /// The variable of the outermost block of a component.
+  const Symbol *ownVariable(SymbolId component, StringRef name) const {
+    for (SymbolId id : meanings.declared.lookup({component, name}))
+      if (const Symbol &one = meanings.symbols[id];
+          one.kind == DataVariable && one.scope.End == meanings.symbols[component].extent.End)
+        return &one;
+    return nullptr;
+  }
+
+  /// An index of single values hides nothing where a variable is changed, or a part of one is read.
+  const Symbol *findVariable(const ast::Identifier &name, bool isWholeValue) {
+    const char *place = name.range.Start.getPointer();
+    ArrayRef<SymbolId> all = variables[name.name];
+    const SymbolId *end =
+        partition_point(all, [&](SymbolId id) { return meanings.symbols[id].scope.Start.getPointer() <= place; });
+    for (SymbolId id : reverse(all.take_front(end - all.begin()))) {
+      const Symbol &one = meanings.symbols[id];
+      const auto *index = one.as<ast::IndexSpec>();
+      if (place < one.scope.End.getPointer() &&
+          (isWholeValue || one.type || (index && index->setVariable()) || meanings.typeOf(one).record))
+        return &one;
+    }
+    if (const Symbol *shared = meanings.find(name.name, SharedVariable))
+      return shared;
+    return isa<ast::ComponentDefinition>(definition) ? ownVariable(owner, name.name) : nullptr;
+  }
+
+  /// Each name is a member of the one before. Returns whether all are.
+  bool useMembers(WrittenType whole, ArrayRef<ast::Identifier> names) {
+    for (const ast::Identifier &name : names) {
+      const Symbol *member = whole.record ? use(name, Member, meanings.idOf(*whole.record)) : nullptr;
+      if (!member)
+        return false;
+      whole = meanings.typeOf(*member);
+    }
+    return true;
+  }
+
+  bool useVariable(const Symbol *variable, ArrayRef<ast::Identifier> names) {
+    return meanings.refer(names.front().range, variable) && useMembers(meanings.typeOf(*variable), names.drop_front());
+  }
+
+  /// In `Client.pw` and `c[1].pw`, the names before the variable say whose it is. One condition can serve several
+  /// systems, so all components count that have such a prefix anywhere.
+  void useForeignPath(ArrayRef<ast::Identifier> names) {
+    std::vector<SymbolId> components;
+    for (; !names.empty(); names = names.drop_front()) {
+      const Symbol *found = nullptr;
+      for (SymbolId component : components)
+        if (const Symbol *variable = ownVariable(component, names.front().name)) {
+          found = found ? found : variable;
+          meanings.namesakes.emplace_back(meanings.idOf(*found), meanings.idOf(*variable));
+        }
+      if (useVariable(found, names) || (found && meanings.typeOf(*found).record) || names.size() == 1)
+        return;
+      if (const Symbol *component = use(names.front(), Systems)) {
+        components = {meanings.idOf(*component)};
+      } else if (const Symbol *word = useWord(names.front()); word->kind == Channel && names[1].name == "item") {
+        useMembers(meanings.typeOf(*word), names.drop_front(2));
+        return;
+      } else if (components.empty()) {
+        components = prefixed.lookup(word->name);
+      }
+    }
+  }
+
+  void usePath(const ast::PathExpr &path) {
+    SmallVector<ast::Identifier> names = withNamesOf(path.steps, {path.root});
+    const Symbol *variable = findVariable(path.root, /*isWholeValue=*/false);
+    bool mayBePrefix = !isa<ast::ComponentDefinition>(definition) && prefixed.contains(path.root.name);
+    if (!useVariable(variable, names) && (!variable || mayBePrefix))
+      useForeignPath(names);
+  }
+
+  void useName(const ast::Identifier &name) {
+    const Symbol *variable = findVariable(name, /*isWholeValue=*/true);
+    bool isLater =
+        variable && variable->scope.isValid() && variable->scope.Start.getPointer() > name.range.Start.getPointer();
+    if (members.contains(name.name) && (!variable || isLater))
+      useWord(name);
+    else if (!meanings.refer(name.range, variable))
+      use(name, {Constant, Range, Set, Record});
+  }
+
+  /// Within a function, its name means the operation of that name, if there is one.
+  bool useFunction(const ast::LabelElement &callee) {
+    const ast::LabelPart &name = callee.parts.back();
+    const Symbol *function = callee.parts.size() == 1 ? meanings.find(name.name, Function, owner) : nullptr;
+    function = function ? function : meanings.find(name.name, Function);
+    bool isWithin = function && function->extent.Start.getPointer() < name.range.Start.getPointer() &&
+                    name.range.Start.getPointer() < function->extent.End.getPointer();
+    return !(isWithin && meanings.find(name.name, Operation)) && meanings.refer(name.range, function);
+  }
+
+  void useLabel(const ast::LabelElement &label, ast::Node user) {
+    using Kind = ast::SimpleStatement::Kind;
+    SmallVector<ast::Identifier> words;
+    addWordsOf(label, words);
+    if (words.empty() || words.front().name == HoleSpelling)
+      return;
+    const auto *step = user.as<ast::SimpleStatement>();
+    const auto *action = user.as<ast::Action>();
+    bool isPlace = step ? step->place == &label || step->kind == Kind::Assign || step->kind == Kind::Step
+                        : action && (action->place == &label || action->kind == ast::Action::Kind::Assign);
+    bool isCallee = user.is<ast::CallExpr>() || (step && step->kind == Kind::Call);
+    bool mayBeMutex = (isCallee && words.size() > 1) || user.is<ast::SynchronizedStatement>();
+    const Symbol *variable = isPlace || mayBeMutex ? findVariable(words.front(), /*isWholeValue=*/false) : nullptr;
+    if (isPlace || (variable && variable->isMutex()))
+      useVariable(variable, words);
+    else
+      for (const ast::Identifier &word : drop_end(words, isCallee && useFunction(label) ? 1 : 0))
+        useWord(word);
+  }
+
+  /// Only a set that is used as a type defines its members.
+  void useType(const ast::TypeName &type) {
+    const Symbol *named = use(type.name, {Range, Record, Set, Constant});
+    if (const auto *set = named ? named->as<ast::SetDefinition>() : nullptr)
+      for (const ast::LabelPart *member : plainMembersOf(*set)) {
+        SymbolId id = meanings.idOf(*useWord({member->name, member->range}));
+        if (Symbol &word = meanings.symbols[id]; !word.definition.isValid()) {
+          word.definition = member->range;
+          word.extent = set->range;
+        }
+      }
+  }
+
+  void useProcesses(const ast::ReferenceBody &reference) {
+    for (const ast::SequentialCall &call : reference.calls)
+      if (!use(call.name, Systems))
+        use(call.name, LocalProcess, owner);
+    if (!use(reference.target, LocalProcess, owner))
+      use(reference.target, Systems);
+  }
+
+  /// The children come first, since a member depends on what stands before it.
+  void visit(ast::Node node, ast::Node user) {
+    forEachChild(node, [&](ast::Node child) { visit(child, node); });
+    if (const auto *name = node.as<ast::NameExpr>()) {
+      useName({name->name, name->range});
+    } else if (const auto *index = node.as<ast::IndexSpec>()) {
+      bool isOverData = user.is<ast::QuantifierExpr, ast::ChooseStatement>();
+      if (const auto *domain = dyn_cast_or_null<ast::NameExpr>(index->low); domain && !index->high)
+        use({domain->name, domain->range}, {isOverData ? Range : Set, isOverData ? Set : Range});
+    } else if (const auto *path = node.as<ast::PathExpr>()) {
+      usePath(*path);
+    } else if (const auto *part = node.as<ast::PartExpr>()) {
+      useMembers(meanings.typeOf(*part->whole), withNamesOf(part->steps, {}));
+    } else if (const auto *label = node.as<ast::LabelElement>()) {
+      useLabel(*label, user);
+    } else if (const auto *set = node.as<ast::LabelSet>()) {
+      use(set->name, {Set, Range});
+    } else if (const auto *type = node.as<ast::TypeName>()) {
+      useType(*type);
+    } else if (const auto *reference = node.as<ast::ReferenceBody>()) {
+      useProcesses(*reference);
+    } else if (const auto *instance = node.as<ast::CompositeInstance>()) {
+      use(instance->name, Systems);
+    } else if (const auto *formula = node.as<ast::NameFormula>()) {
+      use(formula->name, {Fluent, user.is<ast::GoalDefinition>() ? Set : Assertion, Assertion, Invariant});
+    }
+  }
+
+  /// Looks up the names that the definition itself holds.
+  void lookUpHead() {
+    if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition)) {
+      use(goal->subject, Systems);
+      use(goal->system, Systems);
+      use(goal->property, Properties);
+      for (const auto &clause : concat<const ast::GoalDefinition::Clause>(goal->assumptions, goal->guarantees))
+        use(clause.name, Properties);
+    } else if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition)) {
+      for (const ast::SpecDefinition::Member &member : spec->members)
+        for (const ast::Identifier &item : member.items)
+          if (member.word.name != "safety" || !use(item, Systems))
+            use(item, {Assertion, Invariant, Fluent});
+    } else if (const auto *animation = dyn_cast<ast::AnimationDefinition>(definition)) {
+      use(animation->target.value_or(ast::Identifier()), Systems);
+      for (const ast::AnimationDefinition::Part &part : animation->parts)
+        use(part.name, Menu);
+    } else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(definition); composite && composite->spec) {
+      use(composite->spec->name, Spec);
+    }
+  }
+
+  Meanings &meanings;
+  StringSet<> members;                       ///< Of all sets.
+  StringMap<std::vector<SymbolId>> prefixed; ///< The components that have a word in a prefix.
+  // These are about the definition at work.
+  const ast::Definition *definition = nullptr;
+  SymbolId owner = Meanings::File;
+  StringMap<std::vector<SymbolId>> variables;
+};
+
+void Meanings::lookUpNames() {
+  NameLookup(*this).run();
+}
+
+} // namespace tenon

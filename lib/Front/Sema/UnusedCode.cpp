@@ -1,0 +1,261 @@
+//===- UnusedCode.cpp - The check of code that the model never uses -------===//
+//
+// The checkers reach a function of the file through its calls, and an action of the automaton form through the values
+// of indices and guards. What they have not reached at the end is checked here, once. A mistake in it is only a remark.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ComponentPorts.h"
+#include "StatementChecker.h"
+
+#include "tenon/Front/Sema/Effects.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The unit of unused code. It is a component if it has ports, and otherwise a condition.
+class UnusedUnit final : public UnitChecker {
+public:
+  UnusedUnit(Analyzer &copy, const Analyzer &original, const ast::Definition &definition, bool hasPorts)
+      : UnitChecker(copy, copy.diagnostics), original(original), definition(definition), hasPorts(hasPorts) {}
+
+  void run() {
+    if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition)) {
+      check(*global->function, {}, values.situation);
+      return;
+    }
+    const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
+    bindParameters(component ? component->parameters : cast<ast::ProcessDefinition>(definition).parameters);
+    ast::forEachChild(&definition, [&](ast::Node node) {
+      if (const auto *function = node.as<ast::FunctionStatement>(); function && !function->isOperation)
+        functions[function->name.name] = function;
+      else if (const auto *local = node.as<ast::LocalProcess>())
+        states.insert(local->name.name);
+    });
+    ast::forEachChild(&definition, [&](ast::Node node) {
+      if (const auto *declare = node.as<ast::DeclareStatement>())
+        declareOwn(declare->declaration);
+      else if (node.is<ast::LocalProcess>())
+        visit(node);
+    });
+  }
+
+  const DataSymbol *ownVariable(StringRef name) const override {
+    return variables.contains(name) ? &variables.at(name) : nullptr;
+  }
+  const ast::FunctionStatement *ownFunction(StringRef name) const override { return functions.lookup(name); }
+  ComponentPorts *ports() override { return hasPorts ? &ownPorts : nullptr; }
+
+  ir::ExprRef sharedVariable(const ast::Identifier &name, const Situation &) override {
+    const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
+    return variable ? use(variable, name.range) : nullptr;
+  }
+
+  /// Without a system, nothing is known about a path into a component.
+  ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
+    if (isa<ast::ComponentDefinition>(definition) || all_of(path.steps, std::mem_fn(&ast::PathStep::index)))
+      reportUnknown(path.root, "variable", checker, {});
+    return nullptr;
+  }
+
+  void refuseForeignChange(SMRange where, StringRef owner) override {
+    reportUnknown({owner, where}, "variable", values, {});
+  }
+
+  void reportUnknown(const ast::Identifier &name, StringRef what, const ExprChecker &,
+                     std::optional<DataType>) override {
+    diagnostics.error(name.range, "no " + what + " named '" + name.name + "'");
+  }
+
+  void reportUnknownFunction(const ast::LabelElement &callee) override {
+    reportUnknown({callee.parts.back().name, callee.parts.back().range}, "function or operation", values, {});
+  }
+
+private:
+  void bindParameters(ArrayRef<ast::Parameter> parameters) {
+    for (const ParameterModel &parameter : analyzer.resolveParameters(parameters))
+      analyzer.environment.push_back(parameter.defaultValue);
+  }
+
+  /// Any component might call a function of the file.
+  void declareParameters(const ast::FunctionStatement &function) override {
+    if (!analyzer.functionOrders.contains(&function))
+      return bindParameters(cast<ast::ComponentDefinition>(definition).parameters);
+    for (const auto &caller : original.componentDefinitions)
+      for (const ast::Parameter &parameter : caller.second->parameters)
+        if (Slot slot;
+            !analyzer.constants.contains(parameter.name.name) && !analyzer.scope.find(parameter.name.name, slot))
+          bindParameters(parameter);
+  }
+
+  void declareOwn(const ast::Declaration &declaration) {
+    for (const ast::Declarator &item : declaration.items) {
+      std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
+      variables[item.name.name] = {
+          item.name, type ? ir::newVariable(item.name.name, *type, ir::Storage::Own, item.name.range) : nullptr};
+    }
+  }
+
+  /// Gives the variables of a label their first values, and returns the label that it then is. An empty range is no
+  /// mistake here, since that may be why the code is unused.
+  std::optional<LabelId> firstOf(const ast::LabelElement &label) {
+    const LabelPattern *pattern = analyzer.resolve(label);
+    analyzer.environment.resize(analyzer.scope.slotCount());
+    std::optional<LabelId> first;
+    values.attempt([&] {
+      analyzer.evaluator.expand(*pattern, analyzer.environment, [&](LabelId one) {
+        first = one;
+        return false;
+      });
+    });
+    return first;
+  }
+
+  void checkValue(const ast::Expr &e) {
+    if (anyPart(e, [&](const ast::Expr &part) { return values.isData(part); }))
+      values.check(e);
+    else
+      analyzer.resolve(e);
+  }
+
+  void checkAction(const ast::Action &action) {
+    StatementChecker statements(values, /*isInAutomaton=*/true);
+    if (action.statement)
+      statements.nested(*action.statement);
+    if (!action.label)
+      return;
+    ArrayRef<ast::LabelPart> parts = action.label->parts;
+    ast::SimpleStatement step = asSimpleStatement(action);
+    bool hasData = action.kind == ast::Action::Kind::Assign || values.isQueue(parts.front().name) ||
+                   any_of(parts, [&](const ast::LabelPart &part) { return values.isDataIndex(part); });
+    if (parts.size() == 1 && values.isDataIndex(parts.front()))
+      values.condition(*parts.front().index.low, "a constraint");
+    else if (hasPorts && hasData &&
+             none_of(parts, [](const ast::LabelPart &part) { return part.index.variable.has_value(); }))
+      statements.step(step, step.range);
+    else if (std::optional<LabelId> label = firstOf(*action.label); label && (action.place || action.value))
+      statements.communication(step, std::make_shared<const ir::Name>(ir::Name{{{{*label}}}, action.label->range}));
+  }
+
+  /// What is used is checked again only for the variables that it declares.
+  void visit(ast::Node node) {
+    Scope::Region region(analyzer.scope);
+    if (const auto *reference = node.as<ast::ReferenceBody>();
+        reference && !isReserved(reference->target.name) && !states.contains(reference->target.name))
+      reportUnknown(reference->target, "local process", values, {});
+    forEachChild(node, [&](ast::Node child) {
+      if (const auto *action = child.as<ast::Action>(); action && original.reached.contains(action))
+        values.attempt([&] { checkAction(*action); });
+      else if (action)
+        checkAction(*action);
+      else if (const auto *index = child.as<ast::IndexSpec>())
+        firstOf({index->range, ast::LabelPart{ast::LabelPart::Kind::Index, index->range, {}, nullptr, *index}});
+      else if (const auto *e = child.as<ast::Expr>())
+        checkValue(*e);
+      else
+        visit(child);
+    });
+  }
+
+  const Analyzer &original;
+  const ast::Definition &definition;
+  bool hasPorts;
+  ComponentModel dropped;
+  ComponentPorts ownPorts{analyzer, dropped};
+  ExprChecker values{*this, {.defersFailures = true, .isUnused = true, .lacksCaller = true}};
+  StringMap<DataSymbol> variables;
+  StringMap<const ast::FunctionStatement *> functions;
+  StringSet<> states;
+};
+
+} // namespace
+
+/// The library has no mistakes, so it is checked only for its types.
+static bool hasUnusedCode(const ast::Definition &definition, const Analyzer &analyzer) {
+  if (!analyzer.options.meanings && analyzer.isInLibrary(definition.range))
+    return false;
+  if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
+    return !global->function->isOperation && !analyzer.reached.contains(global->function);
+  bool isFound = false;
+  if (isa<ast::ComponentDefinition>(definition) ||
+      analyzer.observerDefinitions.lookup(definition.name.name) == &definition)
+    ast::walk(&definition, [&](ast::Node node) {
+      const auto *action = node.as<ast::Action>();
+      isFound |= node.is<ast::IfBody>() || (action && !analyzer.reached.contains(action));
+      return node.is<ast::Definition, ast::LocalProcess, ast::ProcessBody, ast::Alternative>();
+    });
+  return isFound;
+}
+
+static void remarkOnCallersNames(const ast::Definition &function, Analyzer &analyzer) {
+  ast::walk(&function, [&](ast::Node node) {
+    const auto *name = node.as<ast::NameExpr>();
+    auto hasIt = [&](const auto &component) {
+      return any_of(component.second->parameters,
+                    [&](const ast::Parameter &one) { return one.name.name == name->name; });
+    };
+    if (name && llvm::isUpper(name->name.front()) && !analyzer.constants.contains(name->name) &&
+        !analyzer.ranges.contains(name->name) && !analyzer.sets.contains(name->name) &&
+        !analyzer.records.contains(name->name) && any_of(analyzer.componentDefinitions, hasIt))
+      analyzer.diagnostics
+          .remark(Warning::CallersName, name->range,
+                  "'" + name->name + "' is no constant, so '" + function.name.name +
+                      "' takes it from the parameters of the component that calls it")
+          .note("pass it as an argument, or define the function within the component");
+    return true;
+  });
+}
+
+/// It works on a copy, so that the model gets neither the labels nor the operations of this code.
+static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *> definitions,
+                                                const Analyzer &original) {
+  SemaOptions options = original.options;
+  options.labels = std::make_shared<LabelTable>();
+  for (LabelId label = 1; label < original.model->labels->size(); ++label)
+    options.labels->intern(original.model->labels->parts(label));
+  DiagnosticEngine found(original.diagnostics.sourceManager());
+  Analyzer copy(options, found, original.declarations);
+  copy.model->channels = original.model->channels;
+  copy.model->unprefixed = original.model->unprefixed;
+  copy.channelNumbers = original.channelNumbers;
+  copy.operations = original.operations;
+  copy.libraryBuffers = original.libraryBuffers;
+  auto check = [&](const ast::Definition &definition, bool hasPorts) {
+    copy.scope = Scope();
+    copy.environment.clear();
+    copy.order = isa<ast::FunctionDefinition>(definition) ? SIZE_MAX : original.orders.lookup(&definition);
+    UnusedUnit(copy, original, definition, hasPorts).run();
+    append_range(copy.unusedMistakes, found.takeSince(0));
+    return std::exchange(copy.unusedMistakes, {});
+  };
+  std::vector<Diagnostic> mistakes;
+  for (const ast::Definition *definition : definitions)
+    if (!isa<ast::FunctionDefinition>(definition) || !check(*definition, /*hasPorts=*/false).empty())
+      append_range(mistakes, check(*definition, /*hasPorts=*/!isa<ast::ProcessDefinition>(definition)));
+  return mistakes;
+}
+
+void Analyzer::checkUnusedCode(ArrayRef<const ast::Definition *> definitions) {
+  if (diagnostics.hasErrors() && !options.meanings)
+    return;
+  std::vector<const ast::Definition *> unused;
+  for (const ast::Definition *definition : definitions) {
+    if (hasUnusedCode(*definition, *this))
+      unused.push_back(definition);
+    if (isa<ast::FunctionDefinition>(definition))
+      remarkOnCallersNames(*definition, *this);
+  }
+  if (!unused.empty())
+    append_range(unusedMistakes, mistakesInUnused(unused, *this));
+  for (const Diagnostic &mistake : unusedMistakes)
+    if (mistake.severity == Severity::Error && !isInLibrary(mistake.range))
+      diagnostics.remark(Warning::UnknownName, mistake.range, mistake.message)
+          .note("this is no error only because the code is never used, at least with the present constants");
+}
+
+} // namespace tenon
