@@ -34,6 +34,15 @@ static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition)
   return std::nullopt;
 }
 
+/// One kind stands for all that share a namespace.
+static SymbolKind namespaceOf(SymbolKind kind, ast::Node node) {
+  if (node.is<ast::ProcessDefinition, ast::ImportDefinition, ast::ComponentDefinition>())
+    return SymbolKind::Process;
+  if (node.is<ast::CompositeDefinition>())
+    return SymbolKind::Composite;
+  return kind == SymbolKind::Invariant ? SymbolKind::Assertion : kind;
+}
+
 static SMLoc endOfNode(ast::Node node) {
   if (const auto *local = node.as<ast::LocalProcess>())
     return local->body->range.End;
@@ -81,7 +90,10 @@ private:
 
   /// A second definition of a name belongs to the first.
   Symbol &define(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node) {
-    const Symbol *first = meanings.find(name.name, kind, owner.value_or(Meanings::File));
+    const Symbol *first = nullptr;
+    for (SymbolId id : meanings.declared.lookup({owner.value_or(Meanings::File), name.name}))
+      if (const Symbol &other = meanings.symbols[id]; namespaceOf(other.kind, *other.node) == namespaceOf(kind, node))
+        first = &other;
     return defineAs(name,
                     meanings.idOf(first ? *first : add({kind, name.name, name.range, extent, owner, false, node})));
   }
@@ -89,6 +101,11 @@ private:
   Symbol &bind(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node, SMRange scope) {
     SymbolId id = meanings.idOf(add({kind, name.name, name.range, extent, owner, false, node, nullptr, {}, scope}));
     meanings.variables[&definition].push_back(id);
+    ArrayRef<SymbolId> all = meanings.declared.at({owner.value_or(Meanings::File), name.name});
+    if (const Symbol &first = meanings.symbols[all.front()]; all.size() > 1 && first.type &&
+                                                             first.scope.End == scope.End &&
+                                                             scope.End == definition.range.End && kind == first.kind)
+      meanings.namesakes.emplace_back(all.front(), id); // The outermost block has this name twice.
     return defineAs(name, id);
   }
 
