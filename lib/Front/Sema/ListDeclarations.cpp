@@ -75,9 +75,23 @@ public:
       defineChannels(*channel);
     ast::walk(
         &definition, [&](ast::Node node) { return enter(node); }, [&](ast::Node node) { leave(node); });
+    if (owner && isa<ast::ComponentDefinition>(definition))
+      joinDuplicates(*owner);
   }
 
 private:
+  /// The variables and functions of a component's outermost block share a namespace.
+  void joinDuplicates(SymbolId component) {
+    auto isOutermost = [&](SymbolId id) {
+      return meanings.symbols[id].kind == SymbolKind::Function ||
+             (meanings.symbols[id].type && meanings.symbols[id].scope.End == definition.range.End);
+    };
+    for (SymbolId id : make_filter_range(meanings.variables[&definition], isOutermost))
+      for (SymbolId other : meanings.declared.at({component, meanings.symbols[id].name}))
+        if (other != id && isOutermost(other))
+          meanings.namesakes.emplace_back(other, id);
+  }
+
   Symbol &add(const Symbol &symbol) {
     meanings.declared[{symbol.parent.value_or(Meanings::File), symbol.name}].push_back(meanings.symbols.size());
     return meanings.symbols.emplace_back(symbol);
@@ -101,11 +115,6 @@ private:
   Symbol &bind(SymbolKind kind, const ast::Identifier &name, SMRange extent, ast::Node node, SMRange scope) {
     SymbolId id = meanings.idOf(add({kind, name.name, name.range, extent, owner, false, node, nullptr, {}, scope}));
     meanings.variables[&definition].push_back(id);
-    ArrayRef<SymbolId> all = meanings.declared.at({owner.value_or(Meanings::File), name.name});
-    if (const Symbol &first = meanings.symbols[all.front()]; all.size() > 1 && first.type &&
-                                                             first.scope.End == scope.End &&
-                                                             scope.End == definition.range.End && kind == first.kind)
-      meanings.namesakes.emplace_back(all.front(), id); // The outermost block has this name twice.
     return defineAs(name, id);
   }
 
