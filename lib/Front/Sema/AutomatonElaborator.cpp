@@ -427,7 +427,7 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
       unsigned errors = analyzer.diagnostics.errorCount();
       const LabelPattern *pattern = refuseData(*action.label) ? nullptr : analyzer.resolve(*action.label);
       analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
-      if (analyzer.diagnostics.errorCount() != errors)
+      if (!pattern || analyzer.diagnostics.errorCount() != errors)
         return;
       if (!isSingle(*pattern))
         return expandCases(state, alternative, position, *pattern);
