@@ -7,8 +7,8 @@ using namespace llvm;
 namespace tenon::ir {
 
 NodeShape shapeOf(Op op) {
-  constexpr int Any = NodeShape::Any;
-  auto until = [](Stage last, StringRef word, int operands) {
+  constexpr PartCount Any = NodeShape::Any;
+  auto until = [](Stage last, StringRef word, PartCount operands) {
     return NodeShape{word, operands, 0, Stage::Checked, last};
   };
   static const NodeShape Shapes[] = {{"constant"},
@@ -56,7 +56,7 @@ NodeShape shapeOf(Op op) {
                                      {"min", 2},
                                      {"max", 2},
                                      {"tabulate", 2, 0, Stage::Layout},
-                                     {"span", Any},
+                                     {"span", {2, 3}},
                                      until(Stage::Restart, "every", 0),
                                      until(Stage::Restart, "lesser", 2),
                                      until(Stage::Restart, "larger", 2),
@@ -74,12 +74,12 @@ NodeShape shapeOf(Op op) {
 }
 
 NodeShape shapeOf(Stmt::Kind kind) {
-  constexpr int Any = NodeShape::Any;
-  auto until = [](Stage last, StringRef word, int operands, int children = 0) {
+  constexpr PartCount Any = NodeShape::Any;
+  auto until = [](Stage last, StringRef word, PartCount operands, PartCount children = 0) {
     return NodeShape{word, operands, children, Stage::Checked, last};
   };
   static const NodeShape Shapes[] = {{"block", 0, Any},
-                                     until(Stage::Restart, "declare", Any),
+                                     until(Stage::Restart, "declare", {0, 1}),
                                      {"assign", 1},
                                      {"store", 1},
                                      until(Stage::Unroll, "update", 1),
@@ -108,17 +108,17 @@ NodeShape shapeOf(Stmt::Kind kind) {
                                      until(Stage::Unroll, "choose", 1, 1),
                                      {"break"},
                                      {"continue"},
-                                     {"return", Any},
+                                     {"return", {0, 1}},
                                      {"atomic", 0, Any},
                                      {"idle", 0, 1},
                                      {"unfair", 0, 1},
                                      {"accept"},
-                                     until(Stage::Calls, "synchronized", 0, Any),
+                                     until(Stage::Calls, "synchronized", 0, {1, 2}),
                                      {"test", 1, Any},
                                      {"all", 0, 2, Stage::Order},
                                      {"any", 0, 2, Stage::Order},
                                      {"not", 0, 1, Stage::Order},
-                                     {"await", 0, Any, Stage::Assume},
+                                     {"await", 0, {1, 2}, Stage::Assume},
                                      {"retest", 0, 1, Stage::Assume},
                                      {"rounds", 0, 3, Stage::Assume},
                                      {"note", 0, 0, Stage::Order, Stage::Labels},
@@ -131,7 +131,7 @@ NodeShape shapeOf(Stmt::Kind kind) {
                                      {"call", Any, 1, Stage::Order, Stage::Order},
                                      {"arguments", 0, Any, Stage::Calls},
                                      {"body", 0, 1, Stage::Calls},
-                                     {"locked", 0, Any, Stage::Locks}};
+                                     {"locked", 0, {2, 3}, Stage::Locks}};
   static_assert(std::size(Shapes) == static_cast<size_t>(Stmt::Kind::Locked) + 1, "each kind has a row");
   return Shapes[static_cast<size_t>(kind)];
 }

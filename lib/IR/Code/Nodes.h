@@ -7,11 +7,20 @@
 
 namespace tenon::ir {
 
+/// How many operands or children a node can have.
+struct PartCount {
+  constexpr PartCount(size_t exactly) : least(exactly), most(exactly) {}
+  constexpr PartCount(size_t least, size_t most) : least(least), most(most) {}
+  bool allows(size_t count) const { return least <= count && count <= most; }
+
+  size_t least, most;
+};
+
 /// What the printer and the verifier know about a kind of node.
 struct NodeShape {
-  static constexpr int Any = -1;
+  static constexpr PartCount Any{0, SIZE_MAX};
   llvm::StringRef word;
-  int operands = 0, children = 0;
+  PartCount operands = 0, children = 0;
   Stage first = Stage::Checked, last = Stage::Layout; ///< The stages that can have it.
 };
 

@@ -61,7 +61,8 @@ private:
                                             "temporary", "bound",  "prefix", "observed"};
     bool showsValue = variable.initial && variable.storage != Storage::Scratch;
     return line(std::string(variable.isDurable ? "durable" : Words[static_cast<int>(variable.storage)]) + " " +
-                nameOf(&variable, {}) + ": " + variable.type.name() +
+                nameOf(&variable, {}) + ": " + variable.type.name() + (variable.isMutex ? " mutex" : "") +
+                (variable.storage == Storage::Observed ? " of leaf " + std::to_string(variable.leaf) : "") +
                 (showsValue ? " = " + text(variable.type, *variable.initial) : ""));
   }
 
@@ -101,6 +102,8 @@ private:
     return join(all, ", ");
   }
 
+  static std::string quoted(StringRef words) { return words.empty() ? "" : "\"" + words.str() + "\""; }
+
   static bool isInfix(const Expr &e) { return e.op >= Op::Or && e.op <= Op::In; }
 
   std::string text(const Expr &e) {
@@ -131,7 +134,9 @@ private:
     case Op::Negate:
     case Op::Not:
     case Op::Complement:
-      return word + tight[0];
+      return word + (e.op == Op::Negate && tight[0].starts_with('-') ? "(" + plain[0] + ")" : tight[0]);
+    case Op::Fail:
+      return word + "(" + quoted(e.text) + ")";
     case Op::Span:
       return tight[0] + ".." + tight[1] + (plain.size() > 2 && !e.operand(2).isSurely(true) ? " if " + plain[2] : "");
     case Op::Every:
@@ -165,15 +170,37 @@ private:
     return inner.empty() ? "{}" : "{\n" + inner + std::string(2 * depth, ' ') + "}";
   }
 
-  /// All of a statement but its children.
+  /// The flags change how a statement is cut into steps.
+  static std::string flagsOf(const Stmt &s) {
+    std::string all;
+    for (auto [isSet, word] : {std::pair<bool, StringRef>(s.takesStep && s.value()->constant, "step"),
+                               {s.notesReads, "notes-reads"},
+                               {s.isInExpression, "in-expression"},
+                               {s.onlyComputes, "only-computes"},
+                               {s.takesIdle, "takes-idle"}})
+      all += isSet ? " @" + word.str() : "";
+    return s.remark.empty() ? all : all + " " + quoted(s.remark);
+  }
+
+  /// As in `send c <- x`, `receive c -> x` and `invoke f(x) -> y`.
+  std::string headOfExchange(const Stmt &s) {
+    std::string head = shapeOf(s.kind).word.str() + " ";
+    head += s.name                   ? text(*s.name)
+            : s.usesQueue()          ? text(*s.value())
+            : s.kind == Kind::Action ? text(s.labels)
+            : given.channel          ? given.channel(s.channel)
+                                     : std::to_string(s.channel);
+    std::string sent = list(ArrayRef(s.operands).drop_front(s.usesQueue() ? 1 : 0));
+    head += s.kind == Kind::Invoke ? "(" + sent + ")" : sent.empty() ? "" : " <- " + sent;
+    return s.target ? head + " -> " + text(*s.target) : head;
+  }
+
+  /// All of a statement but its flags and its children.
   std::string headOf(const Stmt &s) {
-    std::string head = shapeOf(s.kind).word.str();
-    auto add = [&](const std::string &more) { head += more.empty() ? "" : " " + more; };
-    if (s.name || s.meetsPartner())
-      add(s.name                   ? text(*s.name)
-          : s.kind == Kind::Action ? text(s.labels)
-          : given.channel          ? given.channel(s.channel)
-                                   : std::to_string(s.channel));
+    if (s.name || s.meetsPartner() || s.usesQueue())
+      return headOfExchange(s);
+    std::string head = s.kind == Kind::Assign || s.kind == Kind::Update ? "" : shapeOf(s.kind).word.str();
+    auto add = [&](const std::string &more) { head += more.empty() || head.empty() ? more : " " + more; };
     add(s.target ? text(*s.target) : s.kind == Kind::Instance ? s.text : "");
     if (s.target && (!s.operands.empty() || s.function))
       add(s.kind == Kind::Update ? shapeOf(s.op).word.str() + "=" : s.kind <= Kind::Store || s.function ? "=" : "<-");
@@ -181,8 +208,7 @@ private:
       add(s.function->name.str() + (s.kind == Kind::Call ? "(" + parametersOf(*s.function, s.operands) + ")" : ""));
     else
       add(list(s.operands));
-    add(s.remark.empty() ? "" : "\"" + s.remark.str() + "\"");
-    return s.kind == Kind::Assign || s.kind == Kind::Update ? StringRef(head).split(' ').second.str() : head;
+    return head;
   }
 
   /// The words between the children of a statement whose children do not simply follow each other.
@@ -213,15 +239,17 @@ private:
         all += lines(*child);
       return all;
     }
-    all = headOf(s);
+    all = headOf(s) + flagsOf(s);
     std::vector<std::string> joints = jointsOf(s);
     if (s.kind == Kind::Declare && s.operands.empty() && s.target->variable->storage == Storage::Own)
       return "";
+    if (s.children.empty() && s.kind != Kind::Test && shapeOf(s.kind).children.allows(1))
+      return line(all + " {}");
     if (joints.empty())
       return line(s.children.empty() ? all : all + (s.kind == Kind::Test ? " after " : " ") + braces(s.children));
     const Stmt &first = s.child(0);
-    all +=
-        " " + (first.kind == Kind::Test && first.children.empty() ? text(*first.value()) : braces(s.children.front()));
+    all += " " + (first.kind == Kind::Test && first.children.empty() ? text(*first.value()) + flagsOf(first)
+                                                                     : braces(s.children.front()));
     for (auto [joint, child] : zip(joints, drop_begin(s.children)))
       if (std::string part = braces(child); part != "{}" || joint == "or")
         all.append(" ").append(joint).append(" ").append(part);

@@ -13,6 +13,56 @@ using namespace llvm;
 
 namespace tenon::ir {
 
+static bool hasReferences(const Expr &e) {
+  bool needsVariable = e.op == Op::Variable || e.op == Op::Let || isBinder(e.op);
+  return (e.variable || !needsVariable) && (e.function || (e.op != Op::Call && e.op != Op::Inlined)) &&
+         (e.body || (e.op != Op::Inlined && e.op != Op::Do)) && (e.name || e.op != Op::Invoke);
+}
+
+static bool isDomainNode(const Expr &e) {
+  return e.op == Op::Span || e.op == Op::Every || e.type.isSet();
+}
+
+static bool isTestNode(const StmtRef &s) {
+  return s->kind >= Stmt::Kind::Test && s->kind <= Stmt::Kind::Not;
+}
+
+/// Whether an operator is meant for such types at all.
+static bool hasFittingKinds(const Expr &e) {
+  if (isBinder(e.op) && !isDomainNode(e.operand(0)))
+    return false;
+  switch (e.op) {
+  case Op::Not:
+  case Op::Or:
+  case Op::And:
+  case Op::In:
+  case Op::Forall:
+  case Op::Exists:
+    return e.type == DataType::boolean();
+  case Op::Element:
+    return !e.operand(0).type.hasFields();
+  case Op::Member:
+    return e.operand(0).type.hasFields();
+  case Op::Fill:
+  case Op::Tabulate:
+    return e.type.isArray();
+  case Op::SetOf:
+  case Op::Union:
+  case Op::Intersection:
+  case Op::Difference:
+    return e.type.isSet();
+  case Op::Size:
+    return e.operand(0).type.isSet();
+  case Op::ToInt:
+    return e.operand(0).type.isScalar();
+  case Op::Span:
+    return e.operand(1).type == DataType();
+  default:
+    return true;
+  }
+}
+
+/// Whether the types of the operands agree with each other, and with that of the result.
 static bool hasFittingTypes(const Expr &e) {
   auto areOwn = [&](ArrayRef<ExprRef> operands) {
     return all_of(operands, [&](const ExprRef &operand) { return operand->type == e.type; });
@@ -27,7 +77,7 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::Constant:
     return e.constant && (e.constant->empty() || e.constant->size() == e.type.scalarCount());
   case Op::Variable:
-    return e.variable && e.variable->type.valueType() == e.type;
+    return e.variable->type.valueType() == e.type;
   case Op::Element:
   case Op::Member:
     return e.field < e.operand(0).type.partCount() && e.operand(0).type.part(e.field).valueType() == e.type &&
@@ -84,15 +134,16 @@ public:
 
   void check(const Expr &e, Context context) {
     NodeShape shape = shapeOf(e.op);
-    if (!seen.insert(&e).second || !checkShape(shape, e.operands.size(), 0))
+    if (!isNew(&e, context) || !checkShape(shape, e.operands.size(), 0) ||
+        !require(hasReferences(e), shape, "lacks what it refers to"))
       return;
-    require(hasFittingTypes(e), shape, "has operands of the wrong types");
+    require(hasFittingKinds(e) && hasFittingTypes(e), shape, "has operands of the wrong types");
     require(stage < Stage::Layout || e.type.isFlat(), shape, "has a type that is not flat");
     for (const ExprRef &part : expressionsOf(e))
       check(*part, context);
     if (e.body)
       check(*e.body, {.isWithinStep = context.isWithinStep || e.op == Op::Do});
-    else if (e.function && seen.insert(e.function.get()).second)
+    else if (e.function && isNew(e.function.get(), context))
       check(*e.function->body, {.isWithinStep = context.isWithinStep});
   }
 
@@ -115,6 +166,11 @@ public:
 private:
   using Kind = Stmt::Kind;
 
+  /// One node can be used both within a step and outside, where other rules hold.
+  bool isNew(const void *node, Context context) {
+    return (context.isWithinStep ? seenWithinStep : seen).insert(node).second;
+  }
+
   bool require(bool holds, const NodeShape &shape, StringRef otherwise) {
     if (!holds && fault.empty())
       fault = ("`" + shape.word + "` " + otherwise).str();
@@ -122,23 +178,29 @@ private:
   }
 
   bool checkShape(const NodeShape &shape, size_t operands, size_t children) {
-    auto fits = [](int wanted, size_t count) { return wanted == NodeShape::Any || size_t(wanted) == count; };
     return require(shape.first <= stage && stage <= shape.last, shape, "does not belong to this stage") &&
-           require(fits(shape.operands, operands) && fits(shape.children, children), shape,
+           require(shape.operands.allows(operands) && shape.children.allows(children), shape,
                    "has the wrong number of parts");
   }
 
   void checkParts(const Stmt &s, const NodeShape &shape) {
     bool changes = s.kind >= Kind::Declare && s.kind <= Kind::Remove;
-    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !changes, shape,
+    bool needsTarget =
+        changes || is_contained({Kind::Lock, Kind::Unlock, Kind::Choose, Kind::Pick, Kind::Note}, s.kind);
+    if (!require(s.target ? rootOf(*s.target) || s.target->op == Op::Tuple : !needsTarget, shape,
                  "has no place as its target"))
       return;
     if (changes && s.kind <= Kind::Store && !s.operands.empty())
       require(s.target->type == s.value()->type, shape, "has a value of the wrong type");
+    if (s.kind == Kind::Insert || s.kind == Kind::Remove)
+      require(s.target->type.isSet() && s.target->type.element().valueType() == s.value()->type, shape,
+              "has a value of the wrong type");
+    if (is_contained({Kind::All, Kind::Any, Kind::Not}, s.kind))
+      require(all_of(s.children, isTestNode), shape, "has a part that is no test");
     if (is_contained({Kind::Test, Kind::Assume, Kind::Branch, Kind::Assert}, s.kind))
       require(s.value()->type == DataType::boolean(), shape, "has no condition");
     if (s.isLoop() || is_contained({Kind::If, Kind::Await, Kind::Rounds}, s.kind))
-      require(s.child(0).kind >= Kind::Test && s.child(0).kind <= Kind::Not, shape, "does not begin with a test");
+      require(isTestNode(s.children.front()), shape, "does not begin with a test");
     require(!s.name || stage < Stage::Labels, shape, "still has a name");
     require(s.kind != Kind::Return || s.operands.empty() || stage < Stage::Calls, shape, "still has a value");
   }
@@ -156,12 +218,16 @@ private:
   }
 
   Stage stage;
-  SmallPtrSet<const void *, 32> seen;
+  SmallPtrSet<const void *, 32> seen, seenWithinStep;
 };
 
 } // namespace
 
 std::string findFault(const Unit &unit) {
+  for (const State &state : unit.states)
+    for (const State::Transition &transition : state.transitions)
+      if (transition.target != ErrorTarget && transition.target >= unit.states.size())
+        return "a transition leads to no state";
   UnitVerifier verifier(unit.stage);
   for (const StmtRef &s : statementsOf(unit))
     verifier.check(*s, {});
@@ -172,8 +238,8 @@ std::string findFault(const Unit &unit) {
 
 bool isValid(const Unit &unit) {
   std::string fault = findFault(unit);
-  if (!fault.empty())
-    errs() << print(unit) << "The IR is broken: " << fault << ".\n";
+  if (!fault.empty()) // The fault comes first, because the printer relies on the invariants.
+    errs() << "The IR is broken: " << fault << ".\n" << print(unit);
   return fault.empty();
 }
 

@@ -1,7 +1,7 @@
 //===- AgrCorpusTest.cpp - The models of the agr corpus are read ----------===//
 
-#include "ComponentDump.h"
 #include "Front/Syntax/RoundTrip.h"
+#include "ModelText.h"
 
 #include "tenon/Front/Sema/Frontend.h"
 
@@ -37,14 +37,13 @@ std::string meaning(llvm::StringRef text) {
     frontend.diagnosticEngine().print(os);
     return result;
   }
-  ComponentDumper dumper(*model, os);
   for (const ComponentModel &component : model->components)
-    dumper.component(component);
+    os << codeText(*component.code, *model) << labelsText(component.alphabet, *model);
   for (const SystemModel &system : model->systems)
-    dumper.system(system);
+    os << systemText(system, *model);
   for (const Goal &goal : model->goals)
     if (goal.observer)
-      dumper.observer(*goal.observer, *model->findSystem(goal.subject.text));
+      os << observerText(*goal.observer, *model);
   return result;
 }
 
