@@ -266,7 +266,7 @@ void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransitio
   for (uint32_t number : {user, provider})
     (sides.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
         .push_back(rule);
-  programs.components[provider].transitions.push_back({0, std::move(sides.provider), 0, step.range, step.text});
+  programs.components[provider].transitions.push_back({0, std::move(sides.provider), 0, step.range, step.shownText()});
   step.action = std::move(sides.caller);
   programs.components[user].transitions.push_back(std::move(step));
 }

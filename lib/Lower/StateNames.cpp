@@ -91,11 +91,13 @@ static bool isClaimText(StringRef text) {
 
 std::string asWritten(const ProgramTransition &transition, const std::string &described) {
   bool isAssignment = transition.action.kind == ActionKind::Assign && !transition.action.isCompound;
-  bool isTest = described.starts_with('[');
-  if (!transition.range.isValid() || (!isAssignment && !isTest))
+  if (!transition.range.isValid() || transition.action.label != LabelTable::Tau)
     return described;
   std::string statement = quoteOf(transition.range);
-  return isAssignment || isClaimText(statement) ? statement : described;
+  // A compound step quotes its statement, unless it is shown by its tests.
+  bool isTest = transition.action.isCompound ? !transition.text.empty() && transition.text != statement
+                                             : transition.action.kind == ActionKind::Constraint;
+  return isAssignment || (isTest && isClaimText(statement)) ? statement : described;
 }
 
 std::vector<std::string> namesOfStates(const Lts &lts, Lowering &lowering) {

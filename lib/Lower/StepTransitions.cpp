@@ -240,10 +240,10 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
       if (const ControlEdge &edge = *shown.back().edge; edge.isAtomic()) {
         transition.remark = edge.action->remark;
         if (!edge.chosen.empty() && transition.remark.empty())
-          transition.text += " (with " + edge.chosen + ")";
+          transition.asides.push_back("with " + edge.chosen);
       }
       if (!transition.remark.empty())
-        transition.text += " (" + transition.remark.str() + ")";
+        transition.asides.push_back(transition.remark.str());
     }
   }
   return all;

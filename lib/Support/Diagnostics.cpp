@@ -285,9 +285,13 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
   return sorted;
 }
 
+llvm::StringRef severityName(PlacedDiagnostic::Level severity) {
+  static constexpr llvm::StringLiteral Names[] = {"error", "warning", "remark", "note", "undecided"};
+  return Names[severity];
+}
+
 PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic) {
-  static constexpr const char *Severities[] = {"error", "warning", "remark", "note"};
-  PlacedDiagnostic result{Severities[static_cast<size_t>(diagnostic.severity)], diagnostic.message};
+  PlacedDiagnostic result{static_cast<PlacedDiagnostic::Level>(diagnostic.severity), diagnostic.message};
   result.name = diagnostic.name;
   result.cause = diagnostic.cause;
   result.meant = diagnostic.meant;

@@ -210,9 +210,13 @@ void Console::showMoves() {
          << (breach.steps == 0 ? "the beginning" : "step " + std::to_string(breach.steps)) << '\n';
   if (endsPlan)
     os << "  " << violated << (done == plan.size() ? " is violated: " + howViolated : " is violated already") << '\n';
-  if (std::string outcome = animation->outcome(); !outcome.empty()) {
-    os << "  " << outcome << '\n';
+  if (animation->ending() != Run::Ending::Open) {
     Run run = animation->run();
+    std::string outcome = run.ending == Run::Ending::Error      ? "ERROR of " + run.culprit
+                          : run.ending == Run::Ending::Deadlock ? "deadlock"
+                          : animation->hasEnd()                 ? "END"
+                                                                : "idle";
+    os << "  " << outcome << '\n';
     locate(&run, lowering);
     // The outcome has said as much as the heading of a deadlock, or as the sentence about a run that has ended.
     std::vector<std::string> lines = run.describeEnding(session.options().verbose);

@@ -47,12 +47,12 @@ static std::string withNegativeIndices(std::string list) {
 
 /// The model has a say in the method, so only the result tells which options were of use.
 static void remarkOnOptionsOfMethods(const Session &session, StringRef method) {
-  if (method == "given")
+  if (method == GivenMethod)
     return remarkIfGiven(session, {"method", "learner", "abstraction", "max-predicates"},
                          "--given checks an interface, and looks for none");
-  if (method == "construct")
+  if (method == ConstructMethod)
     remarkIfGiven(session, {"learner"}, "it is for the methods learn and maymust");
-  if (method != "maymust")
+  if (method != MayMustMethod)
     remarkIfGiven(session, {"abstraction", "max-predicates"}, "it is for the method maymust");
   else if (session.options().engines.interface.method != InterfaceOptions::Method::MayMust)
     remarkIfGiven(session, {"method"}, "only the method maymust can answer this question");

@@ -39,7 +39,7 @@ void Outcome::keep(PlacedDiagnostic diagnostic) {
     if (is_contained(input.diagnostics, diagnostic))
       return;
   }
-  if (question && diagnostic.severity == "undecided")
+  if (question && diagnostic.severity == PlacedDiagnostic::Undecided)
     question->reason = diagnostic.message;
   failures.push_back(std::move(diagnostic));
 }
@@ -59,8 +59,13 @@ void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRe
   result.method = method;
 }
 
+bool Outcome::hasFailures() {
+  std::scoped_lock lock(mutex);
+  return !failures.empty();
+}
+
 size_t Outcome::warningCount() {
-  return count_if(diagnostics(), [](const PlacedDiagnostic &one) { return one.severity == "warning"; });
+  return count_if(diagnostics(), [](const PlacedDiagnostic &one) { return one.severity == PlacedDiagnostic::Warning; });
 }
 
 std::vector<PlacedDiagnostic> Outcome::diagnostics() {

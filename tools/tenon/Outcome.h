@@ -27,6 +27,8 @@ public:
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method);
   std::vector<PlacedDiagnostic> diagnostics();
   size_t warningCount();
+  /// Whether a diagnostic has been kept by itself, and not with the engine of an input.
+  bool hasFailures();
   /// How a report in text is to be written now.
   ReportOptions style(bool asSource = false) { return {options.quiet, options.verbose, asSource, warningCount()}; }
 

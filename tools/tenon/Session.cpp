@@ -165,17 +165,17 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
                  /*readsTerminal=*/options.command == Command::Animate});
 }
 
-void Session::tell(StringRef severity, Warning kind, const std::string &message) const {
-  messages << "tenon: " << severity << ": " << message << " [" << warningName(kind) << "]\n";
-  known.keep(PlacedDiagnostic{.severity = severity.str(), .message = message, .name = warningName(kind).str()});
+void Session::tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const {
+  messages << "tenon: " << severityName(severity) << ": " << message << " [" << warningName(kind) << "]\n";
+  known.keep(PlacedDiagnostic{.severity = severity, .message = message, .name = warningName(kind).str()});
 }
 
 void Session::warn(Warning kind, const std::string &message) const {
-  tell("warning", kind, message);
+  tell(PlacedDiagnostic::Warning, kind, message);
 }
 
 void Session::remark(Warning kind, const std::string &message) const {
-  tell("remark", kind, message);
+  tell(PlacedDiagnostic::Remark, kind, message);
 }
 
 ExitCode Session::withWarnings(ExitCode code) const {
@@ -266,7 +266,8 @@ ExitCode Session::fail(Error error, ExitCode code) const {
         messages << "tenon: " << e.message() << '\n';
         if (e.convertToErrorCode() == std::errc::operation_canceled) // A limit is no mistake in the input.
           code = ExitCode::Undecided;
-        known.keep(PlacedDiagnostic{code == ExitCode::Undecided ? "undecided" : "error", e.message()});
+        known.keep(PlacedDiagnostic{code == ExitCode::Undecided ? PlacedDiagnostic::Undecided : PlacedDiagnostic::Error,
+                                    e.message()});
       });
   return code;
 }
@@ -274,7 +275,7 @@ ExitCode Session::fail(Error error, ExitCode code) const {
 ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   clearProgressLine();
   messages << "tenon: " << what << (what.empty() ? "" : " is ") << "undecided: " << reason << '\n';
-  known.keep(PlacedDiagnostic{"undecided", reason});
+  known.keep(PlacedDiagnostic{PlacedDiagnostic::Undecided, reason});
   return ExitCode::Undecided;
 }
 

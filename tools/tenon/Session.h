@@ -66,7 +66,7 @@ public:
 
 private:
   void clearProgressLine() const;
-  void tell(llvm::StringRef severity, Warning kind, const std::string &message) const;
+  void tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const;
 
   const Options &settings;
   llvm::raw_ostream &messages;

@@ -63,7 +63,7 @@ static void checkTest(Session &session, TestCase &test) {
   std::vector<PlacedDiagnostic> diagnostics = session.outcome().diagnostics();
   std::vector<const PlacedDiagnostic *> errors;
   for (const PlacedDiagnostic &diagnostic : diagnostics)
-    if (diagnostic.severity == "error")
+    if (diagnostic.severity == PlacedDiagnostic::Error)
       errors.push_back(&diagnostic);
   if (errors.size() == 1 && errors.front()->cause == ErrorCause::NoEntry) {
     test = {test.path, TestCase::Status::Skipped, "it has no `main`, and no single function to start with"};
@@ -76,7 +76,9 @@ static void checkTest(Session &session, TestCase &test) {
   bool isWhole = session.options().verbose || any_of(results, [](const Answer &one) { return one.certified == false; });
   if (!results.empty())
     test.details += reportText(session, reports, !isWhole, session.options().verbose);
-  if (test.details == "error: " + test.summary + "\n")
+  // The summary says all about a single error in the input that has no place.
+  if (results.empty() && diagnostics.size() == 1 && !errors.empty() && errors.front()->file.empty() &&
+      errors.front()->notes.empty() && !session.outcome().hasFailures())
     test.details.clear();
   if (raw_string_ostream os(test.report); session.options().json)
     writeJson(reports, diagnostics, session.seconds(), os);

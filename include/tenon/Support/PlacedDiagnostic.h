@@ -15,7 +15,10 @@ struct PlacedDiagnostic {
     bool operator==(const Position &) const = default;
   };
 
-  std::string severity; ///< As docs/schema.json names it.
+  /// The first four are those of Severity. The last says that a limit has ended the work.
+  enum Level { Error, Warning, Remark, Note, Undecided };
+
+  Level severity = Error;
   std::string message;
   std::string input = {}; ///< The file of the call that led to it, if there is one.
   std::string file = {};  ///< Empty if it has no position.
@@ -27,6 +30,9 @@ struct PlacedDiagnostic {
 
   bool operator==(const PlacedDiagnostic &) const = default;
 };
+
+/// The name that docs/schema.json has for it.
+llvm::StringRef severityName(PlacedDiagnostic::Level severity);
 
 PlacedDiagnostic placed(const llvm::SourceMgr &sources, const Diagnostic &diagnostic);
 

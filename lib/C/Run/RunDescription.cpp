@@ -29,6 +29,19 @@ std::string textOf(SMRange range) {
   return join(words, " ");
 }
 
+static Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, const std::string &function) {
+  Run::Step step;
+  step.action = "  " + text;
+  step.movers = {function};
+  if (unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0) {
+    Run::Code code{sys::path::filename(sources.getMemoryBuffer(buffer)->getBufferIdentifier()).str(),
+                   sources.FindLineNumber(range.Start, buffer), std::move(text)};
+    step.action.insert(0, code.file + ":" + std::to_string(code.line));
+    step.code = std::make_shared<const Run::Code>(std::move(code));
+  }
+  return step;
+}
+
 /// The shortest decimal number that stands for a floating value, unless that is infinite or NaN.
 static std::optional<Rational> decimalOf(ScalarType type, int64_t value) {
   std::string text = printFloating(type, value);
@@ -119,16 +132,9 @@ private:
   void record(SMRange range, std::string text, const std::string &name, const Number &value, ScalarType type = {}) {
     if (!range.isValid())
       return;
-    std::string place = placeOf(sources, range);
-    if (text.empty())
-      text = textOf(range);
-    std::string action = StringRef(place).rsplit(':').first.str() + "  " + text;
-    if (steps.empty() || steps.back().action != action || lastName == name || name.empty()) {
-      Run::Step step;
-      step.action = action;
-      step.movers.push_back(functionName());
-      steps.push_back(step);
-    }
+    Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
+    if (steps.empty() || steps.back().action != step.action || lastName == name || name.empty())
+      steps.push_back(std::move(step));
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
     if (!name.empty() && shown)
@@ -154,12 +160,9 @@ Run describeRun(const Program &program, const SourceMgr &sources, const InputVal
   result.areInputs = true;
   result.trace = std::move(recorder.steps);
   if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
-    Run::Step step;
     outcome.expr = recorder.visible(outcome.expr);
     SMRange range = program.exprs[outcome.expr].source.range;
-    step.action = StringRef(placeOf(sources, range)).rsplit(':').first.str() + "  " + textOf(range);
-    step.movers.push_back(recorder.functionName());
-    result.trace.push_back(step);
+    result.trace.push_back(stepAt(sources, range, textOf(range), recorder.functionName()));
   }
   return result;
 }

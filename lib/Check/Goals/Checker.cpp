@@ -574,7 +574,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     return;
   Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
   if (question.method.mayDivide && !isDeadlock && network && !network->priority && network->components.size() > 2) {
-    result.method = "auto";
+    result.method = AutoMethod;
     result.engine = finding.engine->name;
   }
   add(question, std::move(result));

@@ -68,7 +68,7 @@ const Engine *EngineTable::searchOfPrograms() const {
 }
 
 std::optional<Method> EngineTable::findMethod(StringRef name) const {
-  if (name == "auto")
+  if (name == AutoMethod)
     return Method{.mayDivide = true};
   for (const Engine &engine : engines())
     if (!name.empty() && engine.name == name)
@@ -77,7 +77,7 @@ std::optional<Method> EngineTable::findMethod(StringRef name) const {
 }
 
 std::vector<StringRef> EngineTable::methodNames() const {
-  std::vector<StringRef> names{"auto"};
+  std::vector<StringRef> names{AutoMethod};
   for (const Engine &engine : engines())
     if (!engine.name.empty())
       names.push_back(engine.name);

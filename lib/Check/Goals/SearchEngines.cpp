@@ -412,7 +412,7 @@ private:
 } // namespace
 
 std::unique_ptr<Engine> directEngine(SearchOptions options) {
-  return std::make_unique<SearchEngine>("direct",
+  return std::make_unique<SearchEngine>(DirectMethod,
                                         "visit all reachable states; traces to a deadlock or ERROR are shortest",
                                         SearchEngine::Technique::Direct, std::move(options));
 }

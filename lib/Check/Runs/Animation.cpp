@@ -58,24 +58,7 @@ public:
   std::string shown(const std::string &name) const override { return recorder.run().shown(name); }
   Run run() const override { return recorder.endedBy(ending()); }
 
-  std::string outcome() const override {
-    auto isAtEnd = [](const auto &component) { return component.second == "END"; };
-    switch (ending()) {
-    case Run::Ending::Error:
-      return "ERROR of " + run().culprit;
-    case Run::Ending::Ended:
-      return any_of(states(), isAtEnd) ? "END" : "idle";
-    case Run::Ending::Deadlock:
-      return "deadlock";
-    case Run::Ending::Open:
-      break;
-    }
-    return "";
-  }
-
 protected:
-  virtual Run::Ending ending() const = 0;
-
   /// Has the watchers begin again, in the present state.
   void rewatch() {
     watched.clear();
@@ -175,6 +158,13 @@ public:
 
 private:
   Run::Ending ending() const override { return endingOf(interpreter.outcome(recorder.configuration())); }
+
+  bool hasEnd() const override {
+    for (auto [component, state] : zip(network.components, recorder.configuration()))
+      if (component.lts->end() == state)
+        return true;
+    return false;
+  }
 
   static std::string describe(const Component &component, StateId state) {
     return state == ErrorState ? "ERROR" : component.lts->end() == state ? "END" : std::to_string(state);
@@ -420,6 +410,13 @@ private:
            : !possibleSteps().empty()         ? Run::Ending::Open
            : rest.contains(place)             ? Run::Ending::Ended
                                               : Run::Ending::Deadlock;
+  }
+
+  bool hasEnd() const override {
+    for (auto [component, location] : zip(system.components, recorder.state().place))
+      if (location != ErrorLocation && component.locations[location].end)
+        return true;
+    return false;
   }
 
   Move describe(const SystemStep &step) const {

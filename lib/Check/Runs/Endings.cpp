@@ -1,5 +1,6 @@
 //===- Endings.cpp - Why a run goes no further ----------------------------===//
 
+#include "QueueTexts.h"
 #include "Recorder.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
@@ -61,7 +62,7 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
     const ProgramVariable &lengths = system.variables[id];
     if (!lengths.queues)
       continue;
-    std::string name = StringRef(valuationOf(system, id, state.values[id]).shownName(element)).rsplit('.').first.str();
+    std::string name = queueName(lengths, element);
     Rational &tried = state.values[id].elements[element];
     Rational length = std::exchange(tried, {});
     if (holdsIn(state, part) == wanted)
@@ -79,14 +80,22 @@ static bool isWilling(const ProgramAction &action, const ProgramSystem &system, 
   return holdsIn(state, divideCondition(action.guard, system.variables, *system.terms).own);
 }
 
+namespace {
+/// The text is empty if the partners say it all.
+struct WaitReason {
+  std::string text;
+  std::vector<std::string> partners = {};
+};
+} // namespace
+
 /// What keeps a transition of a program from happening, unless that is its own condition.
-static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
-                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
+                                            const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!isWilling(action, system, state))
     return std::nullopt;
   for (auto [part, wanted] : unmetPartsOf(action.guard, state))
     if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
-      return lack;
+      return WaitReason{lack};
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
     return std::nullopt;
   std::vector<std::string> late, ready;
@@ -101,18 +110,22 @@ static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32
     bool isReady = any_of(other.from(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
     if (other.isBuffer && action.communicates() && !isReady)
-      return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
-                                              : "a message in " + other.name + ", which is empty";
+      return WaitReason{action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
+                                                         : "a message in " + other.name + ", which is empty"};
     (isReady ? ready : late)
         .push_back(other.shownName.empty() || nameOf(i) != other.name ? nameOf(i) : other.shownName);
   }
+  if (late.empty() && ready.empty())
+    return WaitReason{"a partner, but it has none"};
   // Where all are ready, one of them refuses the values.
-  return !late.empty() ? join(late, ", ") : !ready.empty() ? join(ready, ", ") : "a partner, but it has none";
+  return WaitReason{{}, late.empty() ? ready : late};
 }
 
-static void setObstacle(Run::Leaf &leaf, const std::optional<std::string> &obstacle) {
+static void setObstacle(Run::Leaf &leaf, const std::optional<WaitReason> &obstacle) {
   leaf.waitsForCondition = !obstacle;
-  leaf.obstacle = obstacle.value_or("its condition");
+  WaitReason reason = obstacle.value_or(WaitReason{"its condition"});
+  leaf.obstacle = reason.text + join(reason.partners, ", ");
+  leaf.partners = std::move(reason.partners);
 }
 
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
@@ -155,7 +168,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       wait.statement = quoteOf(t.range);
       // Of the accesses to shared variables, only those to a mutex have a remark.
       bool isLock = t.isAccess() && !t.remark.empty();
-      setObstacle(wait, isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf));
+      setObstacle(wait, isLock ? WaitReason{"the lock"} : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
     // A step whose condition is constantly false has no transition, but its location is at its statement. The location
@@ -185,6 +198,7 @@ void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
   leaf.statement = first.isValid() ? quoteOf(first) : "";
   leaf.source.range = first;
   leaf.obstacle.clear();
+  leaf.partners.clear();
   leaf.waitsForCondition = false;
   leaf.offers.clear();
 }

@@ -10,48 +10,34 @@ using namespace llvm;
 
 namespace tenon {
 
-static StringRef channelNameOf(StringRef variable) {
-  return variable.split('.').first;
-}
-
 bool belongsToQueue(VariableId id, ArrayRef<ProgramVariable> variables) {
-  return any_of(variables, [&](const ProgramVariable &first) {
-    return first.queues && channelNameOf(first.name) == channelNameOf(variables[id].name);
-  });
+  for (auto [first, variable] : enumerate(variables.take_front(id + 1)))
+    if (variable.queues && id < first + variable.queues->columns().size())
+      return true;
+  return false;
 }
 
-/// Each member of a record has a variable for all elements of the arrays around it. Returns how many the type has.
-static size_t gatherScalars(const DataType &type, ArrayRef<DataValue> variables, size_t element,
-                            std::vector<Rational> &scalars) {
-  size_t used = 0;
-  if (type.isArray() || type.isSet())
-    for (uint32_t i = 0; i < type.size(); ++i)
-      used = gatherScalars(type.part(i), variables, element * type.size() + i, scalars);
-  else if (!type.isScalar())
-    for (const DataType &member : type.parts())
-      used += gatherScalars(member, variables.drop_front(used), element, scalars);
-  else
-    scalars.push_back(variables[used++].elements[element]);
-  return used;
+std::string queueName(const ProgramVariable &first, size_t position) {
+  std::string indices;
+  for (const PartStep &step : reverse(first.queues->columns().front().steps))
+    if (step.size != 0) {
+      indices.insert(0, "[" + std::to_string(position % step.size) + "]");
+      position /= step.size;
+    }
+  return first.written->root + indices;
 }
 
-/// A message that will be read twice stands there twice.
-static std::string queueText(const DataType &queue, ArrayRef<DataValue> variables, size_t element) {
-  std::vector<Rational> scalars;
-  gatherScalars(queue, variables, element, scalars);
-  return textOf(queue, scalars);
-}
-
-static void addQueueTexts(const std::string &name, const DataType &type, size_t element, ArrayRef<DataValue> values,
-                          ArrayRef<DataValue> before, std::vector<std::string> &texts) {
-  for (uint32_t i = 0; type.isArray() && i < type.size(); ++i)
-    addQueueTexts(name + "[" + std::to_string(i) + "]", type.element(), element * type.size() + i, values, before,
-                  texts);
-  if (type.isArray())
-    return;
-  if (std::string text = queueText(type, values, element);
-      text != (before.empty() ? "[]" : queueText(type, before, element)))
-    texts.push_back(name + " = " + text);
+/// The texts of all queues of a channel whose variables come first among `values`.
+static std::vector<std::string> queueTexts(DataType type, ArrayRef<DataValue> values) {
+  std::vector<Rational> scalars(type.scalarCount());
+  for (auto [positions, column] : zip(scalarsByColumn(type), values))
+    for (auto [position, element] : zip_equal(positions, column.elements))
+      scalars[position] = element;
+  DataType queue = type.innermost();
+  std::vector<std::string> texts;
+  for (ArrayRef rest(scalars); !rest.empty(); rest = rest.drop_front(queue.scalarCount()))
+    texts.push_back(textOf(queue, rest.take_front(queue.scalarCount())));
+  return texts;
 }
 
 void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> variables, ArrayRef<DataValue> values,
@@ -59,12 +45,15 @@ void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> 
   for (auto [id, first] : enumerate(variables)) {
     if (!first.queues)
       continue;
-    StringRef name = channelNameOf(first.name);
-    std::vector<std::string> texts;
-    addQueueTexts(name.str(), *first.queues, 0, values.drop_front(id), before.empty() ? before : before.drop_front(id),
-                  texts);
+    std::vector<std::string> texts, now = queueTexts(*first.queues, values.drop_front(id)), earlier;
+    if (!before.empty())
+      earlier = queueTexts(*first.queues, before.drop_front(id));
+    for (auto [position, length] : enumerate(values[id].elements))
+      if (before.empty() ? length != Rational() : now[position] != earlier[position])
+        texts.push_back(queueName(first, position) + " = " + now[position]);
+    ArrayRef<ProgramVariable> columns = variables.slice(id, first.queues->columns().size());
     for (Valuation &value : shown)
-      if (channelNameOf(value.variable) == name)
+      if (any_of(columns, [&](const ProgramVariable &column) { return column.name == value.variable; }))
         value.queues = std::exchange(texts, {});
   }
 }

@@ -10,6 +10,9 @@ namespace tenon {
 /// Whether a variable is one of those that hold a shared channel.
 bool belongsToQueue(VariableId id, llvm::ArrayRef<ProgramVariable> variables);
 
+/// The name of a queue, such as `net[1][0]`, given the first variable of its channel and its position among all queues.
+std::string queueName(const ProgramVariable &first, size_t position);
+
 /// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from what they were `before`.
 /// Without such values, it takes those that are not empty.
 void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,

@@ -187,8 +187,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   if (!memoriesOf(system, step.movers).empty()) {
     if (std::string hidden = hiddenNameOf(system, step); described.text.empty())
       described.text = hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")";
-    if (std::string reads = sharedReadsOf(system, step, now); !reads.empty())
-      described.text += " (reads " + reads + ")";
+    described.reads = sharedReadsOf(system, step, now);
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
@@ -349,7 +348,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
                                [&](auto mover) { return transitionAt(system, mover).action.kind == ActionKind::Read; });
       if (described.text.empty() && (isReceived || !described.values.empty() || candidate.message.empty()))
         described.text = describeStep(system, candidate);
-      if (described.text == described.action)
+      if (described.shown() == described.action)
         described.text.clear();
       if (uint32_t whole = componentOf.front(); !recorded.network->components[whole].origin->leaf) {
         erase(described.movers, recorded.network->components[whole].name);

@@ -31,17 +31,18 @@ std::string SourcePlace::text() const {
 
 std::string Run::Step::lines() const {
   bool onlyInner = all_of(statements, std::mem_fn(&Statement::isInner));
-  std::vector<std::string> places;
+  std::vector<std::string> places, numbers;
   bool isIncluded = false;
   for (const Statement &statement : ArrayRef(statements).take_front(onlyInner ? 1 : statements.size()))
     if ((onlyInner || !statement.isInner) && statement.source.line != 0 &&
         !is_contained(places, statement.source.text())) {
       places.push_back(statement.source.text());
+      numbers.push_back(std::to_string(statement.source.line));
       isIncluded |= statement.source.isIncluded;
     }
   if (isIncluded || places.size() < 2)
     return join(places, ", ");
-  return "lines " + join(map_range(places, [](StringRef place) { return place.split(' ').second; }), ", ");
+  return "lines " + join(numbers, ", ");
 }
 
 ArrayRef<Component> Run::partOf(const Network &system) const {
@@ -97,10 +98,8 @@ std::string Run::Condition::describe() const {
                              : "`" + part + "`" + atPlace(partSource.line == 0 ? source : partSource) + value;
   if (isPartOpposite)
     sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
-  // The value of a mutex is a clause, as in `m is free`.
-  bool hasClause = any_of(reads, [](StringRef read) { return read.contains(" is "); });
   return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
-         (reads.empty() ? "" : (hasClause ? ", where " : ", with ") + join(reads, ", "));
+         (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
 }
 
 /// What follows describeLeaf(), as in `, held by b since step 2`.
@@ -111,9 +110,8 @@ static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
                                      wait.statement != leaf.source.range.Start))
       continue;
     const std::string &resource = run.shown(wait.resource);
-    text += text.empty() && (leaf.obstacle == resource || leaf.obstacle == wait.resource)
-                ? ", held"
-                : "; " + resource + " is held";
+    bool isNamed = leaf.partners.size() == 1 && is_contained({resource, wait.resource}, leaf.partners.front());
+    text += text.empty() && isNamed ? ", held" : "; " + resource + " is held";
     ListSeparator separator(" and");
     for (const Run::Wait::Holder &holder : wait.holders) {
       auto number = count_if(ArrayRef(run.trace).take_front(holder.step + 1),
@@ -221,15 +219,16 @@ static void markInnerVariables(Run &run, Lowering &lowering) {
 }
 
 /// An argument that fails says little without its call. The action of the step stays, because saved runs name it.
-static void quoteWholeCall(Run::Failure &failure, MutableArrayRef<Run::Step> trace, const Model &model) {
-  SMRange call = callWithArgument(failure.source.range, model);
+static void quoteWholeCall(Run &run, const Model &model) {
+  SMRange argument = run.failure->source.range, call = callWithArgument(argument, model);
   if (!call.isValid())
     return;
-  std::string argument = std::exchange(failure.statement, quoteOf(call));
-  if (trace.empty())
+  run.failure->statement = quoteOf(call);
+  if (!run.programs || run.trace.empty() || run.trace.back().inPrograms.movers.empty())
     return;
-  if (StringRef rest = trace.back().shown(); rest.consume_front(argument) && (rest.empty() || rest.starts_with(" (")))
-    trace.back().text = failure.statement + rest.str();
+  const ProgramTransition &last = transitionAt(*run.programs, run.trace.back().inPrograms.movers.front());
+  if (last.action.label == LabelTable::Tau && last.range.Start == argument.Start && last.range.End == argument.End)
+    run.trace.back().text = last.withAsides(run.failure->statement);
 }
 
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
@@ -242,7 +241,7 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       markInnerVariables(*run, lowering);
     if (run->failure) {
       locate(run->failure->source, lowering);
-      quoteWholeCall(*run->failure, run->trace, lowering.theModel());
+      quoteWholeCall(*run, lowering.theModel());
     }
     if (run->condition) {
       locate(run->condition->source, lowering);

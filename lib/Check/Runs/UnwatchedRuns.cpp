@@ -23,8 +23,10 @@ static void addReason(Run::Condition &condition, const ConditionReason &reason, 
   std::map<VariableId, std::vector<size_t>> elements;
   for (auto [id, element] : reason.reads)
     elements[id].push_back(element);
-  for (const auto &[id, own] : elements)
+  for (const auto &[id, own] : elements) {
     append_range(condition.reads, values[id].describeElements(own));
+    condition.readsMutex |= values[id].isMutex();
+  }
 }
 
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder) {
@@ -40,10 +42,13 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   if (std::optional<ConditionReason> reason =
           monitor.explain
               ? monitor.explain(constraint.range.Start, recorder.run().programs->variables, recorder.state().values)
-              : std::nullopt)
+              : std::nullopt) {
     addReason(condition, *reason, all);
-  else
-    condition.reads = describeValues(condition.values, /*withInner=*/true);
+    return condition;
+  }
+  condition.reads = describeValues(condition.values, /*withInner=*/true);
+  condition.readsMutex =
+      any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.changes().empty(); });
   return condition;
 }
 

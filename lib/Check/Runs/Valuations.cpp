@@ -135,7 +135,7 @@ std::string Valuation::shownValue() const {
 std::vector<std::string> Valuation::changes() const {
   if (changed)
     return *changed;
-  if (!written || !written->isMutex)
+  if (!isMutex())
     return {shownName() + " = " + shownValue()};
   std::vector<std::string> held;
   for (size_t i = 0; i < value.elements.size(); ++i)

@@ -69,10 +69,8 @@ ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> 
       shown.push_back(choice.name + " = " + chosenText(choice, value));
   if (shown.empty() || copy.action.communicates() || !copy.action.isCompound || copy.text.empty())
     return copy;
-  StringRef statement = copy.text;
-  if (!copy.remark.empty()) // The remark stays last.
-    statement.consume_back((" (" + copy.remark + ")").str());
-  copy.text.insert(statement.size(), " (with " + join(shown, ", ") + ")");
+  bool endsInRemark = !copy.remark.empty() && !copy.asides.empty();
+  copy.asides.insert(copy.asides.end() - endsInRemark, "with " + join(shown, ", "));
   return copy;
 }
 

@@ -206,6 +206,12 @@ std::string tenon::printValue(const DataValue &value, DataType item) {
   return textOf((item.isSet() ? count > 1 : isArray) ? DataType::array(item, count) : item, value.elements);
 }
 
+std::string ProgramTransition::withAsides(std::string statement) const {
+  for (const std::string &aside : asides)
+    statement += " (" + aside + ")";
+  return statement;
+}
+
 std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
                                   llvm::function_ref<std::string(VariableId)> nameOf) {
   auto print = [&](Term term) { return printTerm(term, nameOf); };

@@ -518,7 +518,7 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
-  return describeAction(action, transition.text, *system.labels, [&](VariableId id) {
+  return describeAction(action, transition.shownText(), *system.labels, [&](VariableId id) {
     llvm::StringRef name = system.variables[id].name;
     if (!isMonitor)
       name.consume_front(prefix);

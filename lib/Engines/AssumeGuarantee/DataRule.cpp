@@ -218,7 +218,7 @@ private:
   }
 
   std::string textOf(const ProgramTransition &step, const Program &part) const {
-    return describeAction(step.action, step.action.isCompound ? step.text : "", *model.labels,
+    return describeAction(step.action, step.action.isCompound ? step.shownText() : "", *model.labels,
                           [&](VariableId id) { return part.variables[id].name; });
   }
 

@@ -47,7 +47,7 @@ std::string describeWord(ArrayRef<Letter> word, const TraceAlphabet &alphabet, c
     const ProgramTransition &transition = alphabet.transition(letter);
     if (!text.empty())
       text += ", ";
-    text += describeAction(transition.action, transition.text, *system.labels, [&](VariableId id) {
+    text += describeAction(transition.action, transition.shownText(), *system.labels, [&](VariableId id) {
       StringRef name = system.variables[id].name;
       name.consume_front(prefix);
       return name.str();

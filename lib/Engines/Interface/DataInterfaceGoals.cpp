@@ -32,7 +32,7 @@ public:
   DataInterfaceTask(Lowering &modelLowering, const InterfaceQuestion &asked, const InterfaceOptions &chosen)
       : lowering(modelLowering), model(modelLowering.theModel()), budget(modelLowering.theBudget()), question(asked),
         options(chosen) {
-    result.technique = "maymust";
+    result.technique = MayMustMethod;
   }
 
   std::optional<InterfaceEvidence> find();

@@ -271,7 +271,7 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
 
 std::optional<InterfaceEvidence> InterfaceTask::find() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
-  result.technique = learns ? "learn" : "construct";
+  result.technique = learns ? LearnMethod : ConstructMethod;
   if (LoweredInPlace prepared = prepare(nullptr); !prepared)
     return unknown(prepared.failure());
   FoundInterface found = learns ? learnInterface(*system, alphabet, options.learner, budget)
@@ -296,7 +296,7 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
 //===----------------------------------------------------------------------===//
 
 std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
-  result.technique = "given";
+  result.technique = GivenMethod;
   if (LoweredInPlace prepared = prepare(&given); !prepared)
     return unknown(prepared.failure());
   Expected<Lts> interface = asInterface(given, alphabet, budget);

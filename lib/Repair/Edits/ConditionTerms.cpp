@@ -29,7 +29,10 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(const SiteScope &scope, bool mayCa
     else
       addElements(variable, scope);
   }
+  size_t plain = terms.size();
   addMemberships(scope);
+  for (SiteTerm &term : drop_begin(terms, plain))
+    term.isMembership = true;
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const Contents::Call &call : contents.calls)

@@ -70,7 +70,7 @@ private:
       return;
     ++made.familiarity;
     made.claim = RepairKind::Slip;
-    made.evidence = cat("line ", std::to_string(system.lineOf(alike->second)), " has the same expression");
+    made.evidence = cat(system.words.nameOfPlace(alike->second), " has the same expression");
   }
 
   void put(EditKind kind, const ast::Expr &old, StringRef text) { put(kind, spellingOf(old.range), text, &old); }

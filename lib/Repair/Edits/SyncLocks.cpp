@@ -175,8 +175,8 @@ private:
       std::string own = hold(*region, take, changes);
       if (own.empty())
         return;
-      size_t line = between(code.words.text.begin(), region->text().begin()).count('\n') + 1;
-      description += region == &first ? own : cat(", and in line ", std::to_string(line), ", ", own);
+      description +=
+          region == &first ? own : cat(", and in ", code.words.nameOfPlace(region->text().begin()), ", ", own);
       size += region->size();
     }
     if (StringRef mutex = StringRef(take.prefix).rtrim('.'); isNew) {

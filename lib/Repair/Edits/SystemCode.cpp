@@ -160,8 +160,7 @@ SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, 
   if (gain <= 0 || gained.empty())
     return {gain, {}};
   const Sequence &model = gained.front();
-  std::string place =
-      isUsers(*model.owner) ? "line " + std::to_string(lineOf(model.start)) : nameOf(model.owner->definition).str();
+  std::string place = isUsers(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
   return {gain, place + " has the same sequence"};
 }
 

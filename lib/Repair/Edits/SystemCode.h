@@ -55,7 +55,6 @@ public:
   StepForm keyed(StepForm step) const;
   /// Whether a definition stands in the edited file. The library is no place to copy from.
   bool isUsers(const Outline &outline) const;
-  size_t lineOf(const char *place) const { return between(words.text.begin(), place).count('\n') + 1; }
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
   struct Operation {

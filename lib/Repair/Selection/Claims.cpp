@@ -93,6 +93,7 @@ std::string ClaimProver::proveClaim(const Revision &revision, const Explored &re
       return "";
     return revision.evidence + ", and the good runs are kept apart from this";
   }
+  case RepairKind::Hole:
   case RepairKind::Guess:
     return "";
   }
@@ -125,11 +126,12 @@ std::string ClaimProver::describeDoubt(Lowering &version) {
                         : "there are too many states or values to show that it keeps the good runs";
 }
 
-std::vector<std::string> ClaimProver::doubtsAbout(const FoundRepair &guess, Lowering &version) {
+std::vector<std::string> ClaimProver::doubtsAbout(const FoundRepair &guess, Lowering &version,
+                                                  const RepairSettings &settings) {
   std::vector<std::string> doubts{describeDoubt(version)};
   if (!guess.changes.empty())
-    doubts.push_back(formatv("to choose the place yourself, write `??` in line {0} or wherever you suspect the fault",
-                             guess.changes.front().line));
+    doubts.push_back(formatv("to choose the place yourself, write `??` in {0} or wherever you suspect the fault",
+                             settings.nameOfLine(guess.changes.front().line, faulty.text())));
   return doubts;
 }
 

@@ -39,7 +39,7 @@ public:
   /// Proves the claim of a revision and sets its grounds, or makes it a guess.
   void vouch(Revision &revision, Lowering &version);
   /// Says what speaks against a guess, and where a hole would help.
-  std::vector<std::string> doubtsAbout(const FoundRepair &guess, Lowering &version);
+  std::vector<std::string> doubtsAbout(const FoundRepair &guess, Lowering &version, const RepairSettings &settings);
 
 private:
   struct Explored {

@@ -131,7 +131,7 @@ private:
   void addValuesOf(size_t position) {
     if (terms[position - 1].isTruth) {
       add({0, position}, GameAtom::Unlike, textOf(position));
-      bool isMembership = StringRef(textOf(position)).contains(" in ");
+      bool isMembership = terms[position - 1].isMembership;
       add({0, position}, GameAtom::Equal, isMembership ? "!(" + textOf(position) + ")" : "!" + textOf(position));
     }
     for (bool isEqual : {true, false})

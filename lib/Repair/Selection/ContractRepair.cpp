@@ -11,8 +11,6 @@
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/Versions.h"
 
-#include "llvm/Support/Regex.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -130,6 +128,7 @@ private:
 
   Error isolate(LoadedModel &loaded, const ContractInstance &failing) {
     isolatedText = (loaded.text() + Border + "\n").str();
+    local.lastWrittenLine = loaded.text().count('\n') + 1;
     StringSet<> taken;
     for (const ContractInstance &instance : instances(loaded, failing)) {
       Expected<IsolatedContract> one =
@@ -242,11 +241,6 @@ private:
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.aim();
-    // The process that stands for the assumptions has no line in the file.
-    Regex madeUp("(_assumes[0-9]*) [(]line [0-9]+[)]");
-    for (std::string &sentence : std::get<RepairReport>(result.evidence).diagnosis)
-      while (madeUp.match(sentence))
-        sentence = madeUp.sub("\\1", sentence);
     if (std::string &component = std::get<RepairReport>(result.evidence).component; component == alone.system)
       component = definition;
     return result;
@@ -267,7 +261,7 @@ private:
     RepairReport &report = std::get<RepairReport>(result.evidence);
     const RepairReport::Alternative &best = report.alternatives.front();
     if (best.changes != report.remarks) {
-      result.reason = best.kind == repairKindName(RepairKind::Guess) ? "a guess" : "repaired";
+      result.reason = best.kind == RepairKind::Guess ? "a guess" : "repaired";
       LoadedModel loaded(bestAlone, file, local.sema, budget);
       std::optional<Answer> proof =
           loaded.isGood() ? worstResultOf(alone, loaded.lowering(), local, false, /*certifies=*/true) : std::nullopt;
@@ -282,7 +276,7 @@ private:
     result.notes = {instanceName(definition, broken.arguments, *model.labels) +
                     " breaks its contract, and was repaired alone, under its assumptions"};
     append_range(result.notes, concat<const std::string>(best.changes, best.costs));
-    result.notes.push_back(best.kind + ": " + best.grounds.front());
+    result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.grounds.front());
     append_range(result.notes, drop_begin(best.grounds));
     append_range(result.notes, afterwards);
     return named(std::move(result));
@@ -324,7 +318,7 @@ static void appendRepair(Answer &first, const Answer &second, StringRef file, St
   append_range(both.changes, more.changes);
   append_range(both.lines, more.lines);
   append_range(both.costs, more.costs);
-  if (more.kind == repairKindName(RepairKind::Guess)) {
+  if (more.kind == RepairKind::Guess) {
     both.kind = more.kind;
     both.grounds = more.grounds;
     first.reason = second.reason;

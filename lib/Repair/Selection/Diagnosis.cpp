@@ -176,7 +176,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   static std::string wordsOf(const Run::Step &step) {
-    return !step.text.empty() ? step.text : step.hiddenAction.empty() ? step.action : step.hiddenAction;
+    return !step.text.empty() || step.hiddenAction.empty() ? step.shown() : step.hiddenAction;
   }
 
   /// The processes of FSP that take the last step of a run, each at the state that it leaves.
@@ -209,9 +209,12 @@ private:
     Run run = graph->runAlong(ArrayRef(path).take_front(length));
     locate({&run}, lowering);
     const Run::Step &step = run.trace.back();
+    const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
+    StringRef version = sources.getMemoryBuffer(sources.getMainFileID())->getBuffer();
     std::vector<std::string> takers;
     auto add = [&](const std::string &name, const SourcePlace &place) {
-      takers.push_back(counterexample.shown(name) + (place.line == 0 ? "" : " (" + place.text() + ")"));
+      std::string where = place.isIncluded ? place.text() : settings.nameOfLine(place.line, version);
+      takers.push_back(counterexample.shown(name) + (where.empty() ? "" : " (" + where + ")"));
     };
     for (const Run::Statement &statement : step.statements)
       if (!statement.isInner || step.inPrograms.movers.size() == 1)

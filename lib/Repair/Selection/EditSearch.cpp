@@ -480,11 +480,6 @@ private:
 
 } // namespace
 
-StringRef repairKindName(RepairKind kind) {
-  static constexpr StringLiteral Names[] = {"synchronization", "condition", "slip", "guess"};
-  return Names[static_cast<size_t>(kind)];
-}
-
 EditSearchResult searchEdits(LoadedModel &original, StringRef file, EditJudge &judge, const RepairSettings &settings,
                              const EditSearchOptions &options, const Budget &budget) {
   return EditSearch(original, file, judge, settings, options, budget).run();

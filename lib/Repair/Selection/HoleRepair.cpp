@@ -141,7 +141,7 @@ private:
                                     ", as one goal asks, although another says `expect violated`");
         met = "all other goals are met";
       }
-    alternative.kind = "hole";
+    alternative.kind = RepairKind::Hole;
     alternative.grounds = {met + ", and nothing but the holes has changed"};
     if (!filling.difference.empty())
       alternative.difference = "unlike the first repair, it " + filling.difference;

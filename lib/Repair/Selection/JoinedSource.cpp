@@ -114,53 +114,26 @@ std::string JoinedSource::diff(StringRef before, StringRef after) const {
   return diffOfFiles(changes);
 }
 
-std::optional<SourcePlace> JoinedSource::placeOfLine(size_t line, StringRef version) const {
+SourcePlace JoinedSource::placeOfLine(size_t line, StringRef version) const {
+  if (!hasIncludes())
+    return {.line = line};
   for (const File &file : reverse(files))
     if (size_t earlier = version.take_front(version.rfind(file.mark) + file.mark.size()).count('\n'); earlier < line)
       return SourcePlace{{}, file.path, line - earlier, /*isIncluded=*/&file != &files.back()};
-  return std::nullopt;
-}
-
-/// Replaces each `line N` that is not between backquotes.
-std::string JoinedSource::withLinesOfFiles(StringRef sentence, StringRef version) const {
-  constexpr StringLiteral Word = "line ";
-  std::vector<SourceEdit> edits;
-  for (size_t at = sentence.find(Word); at != StringRef::npos; at = sentence.find(Word, at + 1)) {
-    StringRef head = sentence.take_front(at), digits = sentence.substr(at + Word.size()).take_while(isDigit);
-    size_t line = 0;
-    if (head.count('`') % 2 != 0 || (!head.empty() && isAlnum(head.back())) || !to_integer(digits, line, 10))
-      continue;
-    if (std::optional<SourcePlace> place = placeOfLine(line, version))
-      edits.push_back({at, Word.size() + digits.size(), place->text()});
-  }
-  return applyEdits(sentence, edits);
+  return {.line = line};
 }
 
 void JoinedSource::separate(Answer &result, StringRef before) const {
   if (!hasIncludes())
     return;
   auto &report = std::get<RepairReport>(result.evidence);
-  auto reword = [&](MutableArrayRef<std::string> sentences) {
-    for (std::string &sentence : sentences)
-      sentence = withLinesOfFiles(sentence, before);
-  };
   auto separateText = [&](auto &repair) {
     repair.diff = diff(before, repair.source);
     repair.source = mainOf(repair.source);
   };
-  for (std::vector<std::string> *sentences :
-       {&result.notes, &report.costs, &report.remarks, &report.details, &report.diagnosis})
-    reword(*sentences);
-  for (RepairStepReport &step : report.steps)
-    reword(step.location);
   for (RepairReport::Alternative &alternative : report.alternatives) {
-    reword(alternative.changes);
-    reword(alternative.costs);
-    reword(alternative.difference);
-    reword(alternative.grounds);
     for (unsigned &line : alternative.lines)
-      if (std::optional<SourcePlace> place = placeOfLine(line, before))
-        line = place->line;
+      line = placeOfLine(line, before).line;
     separateText(alternative);
   }
   if (!report.source.empty())

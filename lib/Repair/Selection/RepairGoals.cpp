@@ -240,7 +240,8 @@ private:
       for (const FoundRepair::Change &change : best.changes)
         if (!change.condition.empty())
           attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
-                                          change.condition, formatv("{0}, line {1}", change.definition, change.line)});
+                                          change.condition,
+                                          change.definition + ", " + settings.nameOfLine(change.line, text)});
     } else if (!settings.allowsGuess && found->undecided == 0 && !found->editable.empty()) {
       attempt.outcome = Outcome::Unrepairable;
       attempt.result.reason = "no repair was found that Tenon can vouch for";
@@ -413,10 +414,10 @@ private:
   RepairReport::Alternative describe(const FoundRepair &repair) const {
     RepairReport::Alternative result{
         repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
-    result.kind = repairKindName(repair.kind);
+    result.kind = repair.kind;
     result.grounds = repair.grounds;
     for (const FoundRepair::Change &change : repair.changes) {
-      std::string place = change.line == 0 ? "" : formatv(" (line {0})", change.line).str();
+      std::string place = change.line == 0 ? "" : " (" + settings.nameOfLine(change.line, text) + ")";
       result.changes.push_back(formatv("in {0}, {1}{2}", change.definition, change.description, place));
       result.lines.push_back(change.line);
     }
@@ -474,7 +475,7 @@ private:
       return result;
     if (!attempt.repairs.front().isCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
-    result.notes.push_back(best.kind + ": " + best.grounds.front());
+    result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.grounds.front());
     append_range(result.notes, drop_begin(best.grounds));
     for (const FoundRepair &found : attempt.repairs)
       repair.alternatives.push_back(describe(found));
@@ -507,6 +508,12 @@ private:
 };
 
 } // namespace
+
+std::string RepairSettings::nameOfLine(size_t line, StringRef version) const {
+  if (line > lastWrittenLine)
+    return "";
+  return (joined ? joined->placeOfLine(line, version) : SourcePlace{.line = line}).text();
+}
 
 Expected<Answer> repairSource(StringRef text, StringRef file, const RepairQuestion &question,
                               const RepairSettings &settings, const Budget &budget) {

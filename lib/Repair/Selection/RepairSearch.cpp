@@ -298,7 +298,7 @@ private:
     repair.grounds = {"there was no time to compare it with the good runs"};
     if (LoadedModel loaded(repair.text, file, settings.sema, budget);
         loaded.isGood() && budget.exceeded() == Budget::Limit::None)
-      repair.grounds = claims().doubtsAbout(repair, loaded.lowering());
+      repair.grounds = claims().doubtsAbout(repair, loaded.lowering(), settings);
   }
 
   //===--------------------------------------------------------------------===//
@@ -336,6 +336,7 @@ private:
     std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions));
     if (!words)
       return {};
+    words->nameOfLine = [&](size_t line) { return settings.nameOfLine(line, loaded.text()); };
     failure.reset();
     if (BadRun run; isTraceAim(question) && refute(aims.front(), loaded.lowering(), &run))
       failure = std::move(run);

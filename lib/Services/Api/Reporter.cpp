@@ -12,9 +12,9 @@ namespace tenon {
 
 static api::Diagnostic published(const PlacedDiagnostic &diagnostic) {
   api::Diagnostic result;
-  result.severity = diagnostic.severity == "error"     ? api::Severity::Error
-                    : diagnostic.severity == "warning" ? api::Severity::Warning
-                                                       : api::Severity::Note;
+  result.severity = diagnostic.severity == PlacedDiagnostic::Error     ? api::Severity::Error
+                    : diagnostic.severity == PlacedDiagnostic::Warning ? api::Severity::Warning
+                                                                       : api::Severity::Note;
   result.message = diagnostic.message;
   result.name = diagnostic.name;
   result.begin = {diagnostic.file, diagnostic.begin.line, diagnostic.begin.column};
@@ -105,14 +105,16 @@ void Reporter::add(Error error) {
         for_each(others.all(), keep);
       },
       [&](const ErrorInfoBase &other) {
-        std::string severity = other.convertToErrorCode() == std::errc::operation_canceled ? "undecided" : "error";
-        printed += severity + ": " + other.message() + '\n';
+        PlacedDiagnostic::Level severity = other.convertToErrorCode() == std::errc::operation_canceled
+                                               ? PlacedDiagnostic::Undecided
+                                               : PlacedDiagnostic::Error;
+        printed += severityName(severity).str() + ": " + other.message() + '\n';
         keep({severity, other.message()});
       });
 }
 
 ReportOptions Reporter::style() const {
-  auto isWarning = [](const PlacedDiagnostic &diagnostic) { return diagnostic.severity == "warning"; };
+  auto isWarning = [](const PlacedDiagnostic &diagnostic) { return diagnostic.severity == PlacedDiagnostic::Warning; };
   return {.warnings = static_cast<size_t>(count_if(diagnostics, isWarning))};
 }
 
@@ -120,9 +122,9 @@ api::Report Reporter::begin(ExitCode code) const {
   api::Report result;
   for (const PlacedDiagnostic &diagnostic : diagnostics) {
     result.diagnostics.push_back(published(diagnostic));
-    if (diagnostic.severity == "error")
+    if (diagnostic.severity == PlacedDiagnostic::Error)
       code = ExitCode::BadInput;
-    else if (diagnostic.severity == "undecided")
+    else if (diagnostic.severity == PlacedDiagnostic::Undecided)
       code = worseOf(code, ExitCode::Undecided);
   }
   result.status = static_cast<api::Status>(code);

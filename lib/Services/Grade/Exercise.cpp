@@ -158,7 +158,7 @@ Error Exercise::loadJudge(const Budget &budget) {
     text += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
   judge = std::make_unique<LoadedModel>(text, path, settings.sema, budget);
   for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
-    if (error.severity == "error") {
+    if (error.severity == PlacedDiagnostic::Error) {
       if (error.begin.line > lastLine)
         return refuse(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
       return refuse(written->definitionOf(mainSystem())->name.range,

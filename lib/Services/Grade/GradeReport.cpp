@@ -82,22 +82,27 @@ static std::vector<std::string> conditionsOf(const Submission &submission) {
   return remarks;
 }
 
-/// That, and what is said about its text.
-static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book) {
-  std::vector<std::string> remarks = conditionsOf(submission);
+/// That, and what is said about its text. `owner` stands before each remark that has no place in the submitted file.
+static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book, StringRef owner = "") {
+  std::vector<std::string> remarks;
+  auto add = [&](const std::string &remark, bool isPlaced = false) {
+    remarks.push_back(isPlaced ? remark : owner.str() + remark);
+  };
+  for_each(conditionsOf(submission), add);
   if (!submission.reason.empty())
-    remarks.push_back(submission.reason);
+    add(submission.reason);
   for (const PlacedDiagnostic &one : submission.diagnostics) {
     std::string place =
         one.file.empty() ? "" : formatv("{0}:{1}:{2}: ", one.file, one.begin.line, one.begin.column).str();
-    remarks.push_back(place + one.severity + ": " + one.message + (one.name.empty() ? "" : " [" + one.name + "]"));
+    add(place + severityName(one.severity).str() + ": " + one.message + (one.name.empty() ? "" : " [" + one.name + "]"),
+        !place.empty() && one.file == submission.file);
   }
   for (const GradeHint &hint : submission.hints)
-    remarks.push_back(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
-                                        : formatv("line {0}: {1}", hint.line, hint.edit).str());
+    add(hint.edit.empty() ? formatv("look at line {0}", hint.line).str()
+                          : formatv("line {0}: {1}", hint.line, hint.edit).str());
   if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == Submission::Status::Failed &&
       submission.hints.empty())
-    remarks.emplace_back("no small edit was found that mends it");
+    add("no small edit was found that mends it");
   return remarks;
 }
 
@@ -141,8 +146,11 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
       if (std::string run = runText(mark); !run.empty() && !passes)
         lines.push_back(criterion.name + ": " + run);
     for (const Submission &submission : group)
-      for (const std::string &remark : passes ? conditionsOf(submission) : remarksOn(submission, book))
-        lines.push_back(remark.starts_with(submission.file + ":") ? remark : whose(submission) + ": " + remark);
+      if (std::string owner = whose(submission) + ": "; passes)
+        for (const std::string &condition : conditionsOf(submission))
+          lines.push_back(owner + condition);
+      else
+        append_range(lines, remarksOn(submission, book, owner));
     if (!lines.empty())
       os << '\n' << groupTitle(book, number) << '\n';
     for (const std::string &line : lines)
@@ -310,7 +318,8 @@ static void writeMember(const Gradebook &book, const Submission &submission, siz
     ++number;
     bool isMarked = any_of(submission.hints, [&](const GradeHint &hint) { return hint.line == number; }) ||
                     any_of(submission.diagnostics, [&](const PlacedDiagnostic &one) {
-                      return one.severity == "error" && one.file == submission.file && int(one.begin.line) == number;
+                      return one.severity == PlacedDiagnostic::Error && one.file == submission.file &&
+                             int(one.begin.line) == number;
                     });
     os << formatv("<li id=\"s{0}-{1}\"><code>{2}</code>\n", member, number,
                   isMarked ? "<mark>" + html(line) + "</mark>" : html(line));

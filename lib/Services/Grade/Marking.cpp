@@ -396,7 +396,7 @@ static Submission markText(Exercise &exercise, const HandedFile &file, const std
 /// A text with errors stays one, but earns what it would with the best correction of one word or sign.
 static void creditSlip(Submission &result, Exercise &exercise, const HandedFile &file, HintLevel level,
                        const Budget &budget) {
-  auto first = std::ranges::find(result.diagnostics, "error", &PlacedDiagnostic::severity);
+  auto first = std::ranges::find(result.diagnostics, PlacedDiagnostic::Error, &PlacedDiagnostic::severity);
   if (first == result.diagnostics.end() || first->file != file.path)
     return;
   for (const std::string &text : textsWithoutSlip(result.text, *first))
@@ -412,15 +412,15 @@ Submission markFile(Exercise &exercise, const HandedFile &file, HintLevel level,
                                                         : problem(saved->problem);
   Submission result;
   if (!text)
-    result.diagnostics.push_back({"error", toString(text.takeError())});
+    result.diagnostics.push_back({PlacedDiagnostic::Error, toString(text.takeError())});
   else if (StringRef(*text).trim().empty())
-    result.diagnostics.push_back({"error", "the file is empty"});
+    result.diagnostics.push_back({PlacedDiagnostic::Error, "the file is empty"});
   else
     result = markText(exercise, file, *text, 0, level, budget);
   if (exercise.modes.partialCredit && result.status == Submission::Status::Error)
     creditSlip(result, exercise, file, level, budget);
   for (const PlacedDiagnostic &diagnostic : result.diagnostics)
-    if (diagnostic.severity == "error" && result.likeness.empty())
+    if (diagnostic.severity == PlacedDiagnostic::Error && result.likeness.empty())
       result.likeness = diagnostic.message;
   result.likeness += std::to_string(result.points);
   return result;

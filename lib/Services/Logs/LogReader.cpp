@@ -25,7 +25,8 @@ LogReader::~LogReader() {
 
 void LogReader::fail(const std::string &message, size_t column) {
   if (!result.error)
-    result.error = {"error", message, source.name, line == 0 ? "" : source.name, {line, column}, {line, column}};
+    result.error = {PlacedDiagnostic::Error,      message,        source.name,
+                    line == 0 ? "" : source.name, {line, column}, {line, column}};
 }
 
 /// The line keeps its end, if it has one.

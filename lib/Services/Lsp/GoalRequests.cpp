@@ -189,7 +189,8 @@ void Session::offerRepair(OpenDocument &open, const json::Object &answer) {
   std::string title = answer.getString("title")->str();
   if (fixes.empty()) {
     StringRef text = *answer.getString("text");
-    return show(title.starts_with("✓") ? 3 : 2, title + ": " + text.split('\n').first);
+    return show(answer.getString("verdict") == verdictName(Verdict::Holds) ? 3 : 2,
+                title + ": " + text.split('\n').first);
   }
   std::string label = fixes.front().getAsObject()->getString("title")->str();
   if (!canApplyEdits && !takesActionLiterals)

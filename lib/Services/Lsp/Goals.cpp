@@ -43,9 +43,7 @@ static void limit(Budget &budget, const ServerOptions &options) {
 static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
   std::string text;
   raw_string_ostream os(text);
-  writeText(FileReport{snapshot.document.path, {result}}, {}, 0, os);
-  // The last line counts goals, and there is one.
-  text.resize(StringRef(text).rtrim('\n').rfind('\n') + 1);
+  writeText(FileReport{snapshot.document.path, {result}}, {.hasSummary = false}, 0, os);
   return StringRef(text).rtrim('\n').str();
 }
 
@@ -257,7 +255,10 @@ json::Array editsBetween(const Snapshot &snapshot, StringRef after) {
 }
 
 static json::Object failed(const Twine &message) {
-  return json::Object{{"title", "? no repair"}, {"text", utf8(message.str())}, {"fixes", json::Array()}};
+  return json::Object{{"title", "? no repair"},
+                      {"verdict", verdictName(Verdict::Unknown)},
+                      {"text", utf8(message.str())},
+                      {"fixes", json::Array()}};
 }
 
 static json::Object fix(const Snapshot &snapshot, std::string title, const RepairReport::Alternative &repair) {
@@ -271,8 +272,8 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
                      {"diff", utf8(repair.diff)},
                      {"changes", texts(repair.changes)},
                      {"costs", texts(repair.costs)}};
-  if (!repair.kind.empty()) {
-    found["kind"] = repair.kind;
+  if (repair.kind) {
+    found["kind"] = repairKindName(*repair.kind);
     found["grounds"] = texts(repair.grounds);
   }
   if (!repair.difference.empty())
@@ -281,13 +282,14 @@ static json::Object fix(const Snapshot &snapshot, std::string title, const Repai
 }
 
 static json::Object repairAnswer(Verdict verdict, StringRef text, json::Array fixes) {
-  bool isGuess = !fixes.empty() && fixes.front().getAsObject()->getString("kind") == StringRef("guess");
+  bool isGuess = !fixes.empty() && fixes.front().getAsObject()->getString("kind") == repairKindName(RepairKind::Guess);
   StringRef title = isGuess                        ? "only a guess, not yet applied"
                     : !fixes.empty()               ? "found, not yet applied"
                     : verdict == Verdict::Holds    ? "✓ nothing to repair"
                     : verdict == Verdict::Violated ? "✗ no repair"
                                                    : "? no repair found";
-  return json::Object{{"title", title}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
+  return json::Object{
+      {"title", title}, {"verdict", verdictName(verdict)}, {"text", utf8(text)}, {"fixes", std::move(fixes)}};
 }
 
 static seq::MutationRepairOptions mutationOptions() {
@@ -348,9 +350,9 @@ static std::string unsavedFile(const ParsedText &parsed) {
 
 static std::string titleOfFix(const RepairReport::Alternative &repair, const std::string &component) {
   std::string changes = repair.changes.empty() ? component : join(repair.changes, "; ");
-  if (repair.kind == "guess")
+  if (repair.kind == RepairKind::Guess)
     return "Guess " + changes;
-  return "Repair " + changes + (repair.kind.empty() ? "" : " (" + repair.kind + ")");
+  return "Repair " + changes + (repair.kind ? " (" + repairKindName(*repair.kind).str() + ")" : "");
 }
 
 static json::Object repairAnswer(const Snapshot &snapshot, const Answer &result) {

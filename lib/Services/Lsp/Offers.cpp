@@ -98,7 +98,8 @@ std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Off
   std::vector<json::Object> actions;
   for (size_t i = 0; i < state.fixes.size() && (takesActionLiterals || canApplyEdits); ++i) {
     json::Object action = repairOf("quickfix", *state.fixes[i].getAsObject()->getString("title"), i);
-    action["isPreferred"] = i == 0 && state.fixes[i].getAsObject()->getString("kind") != StringRef("guess");
+    action["isPreferred"] =
+        i == 0 && state.fixes[i].getAsObject()->getString("kind") != repairKindName(RepairKind::Guess);
     if (takesActionLiterals) {
       action["edit"] = editOf(open, state.fixes[i]);
       action.erase("command");

@@ -57,9 +57,9 @@ using GoalNumber = size_t;
 /// The diagnostics then end with hints at what never runs.
 llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> goal, bool withPage);
 
-/// `{"title", "text", "fixes": [{"title", "edits": [TextEdit, …], "diff", "changes", "costs"}, …]}` for a goal, for
-/// the default checks of a definition or of the file, or for a C program. A fix of a model may also have `kind` and
-/// `grounds`.
+/// `{"title", "verdict", "text", "fixes": [{"title", "edits": [TextEdit, …], "diff", "changes", "costs"}, …]}` for a
+/// goal, for the default checks of a definition or of the file, or for a C program. A fix of a model may also have
+/// `kind` and `grounds`.
 llvm::json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> goal);
 
 /// Edits that make the text another, line by line.

@@ -45,7 +45,7 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
     json.attribute("property", utf8(breach.property));
     json.attribute("step", breach.steps);
   });
-  if (animation.outcome().empty())
+  if (animation.ending() == Run::Ending::Open)
     return;
   Run run = animation.run();
   locate(&run, lowering);

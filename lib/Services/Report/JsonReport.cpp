@@ -329,15 +329,15 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
       writeTexts(json, "diagnosis", report.diagnosis);
     if (report.source.empty())
       return;
-    if (!report.alternatives.empty() && !report.alternatives.front().kind.empty())
-      json.attribute("kind", report.alternatives.front().kind);
+    if (!report.alternatives.empty() && report.alternatives.front().kind)
+      json.attribute("kind", repairKindName(*report.alternatives.front().kind));
     writeTexts(json, "costs", report.costs);
     writeTexts(json, "remarks", report.remarks);
     json.attribute("source", utf8(report.source));
     json.attribute("diff", utf8(report.diff));
     writeObjects(json, "alternatives", report.alternatives, [&](const RepairReport::Alternative &alternative) {
-      if (!alternative.kind.empty())
-        json.attribute("kind", alternative.kind);
+      if (alternative.kind)
+        json.attribute("kind", repairKindName(*alternative.kind));
       writeTexts(json, "grounds", alternative.grounds);
       writeTexts(json, "changes", alternative.changes);
       json.attribute("lines", json::Array(alternative.lines));
@@ -358,7 +358,7 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
       writeTexts(json, "assumes", premise.assumptions);
       writeTexts(json, "guarantees", premise.guarantees);
       json.attribute("verdict", verdictName(premise.verdict));
-      json.attribute("method", premise.engine.empty() ? "direct" : premise.engine);
+      json.attribute("method", premise.engine.empty() ? DirectMethod.str() : premise.engine);
       if (premise.verdict != Verdict::Unknown)
         writeCount(json, "states", premise.statistics.manyStates, premise.statistics.states);
     });
@@ -394,7 +394,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
     if (unqualifiedName(result.system) != result.system)
       json.attribute("qualified_system", utf8(result.system));
     json.attribute("property", result.property.empty() ? json::Value(nullptr) : json::Value(utf8(result.property)));
-    json.attribute("method", result.method.empty() ? "direct" : result.method);
+    json.attribute("method", result.method.empty() ? DirectMethod.str() : result.method);
     if (!result.fairness.empty())
       json.attribute("fairness", result.fairness);
     json.attribute("verdict", verdictName(result.verdict));
@@ -468,7 +468,7 @@ static void writeMessage(json::OStream &json, const PlacedDiagnostic &diagnostic
 
 void writeDiagnostics(ArrayRef<PlacedDiagnostic> diagnostics, json::OStream &json) {
   writeObjects(json, "diagnostics", diagnostics, [&](const PlacedDiagnostic &diagnostic) {
-    json.attribute("severity", diagnostic.severity);
+    json.attribute("severity", severityName(diagnostic.severity));
     if (!diagnostic.name.empty())
       json.attribute("name", diagnostic.name);
     if (!diagnostic.input.empty())

@@ -103,7 +103,7 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
   if (result.certified)
     parts.push_back(*result.certified ? certified : "NOT CERTIFIED: the independent check disagrees");
   // Which engine for data answers may change from run to run, so only --verbose tells that.
-  bool isScheduled = result.method == "auto" && result.searched && result.engine != "direct";
+  bool isScheduled = result.method == AutoMethod && result.searched && result.engine != DirectMethod;
   StringRef method = isScheduled ? result.engine : result.method;
   // Counting and walks may decide a goal without a number of states to show.
   bool isDecidedByMethod = result.verdict != Verdict::Unknown && result.networkEngine == method;
@@ -182,7 +182,8 @@ static constexpr size_t LongTrace = 200;
 static constexpr size_t ListedSets = 3;
 
 /// The cells are those of writeSteps(). If they do not fit into one line, what the step reads and sets stands below it.
-static void writeStepRow(size_t number, MutableArrayRef<std::string> cells, ArrayRef<size_t> widths, raw_ostream &os) {
+static void writeStepRow(size_t number, const Run::Step &step, MutableArrayRef<std::string> cells,
+                         ArrayRef<size_t> widths, raw_ostream &os) {
   constexpr size_t Indentation = 12, ValuesColumn = 2;
   auto joined = [&] {
     std::string line = formatv("    {0,4}  ", number);
@@ -192,9 +193,9 @@ static void writeStepRow(size_t number, MutableArrayRef<std::string> cells, Arra
     return line + cells.back();
   };
   std::vector<std::string> below;
-  if (size_t reads = cells.front().rfind(" (reads "); joined().size() > MaxTraceLine && reads != std::string::npos) {
-    below.push_back(cells.front().substr(reads + 1));
-    cells.front().resize(reads);
+  if (joined().size() > MaxTraceLine && !step.reads.empty()) {
+    below.push_back(step.shownReads());
+    cells.front() = step.text;
   }
   if (joined().size() > MaxTraceLine && cells.size() > ValuesColumn && !cells[ValuesColumn].empty())
     below.push_back(std::exchange(cells[ValuesColumn], {}));
@@ -232,7 +233,7 @@ void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &
       os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
     if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
       continue;
-    writeStepRow(number + 1, row, widths, os);
+    writeStepRow(number + 1, steps[number], row, widths, os);
   }
 }
 
@@ -421,9 +422,9 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
        << '\n';
     // The lines above the list say this of the one that is taken.
-    if (number != 0 && !alternative.kind.empty())
-      os << "    " << alternative.kind << (alternative.grounds.empty() ? "" : ": ") << join(alternative.grounds, "; ")
-         << '\n';
+    if (number != 0 && alternative.kind)
+      os << "    " << repairKindName(*alternative.kind) << (alternative.grounds.empty() ? "" : ": ")
+         << join(alternative.grounds, "; ") << '\n';
     for (const std::string &cost : alternative.costs)
       os << "    but: " << cost << '\n';
     if (!alternative.difference.empty())
@@ -566,7 +567,7 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
     if (report.coverage)
       writeCoverage(*report.coverage, os);
   }
-  if (options.quiet)
+  if (options.quiet || !options.hasSummary)
     return;
   os << summaryLine(reports, options) << '\n';
   if (options.verbose)

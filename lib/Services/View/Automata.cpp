@@ -267,9 +267,9 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       ProgramAction action = transition.action;
       action.label = system.labels->plain(action.label);
       bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
-      std::string text = picksValue
-                             ? transition.text
-                             : asWritten(transition, describeAction(action, transition.text, *system.labels, nameOf));
+      std::string text =
+          picksValue ? transition.text
+                     : asWritten(transition, describeAction(action, transition.shownText(), *system.labels, nameOf));
       if (action.guard && action.label != LabelTable::Tau)
         text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));

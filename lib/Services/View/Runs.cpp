@@ -47,6 +47,9 @@ static void writeSteps(const Run &run, json::OStream &json) {
     json.attribute("action", utf8(step.shown()));
     if (!step.hiddenAction.empty() && step.text.empty())
       json.attribute("hidden", utf8(step.hiddenAction));
+    if (const auto &code = step.code)
+      json.attribute("code",
+                     json::Object{{"file", utf8(code->file)}, {"line", code->line}, {"text", utf8(code->text)}});
     writeNames(json, "movers", step.movers);
     if (step.isAlone)
       json.attribute("alone", true);

@@ -25,6 +25,7 @@ Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> 
   auto repair = [&](const RepairTask &task) {
     listener.begins(task);
     RepairSettings settings = how;
+    settings.joined = joined;
     settings.hasFailed = unrepaired.contains(task.question.system);
     Expected<Answer> result = workspace.repair(task, settings, model.text);
     if (!result)

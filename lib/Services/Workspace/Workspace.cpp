@@ -199,7 +199,7 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
     else if (isExpectedToFail(model(), task.question))
       result->reason += AgainstExpectation;
   }
-  if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == "guess")
+  if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == RepairKind::Guess)
     remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
   review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
   return result;

@@ -7,8 +7,10 @@
 #ifndef TENON_CHECK_GOALS_ANSWER_H
 #define TENON_CHECK_GOALS_ANSWER_H
 
+#include "tenon/Check/Goals/MethodNames.h"
 #include "tenon/Check/Runs/Run.h"
 #include "tenon/Front/Sema/Value.h"
+#include "tenon/Support/RepairKind.h"
 
 #include <optional>
 #include <string>
@@ -140,7 +142,7 @@ struct RepairReport {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< In words.
     std::string difference = {};             ///< A sentence with a shortest run that only this or the best one has.
-    std::string kind = {};                   ///< `hole`, `synchronization`, `condition`, `slip` or `guess`.
+    std::optional<RepairKind> kind = {};     ///< A mutation has none.
     std::vector<std::string> grounds = {};   ///< These sentences say what is proved of it, or why it is a guess.
     std::vector<unsigned> lines = {};        ///< Of each change, from 1 in the faulty text; 0 where none is known.
   };

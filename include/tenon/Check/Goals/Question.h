@@ -22,11 +22,6 @@ struct Meaning {
   ConstraintReading reading = ConstraintReading::Urgent;
 };
 
-/// The name of the engine that proves goals by contracts, and that also checks each contract by itself.
-constexpr llvm::StringLiteral ContractsMethod = "contracts";
-/// The name of the method that skips states by partial-order and symmetry reduction.
-constexpr llvm::StringLiteral ReducedMethod = "reduced";
-
 /// Who is to answer. The default is `auto`, which follows the schedule of the table.
 struct Method {
   const Engine *engine = nullptr;

@@ -55,8 +55,10 @@ public:
   virtual std::vector<Valuation> initialChoices() const = 0;
   /// Gives a variable another initial value, before the first step. Fails if it has an initializer, or cannot have it.
   virtual llvm::Error setInitial(llvm::StringRef variable, llvm::StringRef value) = 0;
-  /// Returns `ERROR` of a component, `END` or `deadlock`, or an empty string if the system can go on.
-  virtual std::string outcome() const = 0;
+  /// Whether the system can go on, or else why not.
+  virtual Run::Ending ending() const = 0;
+  /// Whether some component is at END. A run that has ended without one is idle.
+  virtual bool hasEnd() const = 0;
 
   /// Has these properties follow the steps. No step may have been taken yet.
   virtual void watch(std::vector<Watcher> watchers) = 0;

@@ -33,6 +33,7 @@ struct Valuation {
   /// After a step, this names the elements of an array or the members of a set that have changed.
   std::optional<std::vector<std::string>> changed = {};
 
+  bool isMutex() const { return written && written->isMutex; }
   std::string text() const { return printValue(value, item); }
   /// The name in the words of the source. A member of all records of an array is `p[..].id`.
   std::string shownName() const;
@@ -56,7 +57,7 @@ std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool w
 
 /// A place in the source. It has only its range until locate() fills in the rest, which outlives the source.
 struct SourcePlace {
-  llvm::SMRange range;
+  llvm::SMRange range = {};
   std::string file = {};
   size_t line = 0; ///< It counts from 1, and is 0 if the place is not known.
   bool isIncluded = false;
@@ -71,6 +72,13 @@ struct Run {
     std::string component;
     SourcePlace source;
     bool isInner = false; ///< The component is a buffer, a monitor or one of the library.
+  };
+
+  /// What a step of a C program does, and where.
+  struct Code {
+    std::string file; ///< Without its folders.
+    unsigned line = 0;
+    std::string text;
   };
 
   struct Step {
@@ -90,8 +98,11 @@ struct Run {
     llvm::SmallVector<std::pair<uint32_t, Location>, 2> arrivals = {}; ///< The programs that go elsewhere, and where.
     /// In this silent step, the transition system of a component chooses its initial values.
     bool isInitialChoice = false;
+    std::string reads = {}; ///< The shared variables that it reads, as in `x = 1, y = 0`. It then has a `text`.
+    std::shared_ptr<const Code> code = {}; ///< Only a step of a C program has it.
 
-    const std::string &shown() const { return text.empty() ? action : text; }
+    std::string shownReads() const { return "(reads " + reads + ")"; }
+    std::string shown() const { return text.empty() ? action : reads.empty() ? text : text + " " + shownReads(); }
     /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
     std::string lines() const;
   };
@@ -109,11 +120,12 @@ struct Run {
     enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
-    std::string state = {};               ///< Its location, or the local process that it is in.
-    std::string statement = {};           ///< A component waits at this statement,
-    std::string obstacle = {};            ///< and for this: `y`, `room in c, which is full`.
-    bool waitsForCondition = false;       ///< The obstacle is the condition of its own statement.
-    std::vector<std::string> offers = {}; ///< A process waits for one of these actions, which are in label order.
+    std::string state = {};                 ///< Its location, or the local process that it is in.
+    std::string statement = {};             ///< A component waits at this statement,
+    std::string obstacle = {};              ///< and for this: `y`, `room in c, which is full`.
+    bool waitsForCondition = false;         ///< The obstacle is the condition of its own statement.
+    std::vector<std::string> partners = {}; ///< Or it is these other leaves, as people know them.
+    std::vector<std::string> offers = {};   ///< A process waits for one of these actions, which are in label order.
     SourcePlace source = {};
     /// For a process, these are the name and size of its LTS and the number of its state, by which locate() names it.
     std::string process = {};
@@ -153,6 +165,7 @@ struct Run {
     std::string indices = {};            ///< The values of the quantifiers around the part: `i = 2, j = 0`.
     std::vector<std::string> reads = {}; ///< The elements that decide: `x[2] = 1`.
     std::string failure = {};            ///< Why it is undefined, unless a divisor or an index is to blame.
+    bool readsMutex = false;             ///< One of `reads` is a clause, as in `m is free`.
 
     /// As in: `x[i] < 2` at line 4 is false for i = 1, with x[1] = 2.
     std::string describe() const;

@@ -195,7 +195,12 @@ struct ProgramTransition {
   std::vector<int64_t> chosen = {}; ///< It is the copy for these values of the choices.
   /// Within a system, these components own the shared variables that it uses. They are sorted.
   llvm::SmallVector<uint32_t, 1> memories = {};
+  /// These stand in parentheses behind the text of a statement: `with i = 2`, and last the remark.
+  std::vector<std::string> asides = {};
 
+  /// Returns some words for its statement, followed by the asides.
+  std::string withAsides(std::string statement) const;
+  std::string shownText() const { return withAsides(text); }
   /// Whether it uses shared variables, and has no communication or event.
   bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };

@@ -11,7 +11,10 @@
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Support/LabelPath.h"
+#include "tenon/Support/RepairKind.h"
 #include "llvm/ADT/StringSet.h"
+
+#include <functional>
 
 namespace tenon {
 
@@ -78,9 +81,6 @@ inline bool restricts(EditKind kind) {
 /// An action that no model has. Put at a place, it shows whether a run gets there.
 constexpr llvm::StringLiteral ProbeAction = "probe_";
 
-/// What Tenon can say for a repair (docs/repair.md).
-enum class RepairKind : uint8_t { Synchronization, Condition, Slip, Guess };
-
 struct ModelEdit {
   EditKind kind = EditKind::Operator;
   llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
@@ -126,6 +126,11 @@ struct EditWords {
   std::vector<ModelEdit> computed = {};                   ///< These edits have conditions that a game has found.
   bool guessesConditions = true;                          ///< Simple comparisons are tried as conditions, too.
   std::vector<const ast::Definition *> editableData = {}; ///< These shared variables and records may change.
+  /// Puts a line of the text into words.
+  std::function<std::string(size_t)> nameOfLine = [](size_t line) { return "line " + std::to_string(line); };
+
+  /// The same for the line in which a character of the text stands.
+  std::string nameOfPlace(const char *place) const { return nameOfLine(std::count(text.begin(), place, '\n') + 1); }
 };
 
 /// All edits, by weight, by kind, by the number of tokens and then in the order of the text. Layout and comments have

@@ -16,9 +16,6 @@
 
 namespace tenon {
 
-/// `synchronization`, `condition`, `slip` or `guess`
-llvm::StringRef repairKindName(RepairKind kind);
-
 /// A repaired text that has been parsed again and proved to satisfy the question.
 struct FoundRepair {
   std::string text; ///< The whole file. Its goals expect what holds now.

@@ -26,8 +26,11 @@ public:
   std::vector<std::string> changedIncludes(llvm::StringRef version) const;
   /// One diffOfFiles() for all files.
   std::string diff(llvm::StringRef before, llvm::StringRef after) const;
+  /// The file and the line for which a line of a version stands.
+  SourcePlace placeOfLine(size_t line, llvm::StringRef version) const;
   /// Makes the result of repairing the version `before` speak of the files: its sources become those of the main file,
-  /// its diffs are about all files, and its sentences name the lines of the files.
+  /// its diffs are about all files, and its numbers of lines count in the files. Its sentences are right already if
+  /// RepairSettings::joined was set.
   void separate(Answer &result, llvm::StringRef before) const;
 
 private:
@@ -40,8 +43,6 @@ private:
   };
 
   std::vector<std::string> split(llvm::StringRef version) const;
-  std::optional<SourcePlace> placeOfLine(size_t line, llvm::StringRef version) const;
-  std::string withLinesOfFiles(llvm::StringRef sentence, llvm::StringRef version) const;
 
   std::vector<File> files; ///< In the order in which their definitions count, so the main file comes last.
   std::string joined;

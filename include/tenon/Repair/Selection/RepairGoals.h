@@ -14,6 +14,8 @@
 
 namespace tenon {
 
+class JoinedSource;
+
 /// The first three are those of the paper, in the order of SyntacticMethod.
 enum class RepairMethod {
   Exact,
@@ -60,7 +62,13 @@ struct RepairSettings {
   bool hasFailed = false; ///< A search has just failed for another goal of this system, so that this one is shorter.
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
-  CheckOptions check; ///< How each version of the model is checked.
+  CheckOptions check;                   ///< How each version of the model is checked.
+  const JoinedSource *joined = nullptr; ///< It is set if the text is a version of its text.
+  size_t lastWrittenLine = SIZE_MAX;    ///< Tenon has added the lines behind this one.
+
+  /// Says where the user finds a line of a version of the text: `line 4` or `lock.fsp:2`. It is empty for an added
+  /// line.
+  std::string nameOfLine(size_t line, llvm::StringRef version) const;
 };
 
 /// Verifies or repairs one component. `text` is the file's, `file` its name, for the diff and for what it includes. The

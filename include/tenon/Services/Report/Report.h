@@ -41,7 +41,8 @@ struct ReportOptions {
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
-  size_t warnings = 0; ///< The closing line says how many warnings there were.
+  size_t warnings = 0;    ///< The closing line says how many warnings there were.
+  bool hasSummary = true; ///< Without this, there is no closing line.
 };
 
 /// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.

@@ -23,6 +23,8 @@ interface StepData {
   alone?: boolean;
   fluents?: string[];
   lines?: string;
+  /** What a step of a C program does, and where. */
+  code?: { file: string; line: number; text: string };
   values?: Record<string, Value>;
   /** For each of these variables, the elements that change, as in `m[1][2] = true`. */
   changed?: Record<string, string[]>;

@@ -28,11 +28,12 @@ function questionOf(result) {
   return titles[kind] || `${kind} ${system}`;
 }
 
-/** Texts that are there more than once get something that tells them apart: `more(i, position among the equal ones)`. */
-function numbered(texts, more) {
+/** A title is a list of parts. Equal ones get a further part that tells them apart: `more(i, position among the equal ones)`. */
+function numbered(titles, more) {
+  const texts = titles.map((parts) => parts.join(" · "));
   const places = new Map();
   texts.forEach((text, i) => places.set(text, [...(places.get(text) || []), i]));
-  return texts.map((text, i) => (places.get(text).length > 1 ? `${text} · ${more(i, places.get(text).indexOf(i))}` : text));
+  return texts.map((text, i) => (places.get(text).length > 1 ? [...titles[i], more(i, places.get(text).indexOf(i))] : titles[i]));
 }
 
 class Page {
@@ -82,18 +83,22 @@ class Page {
   }
 
   /** Results that ask the same are told apart by their methods, or by their numbers. */
-  shortTitle(number) {
+  titleParts(number) {
     if (!this.shortTitles) {
       const { results } = this.data;
-      this.questions = results.map((result) => [result.method === "follow" ? "log" : kindNames[result.kind], result.system, !result.namesCulprit && result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
-      this.shortTitles = numbered(numbered(this.questions, (i) => results[i].method), (i, position) => `${position + 1}`);
+      const questions = results.map((result) => [result.method === "follow" ? "log" : kindNames[result.kind], result.system, !result.namesCulprit && result.property, result.without && `without ${result.without.join(", ")}`].filter(Boolean).join(" · "));
+      this.shortTitles = numbered(numbered(questions.map((question) => [question]), (i) => results[i].method), (i, position) => `${position + 1}`);
     }
     return this.shortTitles[number];
   }
 
+  shortTitle(number) {
+    return this.titleParts(number).join(" · ");
+  }
+
   /** What sets a result apart from others with the same question, if there are any. */
   distinction(number) {
-    return this.shortTitle(number).slice(this.questions[number].length).replace(/^ · /, "");
+    return this.titleParts(number).slice(1).join(" · ");
   }
 
   /** Whether a run shows that a target is reached, and so is no counterexample. */

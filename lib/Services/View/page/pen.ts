@@ -119,8 +119,9 @@ class ChartPen {
   private arrivalsOf(position: number, exchange: Exchange): [Lane, string][] {
     const { story } = this, { states } = story.moments[position], before = story.moments[position - 1].states;
     return exchange.lanes.filter((lane) => states[lane] !== before[lane]).flatMap((index): [Lane, string][] => {
-      const lane = story.lanes[index], name = story.stateName(lane, states[index]);
-      return name === "ERROR" || (lane.automaton?.hasLocals && !/^state \d/.test(name) && name !== kindOf(lane.component).split("(")[0]) ? [[lane, name]] : [];
+      const lane = story.lanes[index], name = story.localOf(lane, states[index]);
+      if (typeof name === "number") return [];
+      return name === "ERROR" || (lane.automaton?.hasLocals && name !== kindOf(lane.component).split("(")[0]) ? [[lane, name]] : [];
     });
   }
 

@@ -75,7 +75,7 @@ class Story {
   /** With one file of C, the line is enough to say. */
   private textOf(step: StepData): string {
     if (!this.page.isProgram) return this.run.cycle !== undefined && !step.movers ? "nothing happens" : step.hidden ?? step.action;
-    return this.page.data.sources.length === 1 ? step.action.replace(/^[^:]+:(\d+)(:\d+)?\s*/, "line $1: ") : step.action;
+    return this.page.data.sources.length === 1 && step.code ? `line ${step.code.line}: ${step.code.text}` : step.action;
   }
 
   add(step: StepData, exchange: Exchange, states: string[], values: Map<string, Value>, breaks: string[] = []): void {
@@ -110,10 +110,17 @@ class Story {
     return Boolean(this.moments[position].exchange?.lanes.includes(lane.index));
   }
 
-  /** A state as people know it, given its name in a run. */
-  stateName({ automaton }: Lane, name: string): string {
+  /** The local process that a state is, given its name in a run, or else its number. */
+  localOf({ automaton }: Lane, name: string): string | number {
     const number = name === "END" ? null : automaton?.numberOf(name) ?? null;
-    return (automaton && number !== null ? automaton.nameOf(number) : name).replace(/^\d+$/, "state $&");
+    const own = automaton && number !== null ? automaton.nameOf(number) : name;
+    return /^\d+$/.test(own) ? Number(own) : own;
+  }
+
+  /** A state as people know it. */
+  stateName(lane: Lane, name: string): string {
+    const local = this.localOf(lane, name);
+    return typeof local === "number" ? `state ${local}` : local;
   }
 
   /** A component that has nothing but operations is never at a line, so only its values say how it stands. */

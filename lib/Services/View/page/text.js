@@ -181,8 +181,7 @@ class SourceView {
   }
 
   showStep(step) {
-    const place = step ? /^(.+?):(\d+)(?=\s|:|$)/.exec(step.action) : null;
-    this.showLine(place && `${place[1]}:${place[2]}`);
+    this.showLine(step?.code ? `${step.code.file}:${step.code.line}` : null);
   }
 
   /** `place` is `file:line`, or the id of a source with a line. */

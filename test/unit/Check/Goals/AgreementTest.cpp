@@ -106,7 +106,7 @@ private:
   static void replay(const Run &run, Animation &animation) {
     llvm::Expected<std::vector<size_t>> taken = animation.follow(run);
     ASSERT_EQ(llvm::toString(taken.takeError()), "");
-    EXPECT_TRUE(run.ending != Run::Ending::Deadlock || animation.outcome() == "deadlock");
+    EXPECT_TRUE(run.ending != Run::Ending::Deadlock || animation.ending() == Run::Ending::Deadlock);
     if (run.cycle.empty() || run.rests() || run.programs)
       return;
     auto end = animation.states();
@@ -116,13 +116,13 @@ private:
 
   /// What a user reaches by hand, the search has found, too.
   void walk(Animation &animation, const Lts &whole) {
-    for (unsigned steps = 0; steps < 20 && animation.outcome().empty(); ++steps) {
+    for (unsigned steps = 0; steps < 20 && animation.ending() == Run::Ending::Open; ++steps) {
       std::vector<Animation::Move> moves = animation.moves();
       size_t move = random.below(moves.size());
       llvm::consumeError(animation.take(move, moves[move].takesValue ? std::to_string(random.below(2)) : ""));
     }
-    EXPECT_TRUE(animation.outcome() != "deadlock" || whole.deadlockCount() > 0);
-    EXPECT_TRUE(!animation.outcome().starts_with("ERROR") || whole.hasError());
+    EXPECT_TRUE(animation.ending() != Run::Ending::Deadlock || whole.deadlockCount() > 0);
+    EXPECT_TRUE(animation.ending() != Run::Ending::Error || whole.hasError());
   }
 
   /// They have the same traces, whatever their marks are.

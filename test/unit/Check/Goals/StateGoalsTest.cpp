@@ -165,7 +165,7 @@ private:
   void replay(const Run &run, size_t number) {
     std::unique_ptr<Animation> animation = animate(*programs);
     ASSERT_EQ(llvm::toString(animation->follow(run).takeError()), "");
-    bool fails = animation->outcome().starts_with("ERROR");
+    bool fails = animation->ending() == tenon::Run::Ending::Error;
     WatchedValues values{};
     for (const Valuation &valuation : animation->values())
       for (auto [value, name] : llvm::zip(values, std::array{"First.x", "Second.x", "g"}))

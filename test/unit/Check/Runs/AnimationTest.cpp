@@ -38,20 +38,20 @@ void followAll(StringRef source, StringRef method, Tally &tally, const std::stri
     bool isProgram = method == "auto" && result.kind != CheckKind::Progress;
     std::unique_ptr<Animation> animation =
         isProgram ? animate(*lowerSystem(*data, *text.lowering)) : animate(*text.network("System"));
-    std::string wanted = result.kind == CheckKind::Deadlock ? "deadlock"
-                         : result.kind == CheckKind::Safety ? "ERROR of " + result.counterexample->culprit
-                                                            : "";
     if (Error problem = animation->follow(*result.counterexample).takeError())
       FAIL() << context << toString(std::move(problem));
-    std::string outcome = animation->outcome();
-    ASSERT_TRUE(wanted.empty() || outcome == wanted) << context << outcome;
+    Run::Ending outcome = animation->ending();
+    ASSERT_TRUE(result.kind != CheckKind::Deadlock || outcome == Run::Ending::Deadlock) << context;
+    ASSERT_TRUE(result.kind != CheckKind::Safety ||
+                (outcome == Run::Ending::Error && animation->run().culprit == result.counterexample->culprit))
+        << context;
     std::vector<Animation::Choice> choices = animation->choices();
     animation->goBack(0);
     for (const Animation::Choice &choice : choices) {
       ASSERT_FALSE(animation->take(choice.move, choice.value)) << context;
       tally.withValues += !choice.value.empty();
     }
-    ASSERT_EQ(animation->outcome(), outcome) << context;
+    ASSERT_EQ(animation->ending(), outcome) << context;
     ++tally.followed;
   }
 }

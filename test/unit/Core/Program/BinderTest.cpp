@@ -84,7 +84,7 @@ TEST(Binders, ChoicesBecomeCopiesOrNameTheirLine) {
   program.variables[0].high = Integer(2);
   ASSERT_FALSE(expandBinders(program, program.variables, terms, Budget()));
   ASSERT_EQ(program.transitions.size(), 2U);
-  EXPECT_EQ(program.transitions[1].text, "go (with i = 2)");
+  EXPECT_EQ(program.transitions[1].shownText(), "go (with i = 2)");
   EXPECT_EQ(textOf(program.transitions[1].action.guard), "v0 >= 2");
 }
 

@@ -1,0 +1,20 @@
+//===- tenon/Support/RepairKind.h - What can be said for a repair ---------===//
+
+#ifndef TENON_SUPPORT_REPAIRKIND_H
+#define TENON_SUPPORT_REPAIRKIND_H
+
+#include "llvm/ADT/StringRef.h"
+
+namespace tenon {
+
+/// docs/repair.md describes the kinds. Edits are ranked in this order.
+enum class RepairKind : uint8_t { Hole, Synchronization, Condition, Slip, Guess };
+
+inline llvm::StringRef repairKindName(RepairKind kind) {
+  static constexpr llvm::StringLiteral Names[] = {"hole", "synchronization", "condition", "slip", "guess"};
+  return Names[static_cast<size_t>(kind)];
+}
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_REPAIRKIND_H
