@@ -31,7 +31,10 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
               variable->kind == SymbolKind::Parameter ? Role::Parameter : Role::Variable);
     else
       addElements(*variable);
+  size_t plain = terms.size();
   addMemberships();
+  for (SiteTerm &term : drop_begin(terms, plain))
+    term.isMembership = true;
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const Contents::Call &call : contents.calls)
