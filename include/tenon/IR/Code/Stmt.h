@@ -88,7 +88,7 @@ struct Stmt {
 
   bool takesStep = false;      ///< Test: it is a step even if its condition is constant.
   bool notesReads = false;     ///< Rounds: they start over only when something that they have read has changed.
-  bool isInExpression = false; ///< Call: the step of its `return` goes on with the expression around it.
+  bool isInExpression = false; ///< Call, Invoke: its last step goes on with the expression around it.
   bool onlyComputes = false;   ///< Call, Body: its statements are a part of the Prelude around it.
   bool takesIdle = false;      ///< Evaluate, Call, Body: an `idle` in front of it covers the whole function.
 
