@@ -5,6 +5,7 @@
 #include "OpenLabels.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -112,7 +113,7 @@ private:
 
   llvm::Error tooLarge(const std::string &what) const {
     return llvm::createStringError(std::make_error_code(std::errc::value_too_large),
-                                   "'" + program.name + "' " + what + "; --max-states raises the limit");
+                                   "'" + program.name + "' " + what + optionAdvice("; --max-states raises the limit"));
   }
 
   /// The variables with the most values, which a user would look at first.

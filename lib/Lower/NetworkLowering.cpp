@@ -8,6 +8,7 @@
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/WrittenOut.h"
+#include "tenon/Support/Advice.h"
 #include "llvm/ADT/IntEqClasses.h"
 
 using namespace llvm;
@@ -299,11 +300,10 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   std::string progress = std::to_string(result->expanded) + " states of the graph";
   if (result->limit != Budget::Limit::States)
     return LoweringFailure{result->limit, budget.describe(result->limit), progress};
-  return LoweringFailure{
-      Budget::Limit::States,
-      "'" + system.name +
-          "' has too many states for a graph, or too many steps in one state; --max-states raises the limit",
-      progress};
+  return LoweringFailure{Budget::Limit::States,
+                         "'" + system.name + "' has too many states for a graph, or too many steps in one state" +
+                             optionAdvice("; --max-states raises the limit"),
+                         progress};
 }
 
 Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {

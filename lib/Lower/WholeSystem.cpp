@@ -3,6 +3,7 @@
 #include "tenon/Lower/WholeSystem.h"
 
 #include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Support/Advice.h"
 
 using namespace llvm;
 
@@ -44,8 +45,8 @@ Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budge
     component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
   }
   if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxChoices : budget.stateLimit()))
-    return LoweringFailure{Budget::Limit::States,
-                           "'" + network->name + "' has too many initial states; --max-states raises the limit"};
+    return LoweringFailure{Budget::Limit::States, "'" + network->name + "' has too many initial states" +
+                                                      optionAdvice("; --max-states raises the limit")};
   network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
   network->hiding = Hiding{LabelMatcher(network->table, {choice})};
   return network;

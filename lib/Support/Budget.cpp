@@ -2,6 +2,7 @@
 
 #include "tenon/Support/Budget.h"
 
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include <cstdio>
@@ -113,11 +114,12 @@ std::string Budget::describe(Limit limit) const {
   case Limit::None:
     return "no limit reached";
   case Limit::Time:
-    std::snprintf(buffer, sizeof buffer, "the time limit of %g s was reached; --timeout raises it", timeoutSeconds);
-    return buffer;
+    std::snprintf(buffer, sizeof buffer, "the time limit of %g s was reached", timeoutSeconds);
+    return buffer + optionAdvice("; --timeout raises it");
   case Limit::Memory:
     if (maxStates && lastShortage() == Shortage::States)
-      return "the state limit of " + std::to_string(*maxStates) + " was reached; --max-states raises it";
+      return "the state limit of " + std::to_string(*maxStates) + " was reached" +
+             optionAdvice("; --max-states raises it");
     if (!maxBytes)
       return "the system has no more memory for this process";
     if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)
@@ -126,9 +128,9 @@ std::string Budget::describe(Limit limit) const {
       return describeShortage(Shortage::Allocation);
     if (mostOf(systemLimits().container) < uncountedBytes + *maxBytes)
       return describeShortage(Shortage::Container);
-    std::snprintf(buffer, sizeof buffer, "the memory limit of %.4g GiB was reached; --max-memory raises it",
+    std::snprintf(buffer, sizeof buffer, "the memory limit of %.4g GiB was reached",
                   static_cast<double>(*maxBytes) / (1024.0 * 1024 * 1024));
-    return buffer;
+    return buffer + optionAdvice("; --max-memory raises it");
   case Limit::States:
     return "the search was to end at this number of states";
   case Limit::Cancelled:

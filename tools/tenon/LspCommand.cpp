@@ -3,6 +3,7 @@
 #include "Session.h"
 
 #include "tenon/Services/Lsp/Server.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/Support/FileSystem.h"
 
@@ -10,6 +11,7 @@ namespace tenon::driver {
 
 ExitCode runLsp(Session &session) {
   const Options &options = session.options();
+  readerHasCommandLine = false;
   lsp::ServerOptions server;
   server.workspace = session.workspaceOptions();
   if (options.timeout > 0)

@@ -15,6 +15,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -179,7 +180,8 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
     return reason;
   // The method of a goal overrides the option.
   bool isNamedByGoal = question.goal && question.method.isBinding;
-  return reason + (isNamedByGoal ? ", the goal may need less without `using`" : ", --method=auto may need less");
+  return reason +
+         (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
 }
 
 void Checker::credit(Answer &result, const Finding &finding) const {

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Support/Advice.h"
 
 using namespace llvm;
 
@@ -55,8 +56,8 @@ private:
   static Finding ending(Budget::Limit limit, const WalkCounts &counts, const WalkOptions &how) {
     Finding finding{{}, limit};
     if (how.mayTire && limit == Budget::Limit::States)
-      finding.reason =
-          counts.text() + " found no violation, but walks cannot prove that there is none; --seed gives other walks";
+      finding.reason = counts.text() + " found no violation, but walks cannot prove that there is none" +
+                       optionAdvice("; --seed gives other walks");
     return finding;
   }
 

@@ -186,8 +186,20 @@ bool takesCount(ast::BinaryOperator op) {
   return op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power;
 }
 
-/// "A component goes to ERROR when it divides by zero."
+static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  using Op = ast::BinaryOperator;
+  if (!is_contained({Op::Multiply, Op::ShiftLeft, Op::Power}, op) || !left.type || left.type->kind == Type::Kind::Bits)
+    return false;
+  TermOp same = op == Op::Multiply ? TermOp::Multiply : op == Op::Power ? TermOp::Power : TermOp::ShiftLeft;
+  return !isComputable(same, Sort::integer(), {&left.number, &right.number});
+}
+
+/// "A component goes to ERROR when it divides by zero." A way through a step whose numbers get too long is left out.
 Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  if (others && outgrowsNumbers(op, left, right)) {
+    file().isPartial = isRuledOut = true;
+    return {};
+  }
   const Type *type = takesCount(op) ? nullptr : commonType(left.type, right.type);
   std::optional<Datum> value = apply(op, asBitsIf(type, left), asBitsIf(type, right));
   return value ? std::move(*value) : fail();

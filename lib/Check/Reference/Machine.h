@@ -300,15 +300,15 @@ private:
   size_t floor = 0;              ///< The frames of the thread up to this one are not its concern.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
-  bool isOver = false;        ///< The step has done its work, and control moves on to where the next one begins.
-  bool hasAccessed = false;   ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false;     ///< It has taken a branch of a `select`.
-  bool hasBranched = false;   ///< Within an expression, a value has decided whether an operand with steps counts.
-  bool isDeclaring = false;   ///< So far, the component has only declared variables with constant values.
-  bool isRuledOut = false;    ///< It has chosen what is not in the set, and goes on only to find the marks of the step.
-  bool isAnswering = false;   ///< It runs an operation.
-  bool wantsConstant = false; ///< It gives up at the first variable.
-  bool hasCommunicated = false;                            ///< It is past its communication, or cannot have one.
+  bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
+  bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
+  bool hasChosen = false;       ///< It has taken a branch of a `select`.
+  bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
+  bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
+  bool isRuledOut = false;      ///< It is no way through the step, and goes on only to find the marks of the step.
+  bool isAnswering = false;     ///< It runs an operation.
+  bool wantsConstant = false;   ///< It gives up at the first variable.
+  bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.
 };
 

@@ -4,6 +4,7 @@
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -48,7 +49,8 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   constexpr size_t FewNotes = 3;
   for (SMRange setter : ArrayRef(setters).take_front(FewNotes))
     remark.note(setter, "`" + quoteOf(setter) + "` never runs");
-  remark.note("`tenon check --coverage` lists all that no run reaches");
+  if (readerHasCommandLine)
+    remark.note("`tenon check --coverage` lists all that no run reaches");
 }
 
 } // namespace tenon

@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Sema/ComponentSource.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
@@ -176,7 +177,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
     lines.push_back("  " + name + "  " + describeLeaf(*leaf) + describeHolders(*this, *leaf));
   }
   if (!more.empty())
-    lines.push_back("  " + more + " (--verbose shows all)");
+    lines.push_back("  " + more + optionAdvice(" (--verbose shows all)"));
   if (waitCycle.size() > 1)
     lines.push_back("  " + describeWaitCycle(*this, complete ? SIZE_MAX : FewLeaves));
   for (auto [title, names] : {std::pair("  ended: ", &ended), std::pair("  idle: ", &idle)})

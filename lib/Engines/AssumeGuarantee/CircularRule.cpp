@@ -3,6 +3,7 @@
 #include "PlainPremises.h"
 #include "RuleReport.h"
 
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -58,7 +59,8 @@ static std::optional<SafetySearch::Finding> findNearViolation(const Network &who
 Expected<RuleEvidence> CircularRule::run() {
   if (options.rule == Rule::Circular && decomposition.sides.size() > 2)
     return createStringError("circular is for a system of two sides; this one has " +
-                             Twine(decomposition.sides.size()) + " (--split divides it, nway takes them all)");
+                             Twine(decomposition.sides.size()) +
+                             optionAdvice(" (--split divides it, nway takes them all)"));
   if (std::optional<SafetySearch::Finding> finding = findNearViolation(decomposition.whole, options, budget)) {
     result.iterations = result.satVariables = result.satClauses = 0;
     reportTrace(*finding);

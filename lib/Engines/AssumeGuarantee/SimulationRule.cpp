@@ -10,6 +10,7 @@
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
 #include "tenon/Lower/WholeSystem.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -101,8 +102,8 @@ Error SimulationRule::composeSides() {
     if (!composed)
       return composed.takeError();
     if ((*composed)->hasError())
-      return problem("'" + side->name +
-                     "' can come to ERROR by itself: --method=simulation is for systems without, properties included");
+      return problem("'" + side->name + "' can come to ERROR by itself: " + methodAdvice("simulation") +
+                     " is for systems without, properties included");
     *place = *composed;
   }
   return Error::success();

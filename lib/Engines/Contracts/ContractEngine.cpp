@@ -2,6 +2,8 @@
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
 
+#include "tenon/Support/Advice.h"
+
 #include "Interference.h"
 #include "Trial.h"
 #include "Vacuity.h"
@@ -202,7 +204,7 @@ private:
       evidence.notes.push_back("a stronger guarantee of " + join(report.refusing, " or ") + " could rule it out");
     else if (report.isReal == false)
       blameTogether(copiesRefusingTogether(result.violation->trace, premise, argument, *task.engines, budget));
-    if (report.isReal != true)
+    if (report.isReal != true && readerHasCommandLine)
       evidence.notes.push_back("`tenon verify MODEL --system " + task.question->system + " --property " +
                                (argument.watcher.name.empty() ? "errorfree" : argument.watcher.name) +
                                " --method contracts --emit-contracts FILE` drafts what is missing");

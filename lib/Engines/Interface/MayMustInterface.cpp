@@ -10,7 +10,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "AbstractSearch.h"
+
 #include "LetterAutomata.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -76,8 +78,8 @@ bool MayMustTask::mayGoOn() {
   if (result.limit != Budget::Limit::None)
     result.reason = budget.describe(result.limit);
   else if (abstraction.predicateCount() >= options.maxPredicates)
-    result.reason = "there are " + std::to_string(abstraction.predicateCount()) +
-                    " predicates, and no end in sight; --max-predicates raises the limit";
+    result.reason = "there are " + std::to_string(abstraction.predicateCount()) + " predicates, and no end in sight" +
+                    optionAdvice("; --max-predicates raises the limit");
   else
     return true;
   isOver = true;

@@ -4,6 +4,7 @@
 
 #include "tenon/Front/Syntax/Benchmark.h"
 #include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Input.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -96,7 +97,8 @@ DiagnosticEngine &Frontend::diagnosticEngine() {
     return diagnostics;
   for (Diagnostic &diagnostic : diagnostics.takeSince(0)) {
     if (isTranslated(diagnostic)) {
-      diagnostic.note(diagnostic.range, "in its translation, which 'tenon lts FILE --emit fsp' prints");
+      diagnostic.note(diagnostic.range,
+                      "in its translation" + optionAdvice(", which 'tenon lts FILE --emit fsp' prints"));
       diagnostic.range = originOf(diagnostic.range.Start);
     }
     diagnostics.add(diagnostic);

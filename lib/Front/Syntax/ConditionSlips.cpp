@@ -2,6 +2,7 @@
 
 #include "SyntaxErrors.h"
 
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -204,7 +205,9 @@ bool SyntaxErrorReporter::goalWords() {
                                        : "this goal does not depend on fairness, so leave it out");
   } else if (type(at) == T::Using &&
              (has(T::DeadlockFree) || has(T::Refines) || has(T::Simulates) || has(T::Interface))) {
-    error(at, "this kind of goal has no `using`").note("`--method` chooses the method for all goals of a file");
+    Diagnostic &mistake = error(at, "this kind of goal has no `using`");
+    if (readerHasCommandLine)
+      mistake.note("`--method` chooses the method for all goals of a file");
   } else if (is(at - 1, {T::For, T::Satisfies}) && is(at, {T::DeadlockFree, T::ErrorFree, T::StuckFree})) {
     error(at, quoted(at) + " is a goal, and no property")
         .note("write `check " + text(at) + " " + text(at - 2) + ";`, which `tenon repair` also works for");

@@ -6,6 +6,7 @@
 
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/ComponentMutation.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -39,7 +40,8 @@ std::string othersOf(const MutationReport &report, const MutationSearchOptions &
   if (report.statistics.artefacts)
     text += "; " + countOf(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
   if (report.trivial && isNone)
-    text += "; " + countOf(report.trivial, "candidate") + " would cost too much (--allow-trivial takes the best)";
+    text += "; " + countOf(report.trivial, "candidate") + " would cost too much" +
+            optionAdvice(" (--allow-trivial takes the best)");
   return text;
 }
 

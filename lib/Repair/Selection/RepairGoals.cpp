@@ -14,6 +14,7 @@
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -89,7 +90,7 @@ public:
       endedBy = budget.exceeded();
     if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
-      if (std::string names = join(editableInIncludes(), ", "); !names.empty())
+      if (std::string names = join(editableInIncludes(), ", "); !names.empty() && readerHasCommandLine)
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
     }
     if (asWritten.verdict == Verdict::Unknown && lacksController())
@@ -154,7 +155,7 @@ private:
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
     if (error->isA(NotInFileError::classID()) && !editableInIncludes().empty())
-      return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
+      return problem(error->getMessage() + optionAdvice("; --edit-includes lets a repair change included files"));
     return {std::move(error)};
   }
 
@@ -355,7 +356,7 @@ private:
       return scope.takeError();
     if (!scope->extended.empty())
       return problem("'" + scope->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
-                     "' does not know, such as guards, operations or buffers; --method=best knows them");
+                     "' does not know, such as guards, operations or buffers; " + methodAdvice("best") + " knows them");
     std::vector<RepairAttempt> attempts;
     for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
       if (Error error = loopOn(component, limits).moveInto(attempts.emplace_back()))
@@ -379,7 +380,7 @@ private:
           return;
         }
         std::string costs = join(other->repairs.front().costs, "; ");
-        advice.push_back(formatv("--method={0} repairs {1} by taking runs away{2}{3}", repairMethodName(method),
+        advice.push_back(formatv("{0} repairs {1} by taking runs away{2}{3}", methodAdvice(repairMethodName(method)),
                                  other->report.component, costs.empty() ? "" : ", but ", costs));
         return;
       }
@@ -456,7 +457,8 @@ private:
                       : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
                                                                           : "repaired";
     else if (attempt.outcome == Outcome::Trivial)
-      result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
+      result.reason =
+          "only trivial repairs were found, which give up too much" + optionAdvice(" (--allow-trivial takes one)");
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
     repair.outcome = attempt.outcome;

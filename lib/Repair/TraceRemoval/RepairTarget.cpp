@@ -4,6 +4,7 @@
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Lower/WrittenOut.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -100,7 +101,8 @@ Error TargetFinder::addNetwork() {
   if (!network || (isMonitored && !property))
     return loaded.failure(network ? property.failure() : network.failure());
   if (network->priority)
-    return problem("'" + question.system + "' has priority, which only --method=best and restriction know");
+    return problem("'" + question.system + "' has priority, which only " + methodAdvice("best") +
+                   " and restriction know");
   ProgramSystem &system = target.system;
   system.terms = std::make_shared<TermContext>();
   system.labels = model.labels;

@@ -7,6 +7,7 @@
 #include "RepairText.h"
 
 #include "tenon/Repair/TraceRemoval/SourceRepair.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -67,8 +68,8 @@ static void takeSteps(RemovalResult &removal, const AgrResult &result) {
   removal.reason = result.reason;
   if (!result.cycle.empty()) {
     removal.cycle = result.cycle;
-    removal.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") +
-                     " (--method=approximate or aggressive may)";
+    removal.reason = "exact removal does not end, as error traces repeat " + join(result.cycle, ", ") + " (" +
+                     methodAdvice("approximate") + " or aggressive may)";
   }
   for (const RepairStep &step : result.repairs) {
     const char *trigger = step.inEquivalenceQuery ? "equivalence query" : "membership query";

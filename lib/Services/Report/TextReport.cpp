@@ -6,6 +6,7 @@
 
 #include "WrappedLines.h"
 
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -230,7 +231,8 @@ void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &
     // Both ends of a very long trace say more than its middle; JSON has all of it.
     bool shortened = !options.verbose && steps.size() > LongTrace;
     if (shortened && number == LongTrace / 2)
-      os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out (--verbose shows all)\n";
+      os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out"
+         << optionAdvice(" (--verbose shows all)") << "\n";
     if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
       continue;
     writeStepRow(number + 1, steps[number], row, widths, os);
@@ -312,7 +314,8 @@ static void writeTerminalSets(const Answer &result, PrintedRuns &printed, const 
     writeRun(set.run, title, printed.find(set.run, result), /*isAboutEnd=*/true, options, os);
     // The first is the easiest to read; the others are most often like it.
     if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
-      os << "  " << countOf(count - ListedSets, "more terminal set") << " (--verbose and --format=json show more)\n";
+      os << "  " << countOf(count - ListedSets, "more terminal set")
+         << optionAdvice(" (--verbose and --format=json show more)") << "\n";
       break;
     }
   }
@@ -341,7 +344,8 @@ static void writeContracts(const Answer &result, const ReportOptions &options, r
       continue;
     }
     if (premise.copies.empty() && leftOut != 0)
-      os << "  " << countOf(leftOut, "premise") << " with other arguments (--verbose shows all)\n";
+      os << "  " << countOf(leftOut, "premise") << " with other arguments" << optionAdvice(" (--verbose shows all)")
+         << "\n";
     os << "  " << statementOf(premise) << ": "
        << exactCountOf(premise.statistics.states, premise.statistics.manyStates, "state");
     if (premise.copies.size() > 1)

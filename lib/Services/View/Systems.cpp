@@ -10,6 +10,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -105,8 +106,8 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
   if (!lts)
     return {std::nullopt, whyLeftOut(lts.failure())};
   if (lts->stateCount() > options.maxStates)
-    return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states; --max-states allows " +
-                              std::to_string(options.maxStates)};
+    return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states" +
+                              optionAdvice("; --max-states allows " + std::to_string(options.maxStates))};
   return place(automata.addNamed(*lts));
 }
 
@@ -121,10 +122,10 @@ Systems::Place Systems::composition(StringRef name, const Network &network) {
   if (!composed)
     return {std::nullopt, toString(composed.takeError())};
   if (!*composed && most < options.maxStates)
-    return {std::nullopt, "it is large, and no goal names it; --system DEFAULT asks for it"};
+    return {std::nullopt, "it is large, and no goal names it" + optionAdvice("; --system DEFAULT asks for it")};
   if (!*composed)
-    return {std::nullopt,
-            "it has more than " + std::to_string(options.maxStates) + " states, which is what --max-states allows"};
+    return {std::nullopt, "it has more than " + std::to_string(options.maxStates) + " states" +
+                              optionAdvice(", which is what --max-states allows")};
   if (const CompositeModel *composite = model().findComposite(name);
       composite &&
       (composite->modifiers.property || composite->modifiers.minimal || composite->modifiers.deterministic))
@@ -248,8 +249,8 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
   json.object([&] {
     json.attribute("name", utf8(name));
     if (nesting > MaxLevels && !asked.contains(name))
-      return json.attribute("reason",
-                            "the page is full of nested composites; --system " + utf8(name) + " asks for this one");
+      return json.attribute("reason", "the page is full of nested composites" +
+                                          optionAdvice("; --system " + utf8(name) + " asks for this one"));
     Lowered<ProgramSystem> data = program(name);
     Lowered<Network> parts = network(name);
     if (const SystemModel *source = model().findSystem(name))

@@ -9,6 +9,7 @@
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Workspace/GivenNames.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
 
@@ -248,7 +249,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   if (!tasks.empty())
     return tasks;
   if (all_of(checks, isInterface))
-    return problem("the file has no goal that says what to repair: --component NAME --system NAME --property NAME do");
+    return problem("the file has no goal that says what to repair" +
+                   optionAdvice(": --component NAME --system NAME --property NAME do"));
   if (any_of(make_filter_range(checks, isInterface), isOpen))
     return problem("what is violated in this file is nothing that a component could be repaired for");
   erase_if(checks, isInterface);
@@ -258,8 +260,9 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
 Expected<bool> asksForMutations(ArrayRef<RepairTask> tasks) {
   auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
   if (any_of(tasks, isMutation) && !all_of(tasks, isMutation))
-    return problem("some goals ask for mutation and others do not: --component, --system and --property "
-                   "choose among them, --method says the same for all");
+    return problem("some goals ask for mutation and others do not" +
+                   optionAdvice(": --component, --system and --property "
+                                "choose among them, --method says the same for all"));
   return any_of(tasks, isMutation);
 }
 

@@ -11,6 +11,7 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -178,7 +179,7 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       place = goal.range;
   workspace.diagnostics()
       .remark(Warning::GuessedRepair, place, "the change by which " + question.statement() + " is only a guess")
-      .note("write `??` where you suspect the fault, or leave guesses out with --no-guess");
+      .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 
 /// A repair never brings a violation about, but whoever expects one has to learn that the goal fails its check.

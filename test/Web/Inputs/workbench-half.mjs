@@ -8,9 +8,6 @@ const kiosk = (second) => `KIOSK = ( pay -> tea -> KIOSK\n        | pay -> ${sec
 const ring = "RING = R[0], R[i:0..39] = (tick -> R[(i+1)%40]).\n";
 /** @type {(start: number) => string} */
 const stock = (start) => `shared 0..2 n = ${start};\ncomponent Taker {\n  n--;\n  if (n == 2) wonder;\n}\n||S = (t[1..2]:Taker).\ncheck errorfree S;\n`;
-const messages = ["the time limit of 60 s was reached; --timeout raises it", "  and 4 more (--verbose shows all)\n  ended: a",
-  "it has more than 9 states, which is what --max-states allows", "write `??` there, or leave guesses out with --no-guess",
-  "'P' has buffers; --method=best knows them", "x is never set\nnote: `tenon check --coverage` lists all", "waits in `--timeout` for m; --n fails"];
 
 const browser = await Browser.start({ width: 683, height: 768 });
 try {
@@ -55,7 +52,6 @@ try {
   await read('.tabs [href^="#definition"]');
   await read('.entries [href="#definition/1"]');
   await tell("left out", "main p");
-  for (const message of messages) console.log(JSON.stringify(await tab.evaluate(`withoutOptions(${JSON.stringify(message)})`)));
 
   await tab.click("#about");
   await tab.click("#syntax");

@@ -52,7 +52,6 @@ class EmbeddedPage extends Page {
     const { scrollTop } = this.main, before = this.hash;
     const trail = this.active instanceof HandView ? this.active.trail() : null;
     this.load(data);
-    dropOptions([this.data.results, this.data.definitions, this.data.systems], ['reason', 'notes']);
     let now = all().find(({ text }) => text === name)?.href.split('/')[1];
     if (kind === '#automaton') {
       const [own, isMinimal] = decodeURIComponent(rest[0]).split(/(, minimized)$/);

@@ -93,7 +93,6 @@ export class Session {
   }
 
   private receive({ id, method, params, result, error }: Message): void {
-    dropOptions([params, result, error], ['message', 'text', 'title', 'value', 'grounds', 'costs']);
     if (id === undefined) return this.on[method as keyof Notifications]?.(params as never);
     if (method) return this.send({ id, result: null });
     const waiter = this.waiting.get(id);
