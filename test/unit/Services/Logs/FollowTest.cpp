@@ -31,16 +31,16 @@ struct Line {
 
 std::string takeJson(const DataType &type, ArrayRef<Rational> &numbers) {
   auto take = [&] { return std::exchange(numbers, numbers.drop_front()).front(); };
-  if (!type.isArray() && !type.isCompound())
-    return type.isEnum() ? '"' + toString(take(), type) + '"' : toString(take(), type);
+  if (type.isScalar())
+    return type.isEnum() ? '"' + textOf(type, take()) + '"' : textOf(type, take());
   std::vector<std::string> parts;
   for (uint32_t flag = 0; type.isSet() && flag < type.size(); ++flag) {
-    std::vector<Rational> member = memberAt(type, flag);
+    std::vector<Rational> member = type.element().valueAt(DynamicAPInt(flag));
     if (ArrayRef<Rational> rest = member; take() != Rational())
       parts.push_back(takeJson(type.element(), rest));
   }
   if (!type.isSet())
-    for (const DataType &part : type.isArray() ? std::vector(type.size(), type.element()) : type.parts())
+    for (const DataType &part : type.parts())
       parts.push_back(takeJson(part, numbers));
   return "[" + join(parts, ",") + "]";
 }
@@ -233,7 +233,7 @@ RandomLog randomLog(NaiveGraph &graph, Order order, std::mt19937 &random) {
       continue;
     VariableId id = random() % variables.size();
     auto isAlike = [&](const ProgramVariable &other) { return other.name.ends_with(variables[id].name); };
-    if (!variables[id].isScratch && !variables[id].item && variables[id].sort.length == 0 &&
+    if (!variables[id].isScratch && variables[id].item.isNumeric() && variables[id].sort.length == 0 &&
         count_if(variables, isAlike) == 1)
       log.lines.back().state = {id, graph.states[state].own.values[id]};
   }
