@@ -5,6 +5,7 @@
 #include "OpenLabels.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -51,9 +52,7 @@ public:
       if (const ProgramAction &action = transition.action;
           countValues(action.inputs) > maxStates &&
           (action.isCompound || action.inputs.front().name->sort().length > 1))
-        return tooLarge((action.isCompound ? "receives a message on '" : "reads an array on '") +
-                        table->text(transition.action.label).str() + "' that can have more than " +
-                        std::to_string(maxStates) + " values");
+        return tooLarge(describeInputs(action));
     collectChannels();
     StateId start = addInitialStates();
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
@@ -67,7 +66,7 @@ public:
         addSteps(from, state, transition);
       checkBudget();
     }
-    if (limit == Budget::Limit::States)
+    if (states.size() > maxStates)
       return tooLarge("has more than " + std::to_string(maxStates) + " states as a transition system" + largestData());
     if (limit != Budget::Limit::None)
       return llvm::createStringError("states of '" + program.name + "': " + budget.describe(limit));
@@ -79,6 +78,9 @@ public:
   }
 
 private:
+  /// These include what it takes to pair the labels of the result with those of other components.
+  static constexpr Work WorkOfGuard = 100, WorkOfStep = 800, WorkOfNumber = 40, WorkOfLabel = 3000;
+
   StateMeanings meaningsOf(llvm::ArrayRef<StateId> order) const {
     // Only the first state can be one that is no location.
     size_t extra = numberOf.empty() ? 1 : numberOf.front();
@@ -113,6 +115,22 @@ private:
   llvm::Error tooLarge(const std::string &what) const {
     return llvm::createStringError(std::make_error_code(std::errc::value_too_large),
                                    "'" + program.name + "' " + what + "; --max-states raises the limit");
+  }
+
+  /// A use of shared variables is an operation here, although the model has no message for it.
+  std::string describeInputs(const ProgramAction &action) const {
+    std::string name = table->plainText(action.label).str(), many = "more than " + std::to_string(maxStates);
+    if (action.isOperation())
+      return "by itself has to expect " + many + " combinations of values in one use of '" + name + "'";
+    return (action.isCompound ? "receives a message on '" : "reads an array on '") + name + "' that can have " + many +
+           " values";
+  }
+
+  /// Counts work before it is done, and says whether it may be.
+  bool pay(Work work) {
+    if (limit == Budget::Limit::None && !meter.spend(work))
+      limit = meter.limit();
+    return limit == Budget::Limit::None;
   }
 
   /// The variables with the most values, which a user would look at first.
@@ -222,6 +240,7 @@ private:
     auto sign = static_cast<char>(mark);
     auto [entry, isNew] = openNumbers.try_emplace({channel, base, sign});
     if (isNew) {
+      pay(WorkOfLabel);
       std::optional<LabelPath> values =
           base == LabelTable::Tau ? std::nullopt : std::optional(table->after(channel, base));
       entry->second = table->variant(values ? base : channel, values ? values->size() + 1 : 0, {&sign, 1});
@@ -243,7 +262,7 @@ private:
         continue;
       ChannelUse &use = channels[action.label];
       use.isRead = true;
-      if (!action.isOperation())
+      if (!action.isOperation() && pay(WorkOfLabel * countValues(action.inputs)))
         forEachValue(action.inputs,
                      [&](llvm::ArrayRef<DataValue> values) { use.read.insert(valueLabel(*table, action, values)); });
     }
@@ -265,8 +284,12 @@ private:
 
   void addSteps(StateId from, const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
+    if (!pay(WorkOfGuard))
+      return;
     bool defined = evaluator.holds(action.defined, state.row);
     if (defined && !evaluator.holds(action.guard, state.row))
+      return;
+    if (!pay((WorkOfStep + WorkOfNumber * state.row.size()) * countValues(action.inputs)))
       return;
     if (action.kind == ActionKind::Read)
       addReads(from, state, transition, defined);
@@ -349,6 +372,7 @@ private:
   llvm::DenseMap<std::tuple<LabelId, LabelId, char>, LabelId> openNumbers;
   std::shared_ptr<LabelTable> table;
   const Budget &budget;
+  WorkMeter meter{budget};
   uint64_t maxStates;
   RowLayout layout;
   RowEvaluator evaluator;

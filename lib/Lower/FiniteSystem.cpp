@@ -103,6 +103,8 @@ Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, Stat
   plan.namesSteps = true;
   auto steps = std::make_shared<const CompiledSteps>(system, std::move(plan), /*stopsAtViolation=*/true);
   auto explored = std::make_shared<ExploredSystem>(system, steps, exploreAll(*steps, UINT64_MAX, 1, budget));
+  if (steps->isIncomplete())
+    return createStringError("the system has too many initial states, or too many steps in one state");
   if (Budget::Limit limit = explored->limit(); limit != Budget::Limit::None)
     return createStringError("states of the system: " + budget.describe(limit));
   std::vector<LabelId> labels;

@@ -240,6 +240,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
   // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
   // the parts and the whole are tried in turn, with a limit of transitions that grows.
   // If a part has too many states, the whole may have as many. That is worth its time only if liveness is asked for.
+  constexpr uint64_t SpeedOfWhole = 16;
   bool isPartTooLarge = false;
   LoweringFailure failureOfParts;
   for (uint64_t most = 500'000; !isPartTooLarge && budget.exceeded() == Budget::Limit::None; most *= 16)
@@ -248,7 +249,8 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
       limits.inherit(budget);
       limits.onProgress = [&](const SearchProgress &progress) {
         budget.progress(progress);
-        if (progress.transitions > most || (isPartTooLarge && progress.states > maxStates))
+        if (progress.transitions > (inParts || isPartTooLarge ? most : SpeedOfWhole * most) ||
+            (isPartTooLarge && progress.states > maxStates))
           limits.cancel();
       };
       if (inParts) {
@@ -283,12 +285,23 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
   return parts.has_value();
 }
 
+bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
+  if (dataCache.contains(system.name) || indivisibleSystems.contains(system.name) ||
+      slowSystems.lookup(system.name) >= work)
+    return dataCache.contains(system.name);
+  Budget limits;
+  limits.inherit(budget);
+  limits.limitWork(work);
+  if (lowerApart(system, limits, /*mayStayWhole=*/false))
+    return true;
+  slowSystems[system.name] = work;
+  return false;
+}
+
 OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
   Lowered<ProgramSystem> programs = lowerSystem(system, *this);
   if (!programs)
     return programs.failure();
-  // A graph keeps its steps, and is searched once more with a formula, so it stops earlier than a search does.
-  constexpr uint64_t DefaultGraphStates = 20'000'000;
   GraphView limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);

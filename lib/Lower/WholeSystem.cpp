@@ -2,7 +2,8 @@
 
 #include "tenon/Lower/WholeSystem.h"
 
-#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
 
@@ -49,6 +50,27 @@ Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budge
   network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
   network->hiding = Hiding{LabelMatcher(network->table, {choice})};
   return network;
+}
+
+LoweredLts orFromCompiledSteps(LoweredLts composed, StringRef name, Lowering &lowering) {
+  const SystemModel *system = lowering.theModel().findSystem(name);
+  if (!composed.failure().hasTooManyStates() || !system || system->leaves.size() < 2)
+    return composed;
+  if (const CompositeModel *composite = lowering.theModel().findComposite(name);
+      composite && isComposedFirst(*composite))
+    return composed;
+  std::optional<ProgramSystem> programs = lowerSystem(*system, lowering);
+  if (!programs)
+    return composed;
+  Budget limits;
+  limits.inherit(lowering.theBudget());
+  limits.onProgress = lowering.theBudget().onProgress;
+  if (limits.stateLimit() == UINT64_MAX)
+    limits.setMaxStates(DefaultGraphStates);
+  Expected<Lts> whole = lowerToLts(*programs, limits);
+  if (!whole)
+    return LoweringFailure{limits.causeOfFailure(), toString(whole.takeError())};
+  return std::make_shared<const Lts>(whole->renamed(name.str()));
 }
 
 } // namespace tenon

@@ -7,6 +7,7 @@
 #include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/WholeSystem.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
@@ -84,6 +85,7 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<Defin
   LoweredLts lts = product.failure().isLimit() ? product.failure()
                    : definition                ? lowering.lts(*definition)
                                                : lowering.ltsNamed(row.name);
+  lts = orFromCompiledSteps(std::move(lts), row.name, lowering);
   if (!lts) {
     row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
     if (lts.failure().isLimit())
@@ -207,7 +209,7 @@ ExitCode runLts(Session &session) {
   if (!options.json && options.emit == EmitFormat::Promela)
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
-  LoweredLts lts = lowering.ltsNamed(name);
+  LoweredLts lts = orFromCompiledSteps(lowering.ltsNamed(name), name, lowering);
   warnOfDroppedAcceptance(lowering, name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;

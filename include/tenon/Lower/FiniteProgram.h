@@ -22,6 +22,8 @@ namespace tenon {
 
 /// The default limit on the states of a component that is turned into a transition system.
 constexpr uint64_t DefaultMaxStates = 1'000'000;
+/// The same for the graph of a whole system. It keeps its steps, so it stops earlier than a search does.
+constexpr uint64_t DefaultGraphStates = 20'000'000;
 
 /// A variable that has too many values for states to be enumerated, if there is one: `int`, `real`, and (elements of)
 /// ranges and bits with more than 2^16 values.
@@ -50,9 +52,10 @@ struct ComponentOrigin {
 /// `ch.undefined`. A variable that is not read before it is written next does not distinguish states; where the program
 /// can start with several valuations, silent steps choose one.
 ///
-/// Time and space are O(reachable states × transitions × values of a read). It fails with the budget's message if the
-/// budget ends. It fails with the code value_too_large, and names the data responsible, if there are more than
-/// `maxStates` states or values of one communication. `meanings` keeps two bytes for each number of each state.
+/// Time and space are O(reachable states × transitions × values of a read), and are spent from the budget. It fails
+/// with the budget's message if the budget ends. It fails with the code value_too_large, and names the data
+/// responsible, if there are more than `maxStates` states or values of one communication. `meanings` keeps two bytes
+/// for each number of each state.
 llvm::Expected<Lts> lowerToLts(const Program &program, const std::shared_ptr<LabelTable> &labels, const Budget &budget,
                                uint64_t maxStates = DefaultMaxStates, StateMeanings *meanings = nullptr);
 

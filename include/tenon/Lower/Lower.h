@@ -73,6 +73,8 @@ public:
   /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
   /// each.
   bool hasSmallParts(const SystemModel &system, uint64_t maxTransitions);
+  /// Whether that network is at hand, or can be made with about so much work in all.
+  bool hasQuickParts(const SystemModel &system, Work work);
   /// After hasSmallParts() or network(), this says which use of shared variables keeps the system from being divided
   /// into parts. It is empty if none does.
   std::string whyIndivisible(llvm::StringRef system) const { return indivisibleSystems.lookup(system); }
@@ -236,6 +238,7 @@ private:
   llvm::StringMap<DividedNetwork> dataCache;
   llvm::StringMap<std::string> indivisibleSystems;
   llvm::StringMap<uint64_t> largeSystems;                      ///< The greatest limit that hasSmallParts() has denied.
+  llvm::StringMap<Work> slowSystems;                           ///< The same for hasQuickParts().
   llvm::StringMap<llvm::StringMap<std::string>> units;         ///< By the names of the network and the component.
   mutable llvm::StringMap<ChannelNames> channelCache;          ///< By the name of the system.
   llvm::StringSet<> processesInProgress, compositesInProgress; ///< Instances being lowered, by name.

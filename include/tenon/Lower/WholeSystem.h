@@ -9,6 +9,8 @@
 
 namespace tenon {
 
+class Lowering;
+
 /// The plain actions that the world may see, whether or not they happen.
 std::vector<LabelId> visibleEvents(const ProgramSystem &system);
 
@@ -22,6 +24,11 @@ bool choosesValues(const Component &component);
 /// The states keep their numbers, and the time is linear in the components that choose. It passes on a failure, and
 /// fails with Budget::Limit::States if there are many millions of initial states.
 Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget);
+
+/// Returns `composed`, which is what lowering has made of the system `name`, unless a part by itself was too large for
+/// that. It then explores the compiled steps of the whole, up to the budget's limit on states or DefaultGraphStates.
+/// The alphabet of that result has only those values of a channel that are sent.
+LoweredLts orFromCompiledSteps(LoweredLts composed, llvm::StringRef name, Lowering &lowering);
 
 } // namespace tenon
 

@@ -7,7 +7,6 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
-#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
@@ -100,9 +99,9 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
   task.engines = options.engines.get();
   // A method that cannot take the programs may still take the transition systems of their components.
-  if (const Engine *named = question.method.engine; named && named->alsoReadsPrograms() &&
-                                                    hasEqualNetwork(question, system, model) &&
-                                                    !named->obstacle(task).empty()) {
+  if (const Engine *named = question.method.engine;
+      named && (named->alsoReadsPrograms() || named == &options.engines->direct()) &&
+      hasEqualNetwork(question, system, model) && !named->obstacle(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       Finding finding = decide(taskFor(question, task.aim, parts.get()));
@@ -112,13 +111,7 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   }
   if (hasEqualNetwork(question, system, model))
     task.lowerParts = [&](Work work) -> std::optional<Network> {
-      constexpr Work WorkOfTransition = 1000;
-      // Copies of a component are lowered once.
-      const SystemModel &data = *model.findSystem(question.system);
-      SmallPtrSet<const ComponentModel *, 8> kinds;
-      for (const SystemLeaf &leaf : data.leaves)
-        kinds.insert(leaf.component);
-      if (!lowering.hasSmallParts(data, work / WorkOfTransition / kinds.size()))
+      if (!lowering.hasQuickParts(*model.findSystem(question.system), work))
         return std::nullopt;
       return lowerNetwork();
     };

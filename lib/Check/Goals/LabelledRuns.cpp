@@ -16,8 +16,10 @@ namespace tenon {
 static bool speaksInLabels(const Question &question, const SystemModel &data, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const Engine *named = question.method.engine;
-  if ((named && !named->alsoReadsPrograms()) || model.findObserver(question.property) || !whyNotExplicit(data).empty())
+  if (model.findObserver(question.property) || !whyNotExplicit(data).empty())
     return false;
+  if (named && !named->alsoReadsPrograms())
+    return named->input == Engine::Input::Network && !named->needsParts();
   if (question.method.mayDivide && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
     return true;
   LtsRef watcher;

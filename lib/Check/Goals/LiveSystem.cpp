@@ -78,13 +78,16 @@ const Engine *methodFor(const LiveSystem &system, const Question &question, cons
 bool takesParts(const Question &question, Lowering &lowering, const CheckOptions &options) {
   constexpr uint64_t TransitionsOfState = 4;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
-  if (!data || (question.method.engine && !asksForReduction(question)))
+  const Engine *named = question.method.engine;
+  bool isDirect = named == &options.engines->direct();
+  if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
   // It takes a second to find out that the parts are too large, so a small whole comes first.
   constexpr uint64_t Few = uint64_t(1) << 14;
   uint64_t most = TransitionsOfState * options.engines->schedule().openingStates;
   return lowering.hasSmallParts(*data, std::min(Few, most)) ||
-         (!(whyNotExplicit(*data).empty() && lowering.graph(*data, {.maxStates = Few / TransitionsOfState})) &&
+         (!(!isDirect && whyNotExplicit(*data).empty() &&
+            lowering.graph(*data, {.maxStates = Few / TransitionsOfState})) &&
           lowering.hasSmallParts(*data, most));
 }
 

@@ -50,9 +50,8 @@ bool hasOutgrownParts(StringRef system, Lowering &lowering) {
 static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
   if (engine.input != Engine::Input::Network || !whyNotExplicit(data).empty())
     return false;
-  // For buffers and providers, the lowering itself takes the whole system if that is smaller.
-  if (!engine.needsParts() && data.isFlat)
-    return true;
+  if (!engine.needsParts())
+    return lowering.hasQuickParts(data, WorkOfQuickParts);
   auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
   if (isNew)
     known->second = partsOutgrowWhole(data, lowering);

@@ -12,6 +12,10 @@ namespace tenon {
 /// Whether a system uses operations, buffers or the like. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
 
+/// The direct search takes the transition systems of the components if so much work makes them, because a run then has
+/// the labels that `tenon lts` shows. Otherwise it takes the compiled steps.
+constexpr Work WorkOfQuickParts = 40 * WorkPerMillisecond;
+
 /// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and
 /// for the methods that need them.
 bool takesPrograms(const Question &question, Lowering &lowering);
