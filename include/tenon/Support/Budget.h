@@ -26,6 +26,7 @@ struct SearchProgress {
   uint64_t depth = 0;
   double reachable = 0;  ///< The system is known to have at least so many states, which were not visited one by one.
   std::string text = {}; ///< It is said in place of the counts if they do not fit, as in "5 of 9 components composed".
+  uint64_t queued = 0;   ///< So many of the states have yet to be expanded. It is 0 if the search has no queue.
 };
 
 /// An amount of computing that does not depend on the machine, on its load or on the number of jobs. Each loop weighs

@@ -150,6 +150,10 @@ private:
     if (!states.growShare(worker, budget))
       halt(budget.causeOfFailure());
   }
+  void showProgress(uint64_t stateCount, uint64_t transitions) const {
+    uint64_t taken = statesBefore - levelTotal + cursor.load(std::memory_order_relaxed);
+    budget.progress({stateCount, transitions, levelCount() - 1, 0, {}, stateCount - std::min(stateCount, taken)});
+  }
 
   const Product &product;
   const Budget &budget;
@@ -211,7 +215,7 @@ Budget::Limit Explorer<Store>::pay(uint64_t stateCount, uint64_t transitions, ui
   Work due = product.workOf(statesBefore, expectedTransitions);
   if (due < paid + WorkBatch)
     return Budget::Limit::None;
-  budget.progress({stateCount, transitions, levelCount() - 1});
+  showProgress(stateCount, transitions);
   Work before = std::exchange(paid, due);
   return budget.spend(due - before);
 }
@@ -263,7 +267,7 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       return;
     }
     if (w.number == 0 && w.expansions++ % CheckInterval == 0) {
-      budget.progress({states.states().size(), w.transitions * jobs(), levelCount() - 1});
+      showProgress(states.states().size(), w.transitions * jobs());
       if (Budget::Limit reached = budget.exceeded(); reached != Budget::Limit::None)
         return halt(reached);
     }

@@ -258,7 +258,8 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
       return Budget::Limit::Memory;
     if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
       nextCheck = frontier.visited + CheckInterval;
-      budget.progress({frontier.found, frontier.transitions, frontier.depth, frontier.represented});
+      budget.progress(
+          {frontier.found, frontier.transitions, frontier.depth, frontier.represented, {}, frontier.queue.size()});
       if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
         return limit;
     }
