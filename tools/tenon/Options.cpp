@@ -108,7 +108,9 @@ ChoiceOption<OutputFormat>
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<bool> quiet("quiet", cl::desc("Leave the verdicts that are as expected out of a report in text"),
                     cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<bool> verbose("verbose", cl::desc("Add details to verdicts, such as times, peak memory and search statistics"),
+cl::opt<bool> verbose("verbose",
+                      cl::desc("Add details to verdicts, such as times, peak memory and search statistics, and log the "
+                               "progress of a long search"),
                       cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<std::string> output("o",
                             cl::desc("Write the output to a file, except in animate and lsp; '-' is standard output"),
@@ -125,7 +127,7 @@ cl::opt<double> maxMemory("max-memory",
 cl::opt<uint64_t> maxStates(
     "max-states",
     cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for the transition system "
-             "of one component with data). The methods walk and symbolic do not stop. "
+             "of one component with data). The method walk stores no states, and does not stop. "
              "In view, it limits the graphs instead (default: 100000)"),
     cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 cl::opt<unsigned> jobs(

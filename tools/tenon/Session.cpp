@@ -36,19 +36,25 @@ namespace {
 class ProgressLine {
 public:
   void show(const SearchProgress &p) {
+    // Fewer states than before belong to another search.
+    if (p.states != 0 && p.states < std::exchange(latestStates, p.states))
+      takeRate(p.states);
     if (!isDue())
       return;
-    if (!p.text.empty())
-      print(formatv("{0}, {1:F0} s", p.text, elapsed()));
-    else
-      print(formatv("{0:F2} M states, {1:F2} M transitions, depth {2}, {3:F2} M states/s", p.states / 1e6,
-                    p.transitions / 1e6, p.depth, p.states / 1e6 / elapsed()));
+    auto [first, others] = StringRef(p.text).split('\n');
+    std::string line = first.str();
+    if (line.empty())
+      line = formatv("{0:F2} M states, {1:F2} M transitions, depth {2}", p.states / 1e6, p.transitions / 1e6, p.depth);
+    if (p.states != 0)
+      line += formatv(", {0:F0} states/s", takeRate(p.states));
+    if (p.queued != 0)
+      line += formatv(", {0} in the queue", p.queued);
+    print(line, others);
   }
   void show(const ProofProgress &p) {
     if (isDue())
-      print(formatv("assumption of {0} states over {1} actions, {2} conjectures{3}, {4:F0} s", p.assumptionStates,
-                    p.actions, p.conjectures, p.queries ? ", " + std::to_string(p.queries) + " queries" : std::string(),
-                    elapsed()));
+      print(formatv("assumption of {0} states over {1} actions, {2} conjectures{3}", p.assumptionStates, p.actions,
+                    p.conjectures, p.queries ? ", " + std::to_string(p.queries) + " queries" : std::string()));
   }
 
 private:
@@ -61,9 +67,17 @@ private:
     last = now;
     return true;
   }
+  /// Returns the new states in a second since the last call.
+  double takeRate(uint64_t states) {
+    double added = double(states) - double(std::exchange(ratedStates, states));
+    return std::max(added, 0.0) / std::max(std::exchange(sinceRate, {}).seconds(), 1e-3);
+  }
   /// Each engine has a line. A terminal cuts long lines, so that the cursor finds its way back to the first.
-  void print(const Twine &progress) const {
-    std::string text = (progress + formatv(", {0:F2} GiB", Budget::residentBytes() / 1073741824.0)).str();
+  void print(const Twine &progress, StringRef others = "") const {
+    std::string text =
+        (progress + formatv(", {0:F2} GiB, {1:F0} s", Budget::residentBytes() / 1073741824.0, elapsed())).str();
+    if (!others.empty())
+      text += "\n" + others.str();
     size_t breaks = StringRef(text).count('\n');
     if (!isTerminal)
       errs() << "tenon: " + join(split(text, '\n'), "; ") + "\n";
@@ -75,6 +89,8 @@ private:
   bool isTerminal = sys::Process::StandardErrIsDisplayed();
   Time begin = Budget::Clock::now();
   Time last = begin + std::chrono::milliseconds(800);
+  uint64_t latestStates = 0, ratedStates = 0;
+  Stopwatch sinceRate;
 };
 
 } // namespace
@@ -128,7 +144,7 @@ Session::Session(const Options &options, raw_ostream &messages)
   limits.setMaxMemory(options.maxMemory > 0 ? options.maxMemory : defaultMaxMemory());
   if (options.command != Command::View) // There it limits the graphs, and leaves the verdicts alone.
     limits.setMaxStates(options.searchStates);
-  if (messages.is_displayed())
+  if (messages.is_displayed() || (options.verbose && &messages == &errs()))
     showProgress(limits);
 }
 

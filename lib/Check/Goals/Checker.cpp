@@ -353,6 +353,7 @@ void Checker::diagnose() {
 std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   const Model &model = lowering.theModel();
   std::vector<Answer> all;
+  fullSearches.clear();
   bool useGoals = !model.goals.empty() && system.empty() && !options.each;
   std::vector<std::optional<DefinitionRef>> chosen;
   if (!useGoals)
@@ -391,6 +392,8 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
 }
 
 std::vector<Answer> Checker::ask(const Question &question) {
+  if (upcoming.empty())
+    fullSearches.clear();
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();

@@ -6,6 +6,7 @@
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Core/Search/Walk.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -80,6 +81,20 @@ bool isDecisive(const Finding &finding) {
          (std::holds_alternative<SafetySearch>(finding.found) && finding.verdict() == Verdict::Violated);
 }
 
+/// Sets up the budget of the engine that begins.
+void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
+  own.inherit(budget);
+  own.onProofProgress = budget.onProofProgress;
+  if (task.maxStatesOfHost != 0)
+    own.setMaxStates(std::min(task.maxStatesOfHost, budget.stateLimit()));
+}
+
+/// Returns Finding::statesInMemory for that engine. The user's limit on states does not count as a lack of memory.
+uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
+  bool isAtLimit = task.maxStatesOfHost == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
+  return finding.limit == Limit::Memory && last.text.empty() && !isAtLimit ? last.states : 0;
+}
+
 /// One run of the schedule. The host, which is the direct search if that applies, runs in the calling thread, and the
 /// rounds take place while it waits in Budget::spend().
 class Tournament {
@@ -132,6 +147,7 @@ private:
   double contestantsMemory = 0;
   SearchProgress hostProgress;
   Work hostWork = 0, totalWork = 0;
+  uint64_t statesInMemory = 0;
   const std::vector<Turn> &turns = schedule.turns;
   Work clock = 0;       ///< The sum of the rounds of this contest.
   double reachable = 0; ///< The system has at least so many states.
@@ -170,7 +186,7 @@ void Tournament::enter(double memoryShare) {
 }
 
 void Tournament::enter(const Turn &turn, Task own) {
-  own.maxStates = 0;
+  own.maxStates = own.maxStatesOfHost = 0;
   own.jobs = 1;
   own.hasRivals = true;
   own.afterTurns = own.lowering ? &own.lowering->theBudget() : nullptr;
@@ -386,8 +402,7 @@ Expected<Finding> Tournament::contest() {
   isOpening = true;
   winner.reset();
   Budget own;
-  own.inherit(budget);
-  own.onProofProgress = budget.onProofProgress;
+  inheritAsHost(own, budget, task);
   own.onWork = [this](Work work) { return hostMayGoOn(work); };
   own.onProgress = [this](const SearchProgress &progress) {
     hostProgress = progress;
@@ -407,9 +422,10 @@ Expected<Finding> Tournament::contest() {
   });
   if (const auto *search = std::get_if<SafetySearch>(&finding.found))
     hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
+  statesInMemory = statesInMemoryOf(finding, hostProgress, task, budget);
   // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
   // short, so then they get only the work that they would have got beside it.
-  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge())) {
+  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0)) {
     isHopeless = true;
     Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
     dismissAll();
@@ -443,6 +459,7 @@ bool Tournament::settles(Finding &finding, SafetyAim asked) {
 
 Finding Tournament::conclude(Finding finding) const {
   finding.work = totalWork;
+  finding.statesInMemory = statesInMemory;
   if (!earlier)
     return finding;
   finding.earlier = std::make_shared<const Finding>(*earlier);
@@ -482,23 +499,24 @@ Expected<Finding> Tournament::run() {
 Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget) {
   task.wantsCounts = true;
   Work spent = 0;
-  std::string progress;
+  SearchProgress last;
   Budget own;
-  own.inherit(budget);
-  own.onProofProgress = budget.onProofProgress;
+  inheritAsHost(own, budget, task);
   own.onWork = [&](Work work) {
     spent += work;
     return true;
   };
   own.onProgress = [&](const SearchProgress &now) {
-    // The result of a search of a network has its own counts.
-    progress = task.programs ? describeProgress(now) : now.text;
+    last = now;
     budget.progress(now);
   };
   Expected<Finding> finding = engine.attempt(task, own);
   if (!finding)
     return finding;
   finding->work = spent;
+  finding->statesInMemory = statesInMemoryOf(*finding, last, task, budget);
+  // The result of a search of a network has its own counts.
+  std::string progress = task.programs ? describeProgress(last) : last.text;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{engine.name.str(), progress}};
   if (finding->isRough && !polish(*finding, task, budget))

@@ -30,7 +30,9 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
   if (!hasFewInputs(system, FewInputsOfStep))
     options.passes = {.dropUnused = options.passes.dropUnused};
   budget.inherit(limits);
-  budget.setMaxStates(std::nullopt);
+  // The search also stores the state before the initial ones.
+  if (limits.stateLimit() != UINT64_MAX)
+    budget.setMaxStates(limits.stateLimit() + 1);
   budget.onProgress = [this, &limits](SearchProgress progress) {
     if (isShortening)
       progress.text = "violated; " + std::to_string(progress.states) + " states searched for a shortest run";
@@ -130,6 +132,11 @@ FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
   if (present().status() == Status::Running)
     advance(large ? large : plain, inPortions || !large);
   counts = present().statistics();
+  // The passes may keep the search within a limit on states that the opening has passed.
+  if (!large && plain->status() == Status::GivenUp && !isIncomplete() && counts.states >= budget.stateLimit()) {
+    endOpening();
+    return advance(inPortions);
+  }
   return present().status();
 }
 

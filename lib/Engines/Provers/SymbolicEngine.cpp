@@ -52,8 +52,6 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   result.searched = answer.searched.has_value();
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
-  if (answer.states > budget.stateLimit())
-    result.notes.emplace_back("--max-states does not apply to the engines for data");
   if (answer.verdict == Verdict::Holds && answer.reachesError)
     result.reason = EndsInError;
   if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
@@ -139,6 +137,7 @@ public:
     } else {
       Budget::Limit limit = status == FiniteSearch::Status::Running ? Budget::Limit::States : budget.causeOfFailure();
       answer.reason = budget.describe(limit);
+      budget.progress({search.stateCount(), search.statistics().transitions, search.statistics().depth});
       Finding finding = findingOf(answer, task, budget);
       finding.limit = limit;
       return finding;

@@ -58,9 +58,8 @@ private:
   Lowered<Network> networkOf(std::optional<DefinitionRef> definition);
   Lowered<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
-  Finding decide(const Task &task, const Engine *method) const {
-    return tenon::decide(task, *options.engines, lowering.theBudget(), method);
-  }
+  /// tenon::decide(), which does not repeat a search that has filled the memory (FullSearches.cpp).
+  Finding decide(const Task &task, const Engine *method) const;
   /// Decides by the method of the task's question.
   Finding decide(const Task &task) const { return decide(task, task.question->method.engine); }
   /// Describes and certifies what was found about deadlock, or else about ERROR.
@@ -149,6 +148,12 @@ private:
   std::vector<Answer> results;   ///< Of the question at hand.
   llvm::ArrayRef<Goal> upcoming; ///< The goals that run() has yet to answer.
   Stopwatch watch;
+  /// A search for faults that has filled the memory during the present run() or ask().
+  struct FullSearch {
+    uint64_t states = 0;
+    std::string reason;
+  };
+  mutable std::map<std::pair<std::string, const Engine *>, FullSearch> fullSearches; ///< By the system and the method.
 };
 
 } // namespace tenon

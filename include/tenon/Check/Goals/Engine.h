@@ -57,6 +57,8 @@ struct Task {
   bool needsCertificate = false;
   /// Give up with Budget::Limit::States at about so many states, or sets of states. If both are 0, never.
   uint64_t maxStates = 0, maxSets = 0;
+  /// If this is not 0, the engine that begins ends with Budget::Limit::Memory at so many states, and the others go on.
+  uint64_t maxStatesOfHost = 0;
   /// decide() sets it, for an engine that has questions of its own.
   const EngineTable *engines = nullptr;
   /// Only a proof is of use, so a violation of programs may come without its run.
@@ -97,6 +99,8 @@ struct Finding {
   /// Why it has given up by itself, with Budget::Limit::States. It is said in place of that limit.
   std::string reason = {};
   Work work = 0; ///< Of all engines together. decide() sets it.
+  /// If the memory has ended the engine that began, it had stored so many states by then. decide() sets it.
+  uint64_t statesInMemory = 0;
   /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
   /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
   std::shared_ptr<const Finding> earlier = {};
