@@ -5,6 +5,7 @@
 #include "OpenLabels.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -114,7 +115,7 @@ private:
 
   llvm::Error tooLarge(const std::string &what) const {
     return llvm::createStringError(std::make_error_code(std::errc::value_too_large),
-                                   "'" + program.name + "' " + what + "; --max-states raises the limit");
+                                   "'" + program.name + "' " + what + optionAdvice("; --max-states raises the limit"));
   }
 
   /// A use of shared variables is an operation here, although the model has no message for it.
