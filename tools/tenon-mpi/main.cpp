@@ -130,7 +130,11 @@ static SafetySearch searchTogether(Session &session, const Network &network, con
 static StepsSearch searchStepsTogether(Session &session, const ProgramSystem &system, const StepPasses &passes,
                                        const SafetyOptions &options, const Budget &budget) {
   job.isTogether = true;
-  return conclude(session, searchOnCluster(*job.ranks, system, passes, options, budget), "data", budget);
+  SafetyOptions limited = options;
+  limited.maxStates = budget.stateLimit();
+  StepsSearch search = conclude(session, searchOnCluster(*job.ranks, system, passes, limited, budget), "data", budget);
+  budget.allowsStates(search.statistics.states); // It notes the shortage, for the report.
+  return search;
 }
 
 static void watchSearch(const SearchProgress &progress) {

@@ -71,6 +71,9 @@ public:
   /// `outer` must outlive this budget. The progress callbacks are not inherited.
   void inherit(const Budget &outer, double memoryShare = 1);
   void inherit(const Budget &&outer, double memoryShare = 1) = delete;
+  /// Keeps the inherited limits, but no longer asks or tells the outer budget. A worker process has only a copy of
+  /// that.
+  void detach() { parent = nullptr; }
   /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
   void limitTo(double seconds);
   /// Ends this budget with Limit::States once more than `work` has been spent. It replaces `onWork`.

@@ -2,6 +2,8 @@
 
 #include "Contestant.h"
 
+#include "tenon/Support/Host/Worker.h"
+
 using namespace llvm;
 
 namespace tenon::detail {
@@ -37,18 +39,35 @@ bool Contestant::spend(Work work, bool canWait) {
   spent += work;
   if (spent > allowance && canWait) {
     state = State::Waiting;
+    --venue.working;
     venue.change.notify_all();
     venue.change.wait(lock, [this] { return isRunning() || isDismissed; });
+    ++venue.working;
   }
   return spent <= allowance && !isDismissed;
 }
 
+/// A worker would wait for ever for a lock that another thread holds while the process is copied.
+std::unique_ptr<Worker> Contestant::startWorker(function_ref<std::string()> work) {
+  std::unique_lock lock(venue.mutex);
+  --venue.working;
+  venue.change.wait(lock, [this] { return venue.working == 0 || isDismissed; });
+  ++venue.working;
+  return isDismissed ? nullptr : Worker::start(work);
+}
+
 void Contestant::run(bool canWait) {
+  std::unique_lock lock(venue.mutex);
+  ++venue.working;
+  lock.unlock();
+  Task own = task;
+  if (turn.engine->needsProcess() && hasWorkers())
+    own.startWorker = [this](function_ref<std::string()> work) { return startWorker(work); };
   Budget budget;
   budget.inherit(outer, memoryShare);
   budget.onWork = [&](Work work) { return spend(work, canWait); };
   budget.onProgress = [this](const SearchProgress &now) {
-    std::lock_guard lock(venue.mutex);
+    std::lock_guard telling(venue.mutex);
     progress = now;
     venue.onProgress();
   };
@@ -56,7 +75,7 @@ void Contestant::run(bool canWait) {
   std::string mistake, hindrance;
   runGuarded([&] {
     handleAllErrors(
-        turn.engine->attempt(task, budget).moveInto(result),
+        turn.engine->attempt(own, budget).moveInto(result),
         [&](const InternalError &error) { mistake = error.message(); },
         [&](const ErrorInfoBase &error) { hindrance = error.message(); });
   });
@@ -65,7 +84,8 @@ void Contestant::run(bool canWait) {
     result->network = network;
     result->programs = programs;
   }
-  std::lock_guard lock(venue.mutex);
+  lock.lock();
+  --venue.working;
   // What it has found only after its share was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;
   if (hasEnded()) {

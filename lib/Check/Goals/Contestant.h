@@ -16,6 +16,7 @@ struct Venue {
   std::mutex mutex;
   std::condition_variable change;
   std::function<void()> onProgress; ///< It is called under the mutex, in any thread.
+  unsigned working = 0;             ///< So many contestants are in their engines, and do not wait.
 };
 
 /// One run of an engine, in turns. Between them it waits inside Budget::spend(), so it keeps all that it has. Where no
@@ -37,6 +38,7 @@ public:
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
   Work workSpent() const { return spent; }
+  Work workAllowed() const { return allowance; }
 
   const Turn turn;
   const Task task;
@@ -53,6 +55,7 @@ private:
 
   void run(bool canWait);
   bool spend(Work work, bool canWait);
+  std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
   Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
   double memoryShare;

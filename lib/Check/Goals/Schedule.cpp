@@ -7,6 +7,7 @@
 #include "tenon/Core/Search/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Host/Worker.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -123,13 +124,23 @@ private:
   Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
   double workOfStates(double count) const;
   double need() const;
-  bool isWaiting(const Turn &turn) const { return turn.suits && !isHopeless && !turn.suits(task); }
+  bool isLastResort(const Turn &turn) const { return turn.suits && !host->isOpenEnded() && !turn.suits(task); }
+  bool isWaiting(const Turn &turn) const { return !isHopeless && isLastResort(turn); }
+  bool hasSuitedRival() const {
+    return any_of(turns, [this](const Turn &turn) { return turn.suits && !isLastResort(turn); });
+  }
+  bool awaitsHandover(const Contestant &contestant) const;
+  void handOver();
+  void goOnWithoutHost(Limit limit);
+  void explainUnknown(Finding &finding) const;
+  std::string obstacleOf(const Engine &engine, const Task &own) const;
   bool isRoundDue() const;
   void enter(double memoryShare);
   void enter(const Turn &turn, Task own);
   void lowerParts();
   double weightOf(const Contestant &contestant) const;
   void logRound(Work round) const;
+  void takeNews(const Contestant &contestant);
   bool playRound();
   bool mayWin(const Contestant &contestant) const;
   void dismissAll();
@@ -156,6 +167,8 @@ private:
   /// turns out to be large and it is still cheap to begin again.
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
   std::optional<Finding> winner, uncertified, earlier;
+  std::optional<Unconfirmed> unconfirmed; ///< A contestant has found this, but lacks the run or the certificate.
+  SmallVector<const Engine *> handedOver;
   SafetyAim winnersAim;
   std::string internalError; ///< That of a contestant. It ends the contest.
   detail::Venue venue;
@@ -181,8 +194,21 @@ void Tournament::showProgress() const {
 
 void Tournament::enter(double memoryShare) {
   contestantsMemory = memoryShare;
+  handedOver.clear();
   for (const Turn &turn : turns)
     enter(turn, task);
+}
+
+std::string Tournament::obstacleOf(const Engine &engine, const Task &own) const {
+  if (&engine == excluded)
+    return "it has tried already";
+  if (engine.title() == host->title())
+    return "it runs already";
+  if (host->isOpenEnded() && (task.maxStates != 0 || task.maxSets != 0))
+    return "only a short look is wanted";
+  if (host->isOpenEnded() && engine.input != Engine::Input::Programs)
+    return "the data is too large for it";
+  return engine.obstacleInSchedule(own);
 }
 
 void Tournament::enter(const Turn &turn, Task own) {
@@ -201,7 +227,7 @@ void Tournament::enter(const Turn &turn, Task own) {
   // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
   if (wantsBoth(own) && !turn.engine->obstacleInSchedule(own).empty())
     aim->wantDeadlock = false;
-  std::string obstacle = turn.engine == excluded ? "it has tried already" : turn.engine->obstacleInSchedule(own);
+  std::string obstacle = obstacleOf(*turn.engine, own);
   log.write([&] {
     return turn.engine->title().str() + (!obstacle.empty() ? " gets no turn: " + obstacle
                                          : isWaiting(turn) ? " waits until the search looks hopeless"
@@ -242,6 +268,37 @@ void Tournament::lowerParts() {
       enter(turn, task);
 }
 
+bool Tournament::awaitsHandover(const Contestant &contestant) const {
+  return any_of(contestants, [&](const Contestant &other) {
+    return other.turn.engine == contestant.turn.follows && !other.hasEnded() && other.workAllowed() < schedule.patience;
+  });
+}
+
+/// Between rounds, this lets those begin again whose forerunner has ended. They leave if there is nothing to prove.
+void Tournament::handOver() {
+  bool isRefuted = unconfirmed && unconfirmed->verdict == Verdict::Violated;
+  std::list<Contestant> leaving;
+  auto dismissIf = [&](function_ref<bool(const Contestant &)> isMeant) {
+    for (auto next = contestants.begin(); next != contestants.end();)
+      if (auto one = next++; isMeant(*one))
+        leaving.splice(leaving.end(), contestants, one);
+  };
+  if (isRefuted)
+    return dismissIf([](const Contestant &one) { return one.turn.follows && !one.hasEnded(); });
+  for (const Contestant &ended : contestants) {
+    if (!ended.hasEnded() || is_contained(handedOver, ended.turn.engine))
+      continue;
+    handedOver.push_back(ended.turn.engine);
+    dismissIf([&](const Contestant &one) { return one.turn.follows == ended.turn.engine; });
+    for (const Turn &turn : turns)
+      if (turn.follows == ended.turn.engine && ended.finding) {
+        Task own = task;
+        own.handover = ended.finding->handover;
+        enter(turn, std::move(own));
+      }
+  }
+}
+
 void Tournament::dismissAll() {
   // A contestant may still tell of its progress, which reads the list.
   std::list<Contestant> leaving;
@@ -259,7 +316,7 @@ double Tournament::workOfStates(double count) const {
 /// Few states of programs can have very many transitions.
 bool Tournament::isLarge() const {
   return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
-         (task.programs && hostWork > schedule.evenWork);
+         (task.programs && hostWork > (host->isOpenEnded() ? schedule.openingWork : schedule.evenWork));
 }
 
 /// The work that the direct search is known to need.
@@ -271,8 +328,10 @@ double Tournament::need() const {
 }
 
 bool Tournament::isRoundDue() const {
+  if (host->isOpenEnded())
+    return nextClock() <= hostWork * count_if(contestants, [this](const Contestant &c) { return weightOf(c) != 0; });
   double needed = need(), lead = schedule.greatestLead;
-  if (task.programs && none_of(turns, [&](const Turn &turn) { return turn.suits && turn.suits(task); }))
+  if (task.programs && !hasSuitedRival())
     lead = std::min(lead, std::max(schedule.modestShare, needed / double(2 * schedule.hopelessWork)));
   double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
   return double(nextClock()) <= std::min(allowed, double(hostWork) * lead);
@@ -290,14 +349,17 @@ bool Tournament::mayWin(const Contestant &contestant) const {
 
 /// Whoever has covered the most states gains the most, if those are more than the direct search has.
 double Tournament::weightOf(const Contestant &contestant) const {
-  if (contestant.hasEnded() || isWaiting(contestant.turn))
+  if (contestant.hasEnded() || isWaiting(contestant.turn) || awaitsHandover(contestant))
     return 0;
+  if (host->isOpenEnded())
+    return 1;
   // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
   double fading = std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
   if (contestant.turn.onlyRefutes)
     return task.programs && isHopeless ? 1 : fading;
-  if (contestant.turn.suits && !contestant.turn.suits(task))
-    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(contestant.workSpent() + 1)));
+  // Several last resorts run at a time, and get about one share together.
+  if (isLastResort(contestant.turn))
+    return std::sqrt(std::min(1.0, double(schedule.evenWork) / double(contestant.workAllowed() + 1))) / 3;
   bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
   return leads ? 2 : 1;
 }
@@ -309,6 +371,21 @@ void Tournament::logRound(Work round) const {
                    describeWork(need()), isHopeless ? ", which looks hopeless" : "")
         .str();
   });
+}
+
+/// Keeps what a contestant knows that has not won its round.
+void Tournament::takeNews(const Contestant &contestant) {
+  reachable = std::max(reachable, contestant.progress.reachable);
+  if (internalError.empty())
+    internalError = contestant.internalError;
+  if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task)) {
+    uncertified = contestant.finding;
+    log.write([&] {
+      return "the proof of " + contestant.turn.engine->title().str() + " has no certificate, so the others go on";
+    });
+  }
+  if (const Claim *claim = contestant.finding ? contestant.finding->claim() : nullptr; claim && claim->unconfirmed)
+    unconfirmed = claim->unconfirmed;
 }
 
 /// Returns whether there is anybody left who could prove the task.
@@ -342,20 +419,14 @@ bool Tournament::playRound() {
        zip(make_range(contestants.begin(), first == contestants.end() ? first : std::next(first)), weights))
     if (share != 0)
       log.write([&one = contestant, work = unit * share] { return describeTurn(one, work); });
-  for (Contestant &contestant : make_range(contestants.begin(), first)) {
-    reachable = std::max(reachable, contestant.progress.reachable);
-    if (internalError.empty())
-      internalError = contestant.internalError;
-    if (contestant.finding && isDecisive(*contestant.finding) && !winner && !uncertified && !wantsBoth(task)) {
-      uncertified = contestant.finding;
-      log.write([&] {
-        return "the proof of " + contestant.turn.engine->title().str() + " has no certificate, so the others go on";
-      });
-    }
-  }
-  if (first == contestants.end())
+  for (Contestant &contestant : make_range(contestants.begin(), first))
+    takeNews(contestant);
+  if (first == contestants.end()) {
+    lock.unlock();
+    handOver();
     return internalError.empty() &&
            any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
+  }
   reachable = std::max(reachable, first->progress.reachable);
   winner = std::exchange(first->finding, std::nullopt);
   log.write([&] {
@@ -378,7 +449,8 @@ bool Tournament::hostMayGoOn(Work work) {
     return false;
   }
   // A host that has words in the place of counts has its answer, and only improves on it.
-  if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) || !hostProgress.text.empty())
+  if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) ||
+      (!hostProgress.text.empty() && !host->isOpenEnded()))
     return true;
   if (std::exchange(isOpening, false)) {
     log.write([&] {
@@ -395,6 +467,45 @@ bool Tournament::hostMayGoOn(Work work) {
   return !isOver();
 }
 
+/// The others get all the memory that the host has given back. A limit on states is meant to keep a run short, so then
+/// they get only the work that they would have got beside it, or enough for an easy proof by a solver.
+void Tournament::goOnWithoutHost(Limit limit) {
+  bool lacksMemory =
+      limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0 || hasSuitedRival());
+  if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
+    return;
+  isHopeless = true;
+  Work most = UINT64_MAX;
+  if (lacksMemory && budget.stateLimit() != UINT64_MAX)
+    most = std::max(hostWork * schedule.greatestLead, hasSuitedRival() ? schedule.hopelessWork : 0);
+  if (lacksMemory || isOpening) {
+    dismissAll();
+    log.write([] { return "the others begin again, with all the memory"; });
+    enter(1);
+  }
+  while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
+    ;
+}
+
+/// Adds how far each engine has got to the finding of a host that has not decided.
+void Tournament::explainUnknown(Finding &finding) const {
+  finding.attempts = attempts();
+  auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+  if (!evidence || !host->isOpenEnded())
+    return;
+  for (const Attempt &attempt : std::exchange(finding.attempts, {}))
+    evidence->notes.push_back(attempt.engine + ": " + attempt.progress);
+  if (evidence->unconfirmed)
+    return;
+  if (Limit limit = budget.exceeded(); limit != Limit::None && finding.limit == Limit::States) {
+    finding.limit = limit;
+    evidence->reason = budget.describe(limit);
+  }
+  if (unconfirmed)
+    leaveUnconfirmed(*evidence, unconfirmed->verdict,
+                     unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
+}
+
 /// Runs the engines until one has settled something.
 Expected<Finding> Tournament::contest() {
   clock = hostWork = 0;
@@ -409,7 +520,10 @@ Expected<Finding> Tournament::contest() {
     showProgress();
   };
   log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
-  Expected<Finding> attempt = host->attempt(task, own);
+  Task hosted = task;
+  if (host->needsProcess() && hasWorkers())
+    hosted.startWorker = Worker::start; // No contestant runs while the host does.
+  Expected<Finding> attempt = host->attempt(hosted, own);
   if (!attempt) {
     dismissAll();
     return attempt;
@@ -423,20 +537,11 @@ Expected<Finding> Tournament::contest() {
   if (const auto *search = std::get_if<SafetySearch>(&finding.found))
     hostProgress = {search->statistics.states, search->statistics.transitions, search->statistics.depth};
   statesInMemory = statesInMemoryOf(finding, hostProgress, task, budget);
-  // The others get all the memory that the direct search has given back. A limit on states is meant to keep a run
-  // short, so then they get only the work that they would have got beside it.
-  if (!winner && finding.limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0)) {
-    isHopeless = true;
-    Work most = budget.stateLimit() == UINT64_MAX ? UINT64_MAX : hostWork * schedule.greatestLead;
-    dismissAll();
-    log.write([] { return "the others begin again, with all the memory"; });
-    enter(1);
-    while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
-      ;
-  }
+  if (!winner)
+    goOnWithoutHost(finding.limit);
   totalWork += clock;
   if (!winner && finding.limit != Limit::None && (!contestants.empty() || task.programs))
-    finding.attempts = attempts();
+    explainUnknown(finding);
   dismissAll();
   if (!internalError.empty())
     return make_error<InternalError>(internalError);
@@ -554,10 +659,7 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
         log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });
       continue;
     }
-    if (host.isTimed())
-      log.write([&] { return host.title().str() + " runs alone, because its course depends on a clock"; });
-    Expected<Finding> finding = unlessMistaken(
-        host.isTimed() ? host.attempt(task, budget) : Tournament(task, host, failed, budget, log).run(), task, host);
+    Expected<Finding> finding = unlessMistaken(Tournament(task, host, failed, budget, log).run(), task, host);
     if (finding)
       return std::move(*finding);
     std::string obstacle = toString(finding.takeError());

@@ -13,21 +13,21 @@ namespace {
 
 /// An answer without pointers into a TermContext.
 struct PackedAnswer {
-  Verdict verdict = Verdict::Unknown;
-  std::string reason;
-  bool isCut = false;
+  EngineAnswer plain;                                   ///< Its lemmas are not carried.
   std::vector<std::vector<size_t>> boundVariables = {}; ///< How many each lemma of each node has.
   std::string terms = {}; ///< The variables and the condition of each lemma, as a TermWriter has written them.
 };
 
 void carryMembers(Parcel &parcel, PackedAnswer &packed) {
-  parcel.carry(packed.verdict, packed.reason, packed.isCut, packed.boundVariables, packed.terms);
+  EngineAnswer &plain = packed.plain;
+  parcel.carry(plain.verdict, plain.reason, plain.isCut, plain.limit, plain.places, plain.trace, plain.sets,
+               plain.depth, packed.boundVariables, packed.terms);
 }
 
 } // namespace
 
 std::string EngineAnswer::pack() const {
-  PackedAnswer packed{verdict, reason, isCut};
+  PackedAnswer packed{*this};
   raw_string_ostream os(packed.terms);
   TermWriter writer(os);
   for (const std::vector<Lemma> &list : lemmas) {
@@ -46,7 +46,7 @@ std::optional<EngineAnswer> EngineAnswer::unpack(TermContext &terms, StringRef b
   std::optional<PackedAnswer> packed = unpackParcel<PackedAnswer>(bytes);
   if (!packed)
     return std::nullopt;
-  EngineAnswer answer{packed->verdict, {}, packed->reason, packed->isCut};
+  EngineAnswer answer = std::move(packed->plain);
   TermReader reader(terms, packed->terms);
   for (const std::vector<size_t> &counts : packed->boundVariables) {
     std::vector<Lemma> &list = answer.lemmas.emplace_back();

@@ -11,9 +11,14 @@ namespace tenon {
 /// Of an engine that works in a process of its own.
 struct EngineAnswer {
   Verdict verdict = Verdict::Unknown;
-  std::vector<std::vector<Lemma>> lemmas; ///< Holds: for each node.
-  std::string reason;                     ///< Unknown: why, and how far it got.
-  bool isCut = false;                     ///< Unknown: the solver was stopped, so a longer turn may decide.
+  std::vector<std::vector<Lemma>> lemmas;    ///< Holds: for each node.
+  std::string reason;                        ///< Unknown: why, and how far it got.
+  bool isCut = false;                        ///< Unknown: the solver was stopped, so a longer turn may decide.
+  Budget::Limit limit = Budget::Limit::None; ///< Unknown: the limit that the process has reached.
+  /// The search of sets may find more nodes than its parent knows. These are the places of all that have lemmas.
+  std::vector<std::vector<Location>> places = {};
+  std::vector<uint32_t> trace = {}; ///< See SymbolicSearch::trace().
+  uint64_t sets = 0, depth = 0;
 
   /// Returns the bytes of a parcel (Support/Parcel.h).
   std::string pack() const;

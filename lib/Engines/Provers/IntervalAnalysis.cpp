@@ -46,9 +46,9 @@ static std::vector<Term> dimensionsOf(const StepGraph &graph) {
   return dimensions;
 }
 
-IntervalAnalysis::IntervalAnalysis(const StepGraph &stepGraph, const Budget &budget, std::function<bool()> pause)
-    : graph(stepGraph), mayGoOn([&budget, pause = std::move(pause)] {
-        return budget.exceeded() == Budget::Limit::None && !(pause && pause());
+IntervalAnalysis::IntervalAnalysis(const StepGraph &stepGraph, const Budget &budget)
+    : graph(stepGraph), mayGoOn([&budget, width = Work(stepGraph.view().variables().size())] {
+        return budget.spend(20'000 + 200 * width * std::min<Work>(width, MaxRelational)) == Budget::Limit::None;
       }),
       meaning(stepGraph.terms(), dimensionsOf(stepGraph), dimensionsOf(stepGraph).size() <= MaxRelational, mayGoOn) {}
 

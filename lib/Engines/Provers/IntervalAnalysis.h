@@ -12,8 +12,7 @@ namespace tenon {
 /// to values that can be (`x <= 11` to `x <= 10` where x is even). Time O(steps * variables^3).
 class IntervalAnalysis {
 public:
-  /// `pause` is called often, so that other work can be done meanwhile. If it says true, the analysis ends.
-  IntervalAnalysis(const StepGraph &graph, const Budget &budget, std::function<bool()> pause = {});
+  IntervalAnalysis(const StepGraph &graph, const Budget &budget);
 
   /// False if the graph is too large or the analysis was ended: then nothing is known.
   bool run();

@@ -3,6 +3,7 @@
 #include "StepGraph.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -155,10 +156,16 @@ const GraphNode &StepGraph::expanded(uint32_t number) {
 //===----------------------------------------------------------------------===//
 
 bool StepGraph::complete(size_t maxNodes, const Budget &budget) {
+  constexpr Work WorkOfStep = 6000, WorkOfUpdate = 500, WorkOfTerm = 1000;
+  WorkMeter meter(budget);
   for (uint32_t number = 0; number < nodes.size(); ++number) {
-    if (nodes.size() > maxNodes || (number % 64 == 0 && budget.exceeded() != Budget::Limit::None))
+    if (nodes.size() > maxNodes)
       return false;
-    expanded(number);
+    size_t termsBefore = terms().size();
+    for (const GraphStep &step : expanded(number).steps)
+      meter.count(WorkOfStep + WorkOfUpdate * step.updates.size());
+    if (!meter.spend(WorkOfTerm * (terms().size() - termsBefore)))
+      return false;
   }
   completed = true;
   findRelevant();

@@ -1,8 +1,9 @@
-//===- SymbolicEngine.cpp - The engines for data, as rows of the table ----===//
+//===- SymbolicEngine.cpp - The evidence of the engines for data ----------===//
 
 #include "tenon/Engines/Provers/SymbolicEngine.h"
 
 #include "FiniteSearch.h"
+#include "ProverRows.h"
 
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
@@ -66,24 +67,6 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
     certify(result, system, goalOf(task), answer, budget);
   Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
   return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
-}
-
-static std::string whyNotFinite(const Task &task) {
-  if (!task.programs || !std::holds_alternative<SafetyAim>(task.aim))
-    return "it is for deadlock and safety of systems with data";
-  return all_of(task.programs->variables, smallDomainOf) && FiniteStates::canEnumerate(*task.programs)
-             ? ""
-             : "the data is not finite";
-}
-
-bool suitsSolver(const Task &task) {
-  constexpr uint64_t FewValues = 256;
-  auto isArray = [](const ProgramVariable &variable) { return variable.sort.kind == SortKind::Array; };
-  return task.programs && hasSolver() &&
-         !(hasCompoundSteps(*task.programs) && any_of(task.programs->variables, isArray)) &&
-         (!hasFewInputs(*task.programs, FewValues) || any_of(task.programs->variables, [](const ProgramVariable &v) {
-           return smallDomainOf(v).value_or(SmallDomain()).size() > FewValues;
-         }));
 }
 
 static StepPasses passesOf(Reductions reductions) {
@@ -151,42 +134,14 @@ private:
   SearchOptions options;
 };
 
-class SolverEngine : public Engine {
-public:
-  SolverEngine() : Engine("", "", Input::Programs) {}
+} // namespace
 
-  StringRef title() const override { return "solver"; }
-  std::string obstacle(const Task &task) const override { return hasSolver() ? whyNotFinite(task) : needsSolver(); }
+std::unique_ptr<Engine> statesEngine(SearchOptions options) {
+  return std::make_unique<StatesEngine>(std::move(options));
+}
 
-  Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    Budget own;
-    own.inherit(budget);
-    own.onProgress = [&](const SearchProgress &now) {
-      budget.progress({.text = std::to_string(now.states) + " sets of states to depth " + std::to_string(now.depth)});
-    };
-    ProgramAnswer answer =
-        checkProgram(*task.programs, {.goal = goalOf(task), .wantInvariant = task.certify, .countsWork = true}, own);
-    if (hasWrongTrace(answer, task))
-      return wrongTrace();
-    Finding finding = findingOf(answer, task, budget);
-    if (finding.verdict() == Verdict::Unknown)
-      return problem(answer.obstacle ? finding.claim()->reason : "no prover could decide it");
-    return finding;
-  }
-};
-
-class SymbolicEngine : public Engine {
-public:
-  explicit SymbolicEngine(Reductions wanted)
-      : Engine("symbolic", "reason about the data of components, which may be unbounded", Input::Programs),
-        reductions(wanted) {}
-
-  bool isTimed() const override { return true; }
-  std::string obstacle(const Task &task) const override {
-    return task.programs ? "" : "it is for deadlock and safety of systems with data";
-  }
-
-  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+void addEnginesForData(EngineTable &table, Reductions reductions) {
+  auto optionsOf = [reductions](const Task &task) {
     auto asSize = [](uint64_t limit) -> size_t { return std::min<uint64_t>(limit, SIZE_MAX); };
     ProgramCheckOptions how{.goal = goalOf(task),
                             .jobs = task.jobs,
@@ -197,28 +152,9 @@ public:
                             .passes = passesOf(reductions)};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
-    ProgramAnswer answer = checkProgram(*task.programs, how, budget);
-    if (hasWrongTrace(answer, task))
-      return wrongTrace();
-    return findingOf(answer, task, budget);
-  }
-
-private:
-  Reductions reductions;
-};
-
-} // namespace
-
-std::unique_ptr<Engine> statesEngine(SearchOptions options) {
-  return std::make_unique<StatesEngine>(std::move(options));
-}
-
-std::unique_ptr<Engine> solverEngine() {
-  return std::make_unique<SolverEngine>();
-}
-
-std::unique_ptr<Engine> symbolicEngine(Reductions reductions) {
-  return std::make_unique<SymbolicEngine>(reductions);
+    return how;
+  };
+  addProverRows(table, {optionsOf, findingOf, /*hasSearchOfStates=*/true});
 }
 
 } // namespace tenon

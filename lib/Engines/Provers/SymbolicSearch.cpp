@@ -3,7 +3,7 @@
 #include "SymbolicSearch.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
-#include "tenon/Support/Stopwatch.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/Hashing.h"
 #include "llvm/ADT/STLExtras.h"
@@ -295,7 +295,6 @@ bool SymbolicSearch::isReallyPossible(uint32_t state, Term violation) {
 //===----------------------------------------------------------------------===//
 
 void SymbolicSearch::begin() {
-  hasBegun = true;
   Frontier nothing{0, 0, true, {}};
   for (const CellView::Variable &variable : graph.view().variables()) {
     const Sort &sort = variable.term->sort();
@@ -315,18 +314,18 @@ void SymbolicSearch::expand(const Frontier &from) {
   }
 }
 
-SymbolicSearch::Status SymbolicSearch::advance(double seconds, size_t maxSets) {
-  Stopwatch watch;
-  if (!hasBegun)
-    begin();
-  for (uint64_t count = 1; !violating && !frontier.empty(); ++count) {
+SymbolicSearch::Status SymbolicSearch::run(size_t maxSets) {
+  constexpr Work WorkOfStep = 5000, WorkOfVariable = 500;
+  WorkMeter meter(budget);
+  begin();
+  while (!violating && !frontier.empty()) {
     if (parents.size() > maxSets)
       return Status::Running;
-    if (count > 1 && watch.seconds() >= seconds)
-      return Status::Running;
-    if (count % 16 == 0)
-      budget.progress({parents.size(), 0, currentDepth});
-    if (budget.exceeded() != Budget::Limit::None)
+    budget.progress(
+        {.text = std::to_string(parents.size()) + " sets of states, to depth " + std::to_string(currentDepth)});
+    Work work = graph.node(frontier.front().node).steps.size() *
+                (WorkOfStep + WorkOfVariable * frontier.front().set.store.size());
+    if (!meter.spend(work) || !budget.allowsStates(parents.size()))
       return Status::Limit;
     Frontier from = std::move(frontier.front());
     frontier.pop_front();

@@ -23,8 +23,8 @@ public:
     Undecided, ///< The same, but whether some runs are possible is not known.
     Limit,     ///< The budget ended.
   };
-  /// Goes on for about so many seconds (infinity: until it ends).
-  Status advance(double seconds, size_t maxSets = ~size_t(0));
+  /// Searches to the end, or until it has more than `maxSets`. The budget's limit on states holds for the sets.
+  Status run(size_t maxSets);
 
   /// Positions of its steps in stepsFrom(), from the initial place on.
   std::vector<uint32_t> trace() const { return traceTo(*violating); }
@@ -83,7 +83,6 @@ private:
   uint64_t currentDepth = 0;
   std::optional<uint32_t> violating;
   bool isUndecided = false;
-  bool hasBegun = false;
 };
 
 } // namespace tenon

@@ -39,6 +39,9 @@ Shortage lastShortage() { return shortageOfThread; }
 bool hasWorkers() { return false; }
 std::unique_ptr<Worker> Worker::start(function_ref<std::string()>) { return nullptr; }
 Worker::~Worker() = default;
+void Worker::report(llvm::StringRef) {}
+void Worker::setPaused(bool) const {}
+double Worker::processorSeconds() const { return 0; }
 std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *>, int) { return std::nullopt; }
 
 // Standard error belongs to the owner of the process.

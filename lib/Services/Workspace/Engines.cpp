@@ -37,8 +37,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(ruleEngine(Rule::NWay, options.rules));
   table->add(ruleEngine(Rule::Simulation, options.rules));
   table->add(statesEngine(options.search));
-  table->add(solverEngine(), Turn{.suits = suitsSolver});
-  table->add(symbolicEngine(options.search.reductions));
+  addEnginesForData(*table, options.search.reductions);
   table->add(interfaceEngine(options.interface));
   return table;
 }

@@ -77,6 +77,12 @@ void Worker::report(StringRef text) {
   sendToOriginal(text.data(), text.size(), /*isAnswer=*/false);
 }
 
+void Worker::setPaused(bool) const {}
+
+double Worker::processorSeconds() const {
+  return 0;
+}
+
 bool Worker::receive() {
   Mail mail = std::exchange(mailOfWorker[child], {});
   append_range(reports, mail.reports);

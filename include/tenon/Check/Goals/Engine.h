@@ -14,6 +14,7 @@
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Lower/Lowered.h"
 
+#include <any>
 #include <variant>
 
 namespace tenon {
@@ -21,6 +22,7 @@ namespace tenon {
 class DiagnosticEngine;
 class Lowering;
 class Reviewer;
+class Worker;
 
 /// A limit on states gives an engine that does not visit them one by one so much work for each.
 constexpr Work WorkOfLimitedState = 200;
@@ -75,6 +77,10 @@ struct Task {
   bool wantsPasses = false;
   /// If this is set, the work after a fault has been found, such as shortening its run, counts here and not for a turn.
   const Budget *afterTurns = nullptr;
+  /// The schedule sets it for an engine that needsProcess(), unless the host has none. See runApart().
+  std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
+  /// Finding::handover of the engine that this one follows, if that has ended.
+  std::any handover = {};
 };
 
 /// What an engine has found, of which the checker makes an answer. A search of a network gives the result that fits the
@@ -112,6 +118,8 @@ struct Finding {
   /// What the engine was given, if the schedule has made that of the programs of the task.
   std::shared_ptr<const Network> network = {};
   std::shared_ptr<const ProgramSystem> programs = {};
+  /// What the engine leaves to code of its own library, such as facts for the engines that follow it (Turn::follows).
+  std::any handover = {};
 
   /// The finding that has the engine, the counts and the certificate for deadlock, or else for ERROR.
   const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
@@ -170,8 +178,11 @@ public:
   virtual bool usesPasses() const { return false; }
   /// Whether it is of use only where each component is a transition system of its own.
   virtual bool needsParts() const { return false; }
-  /// Whether its course depends on a clock. No other engine runs beside such a one.
-  virtual bool isTimed() const { return false; }
+  /// Whether it has work that does not stop to be counted, or that may crash. It does that work by runApart().
+  virtual bool needsProcess() const { return false; }
+  /// Whether it searches a system that may have infinitely many states. If it begins, only engines for programs take
+  /// turns with it. Each gets as much work as it does, and they go on if it gives up.
+  virtual bool isOpenEnded() const { return false; }
   /// What reports call it.
   virtual llvm::StringRef title() const { return name; }
   /// The sentence for the user about an obstacle.
@@ -194,6 +205,9 @@ struct Turn {
   bool onlyRefutes = false;
   /// If this is set, the engine is a last resort. Unless it suits the task, it waits until the search looks hopeless.
   bool (*suits)(const Task &) = nullptr;
+  /// If this is set, the engine only proves, and does better with the handover of that one. It waits for this up to
+  /// Schedule::patience, and begins again when it comes. It leaves if that engine meets an obstacle.
+  const Engine *follows = nullptr;
   const Engine *engine = nullptr;
 };
 
@@ -218,7 +232,8 @@ struct Schedule {
   double modestShare = 0.1;
   /// The states that others have found may be so many times as many as those that the passes leave.
   double savedByPasses = 1000;
-  std::vector<Turn> turns = {}; ///< Of two engines that decide in the same round, the earlier one wins.
+  Work patience = 1000 * WorkPerMillisecond; ///< See Turn::follows.
+  std::vector<Turn> turns = {};              ///< Of two engines that decide in the same round, the earlier one wins.
 };
 
 /// All engines, and the schedule. The table of the product is in Workspace/Engines.h.
@@ -262,9 +277,9 @@ private:
 /// that is the search of their states. The name of an engine for programs stands for this schedule, too.
 ///
 /// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
-/// does not depend on the jobs or on any clock, unless the budget ends. On a host without threads an engine begins
-/// again whenever its share has doubled, so another one may win there. The winner's trace is shortened and replayed.
-/// Each engine gets programs with a TermContext of its own.
+/// does not depend on the jobs or on any clock, unless the budget ends or runApart() charges by the clock. On a host
+/// without threads an engine begins again whenever its share has doubled, so another one may win there. The winner's
+/// trace is shortened and replayed. Each engine gets programs with a TermContext of its own.
 ///
 /// After an InternalError the verdict is unknown, and Finding::reason has its message.
 ///

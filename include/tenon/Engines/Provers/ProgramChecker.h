@@ -24,14 +24,14 @@ enum class ProgramEngine {
   Search,    ///< Searches sets of states breadth first until no new ones appear. It finds the canonical trace.
   Intervals, ///< Uses octagons (Mine, 2006) with widening. It finds a proof, or facts for the other engines.
   Induction, ///< Searches backwards from the goal, within the facts that Intervals has found.
-  Spacer,    ///< Solves Horn clauses, in a process of its own.
+  Spacer,    ///< Solves Horn clauses, within the same facts.
 };
 constexpr size_t ProgramEngineCount = 5;
 llvm::StringRef programEngineName(ProgramEngine engine);
 
 struct ProgramCheckOptions {
   ReachabilityGoal goal = ReachabilityGoal::Violation;
-  /// The number of processes that run at a time.
+  /// The number of engines that run at a time.
   unsigned jobs = 1;
   /// Tests select engines here, in the order of ProgramEngine. Only States and Search can report a violation.
   std::array<bool, ProgramEngineCount> engines = {true, true, true, true, true};
@@ -45,9 +45,6 @@ struct ProgramCheckOptions {
   bool wantInvariant = false;
   /// With wantInvariant, States need not give one, because the caller will use certifyStates().
   bool certifiesStates = false;
-  /// The engines but States take turns by the work that they count, in the calling thread, so that all of the answer is
-  /// the same each time. This is slower, because the provers begin again with each turn.
-  bool countsWork = false;
   StepPasses passes = StepPasses::all(); ///< States uses these on a large system, unless an invariant is wanted.
 };
 
@@ -70,11 +67,13 @@ struct ProgramAnswer {
   bool isFaultless = false;
   std::optional<Unconfirmed> unconfirmed = {};   ///< Unknown: the reason is made from this, if it is set.
   std::optional<ExpansionFailure> obstacle = {}; ///< Unknown: this has kept the solver from taking the system.
+  /// Unknown, from one engine: why it has ended, if others may still decide. It is States if it has given up.
+  Budget::Limit limit = Budget::Limit::None;
 };
 
-/// Decides whether the system can reach the goal. The answer is deterministic except for `engine`, `invariant`, `notes`
-/// and the statistics; whether the verdict is unknown can depend on the budget. Without a solver (hasSolver()), only
-/// single states are searched, and no invariant can be confirmed.
+/// Decides whether the system can reach the goal, by decide() on a table of these engines. The answer is deterministic
+/// except for `engine`, `invariant`, `notes` and the statistics; whether the verdict is unknown can depend on the
+/// budget. Without a solver (hasSolver()), only single states are searched, and no invariant can be confirmed.
 ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOptions &options, const Budget &budget);
 
 /// The canonical run along these steps, by their positions in stepsFrom(); nullopt if there is none, or a query is too

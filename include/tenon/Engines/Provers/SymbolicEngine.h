@@ -11,14 +11,10 @@ namespace tenon {
 /// the direct search in their schedule, and fails where a step has millions of inputs.
 std::unique_ptr<Engine> statesEngine(SearchOptions options = {});
 
-/// The solver as a contestant beside that search: checkProgram(), with turns that count work.
-std::unique_ptr<Engine> solverEngine();
-/// Whether the programs have numbers of a wide range, and steps that make small terms.
-bool suitsSolver(const Task &task);
-
-/// Decides deadlock and safety of any programs by checkProgram(). Its engines are one row of the table, because they
-/// exchange facts. A limit on states leaves only single states, and one on sets only the searches.
-std::unique_ptr<Engine> symbolicEngine(Reductions reductions = {});
+/// Adds a row for each ProgramEngine. The search of sets is the method `symbolic`, and begins where statesEngine() does
+/// not apply. Beside that engine, all are a last resort unless the programs have numbers of a wide range. A task with a
+/// limit on states gets only single states, and one with a limit on sets only the searches.
+void addEnginesForData(EngineTable &table, Reductions reductions = {});
 
 } // namespace tenon
 

@@ -41,6 +41,12 @@ public:
   /// Returns the reports that waitForAny() has read since the last call.
   std::vector<std::string> takeReports() { return std::exchange(reports, {}); }
 
+  /// Holds the function of the worker wherever it is, or lets it go on. The calls alternate, and begin with true. In a
+  /// browser they have no effect.
+  void setPaused(bool isPaused) const;
+  /// The processor time that it has used so far, or 0 if the host cannot tell.
+  double processorSeconds() const;
+
   /// Returns the answer of a worker that has ended, or nullopt if it crashed.
   const std::optional<std::string> &answer() const { return result; }
 

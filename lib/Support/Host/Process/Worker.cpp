@@ -7,10 +7,12 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <ctime>
 #include <vector>
 
 #include <poll.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -43,16 +45,49 @@ void Worker::report(llvm::StringRef text) {
   sendPart(text, /*isAnswer=*/false);
 }
 
+/// SIGSTOP would not do, because a group with a stopped process is hung up when its shell ends. Real-time signals are
+/// queued, so each pause meets its own end.
+static int signalToBe(bool isPaused) {
+  return isPaused ? SIGRTMIN : SIGRTMIN + 1;
+}
+
+static sigset_t setOfSignals(std::initializer_list<int> numbers) {
+  sigset_t set;
+  sigemptyset(&set);
+  for (int number : numbers)
+    sigaddset(&set, number);
+  return set;
+}
+
+static void awaitEndOfPause(int) {
+  int before = errno;
+  sigset_t awaited = setOfSignals({signalToBe(false)});
+  while (sigwaitinfo(&awaited, nullptr) < 0) {
+  }
+  errno = before;
+}
+
+void Worker::setPaused(bool isPaused) const {
+  syscall(SYS_tgkill, child, child, signalToBe(isPaused));
+}
+
+double Worker::processorSeconds() const {
+  timespec used{};
+  if (clockid_t clock = 0; clock_getcpuclockid(child, &clock) == 0)
+    clock_gettime(clock, &used);
+  return double(used.tv_sec) + double(used.tv_nsec) / 1e9;
+}
+
 [[noreturn]] static void runWorker(pid_t parent, int end, llvm::function_ref<std::string()> work) {
   // An interruption is the parent's concern, which ends its workers. It often goes to all processes of the group.
   std::signal(SIGINT, SIG_IGN);
   std::signal(SIGTERM, SIG_IGN);
-  sigset_t none;
-  sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, nullptr);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent)
     _exit(1);
+  std::signal(signalToBe(true), awaitEndOfPause);
+  sigset_t blocked = setOfSignals({signalToBe(false)});
+  sigprocmask(SIG_SETMASK, &blocked, nullptr);
   pipeToParent = end;
   sendPart(work(), /*isAnswer=*/true);
   _exit(0);
@@ -67,11 +102,15 @@ std::unique_ptr<Worker> Worker::start(llvm::function_ref<std::string()> work) {
   if (pipe(ends) != 0)
     return nullptr;
   pid_t parent = getpid();
+  // A pause may come before the worker is ready for it.
+  sigset_t pauses = setOfSignals({signalToBe(true), signalToBe(false)}), before;
+  pthread_sigmask(SIG_BLOCK, &pauses, &before);
   pid_t child = fork();
   if (child == 0) {
     close(ends[0]);
     runWorker(parent, ends[1], work);
   }
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
   close(ends[1]);
   if (child < 0) {
     noteShortage(Shortage::Threads);

@@ -70,7 +70,7 @@ Answer refinement(LoweredText &text, llvm::StringRef system, llvm::StringRef spe
   auto table = std::make_shared<EngineTable>(Schedule{.openingStates = few});
   table->add(directEngine());
   table->add(statesEngine({}));
-  table->add(symbolicEngine({}));
+  addEnginesForData(*table);
   table->makeReviewer = makeReview;
   CheckOptions options{table};
   Lowering lowering(text.model(), text.frontend.diagnosticEngine(), text.budget, {});

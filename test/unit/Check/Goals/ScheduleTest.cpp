@@ -6,6 +6,7 @@
 #include "RandomSystems.h"
 
 #include "tenon/Check/Goals/Checker.h"
+#include "tenon/Engines/Provers/SymbolicEngine.h"
 
 #include <gtest/gtest.h>
 
@@ -63,7 +64,6 @@ public:
     return own.run(task, budget);
   }
   bool needsParts() const override { return own.needsParts(); }
-  bool isTimed() const override { return own.isTimed(); }
   llvm::StringRef title() const override { return own.title(); }
 
 private:
@@ -77,14 +77,14 @@ CheckOptions eagerTurns(uint64_t seed) {
   auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
   table->add(std::make_unique<Laggard>());
   std::vector<Turn> turns = standard->schedule().turns;
-  // The solver stays last.
-  std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % (turns.size() - 1)), turns.end() - 1);
+  std::erase_if(turns, [](const Turn &turn) { return turn.engine->input == Engine::Input::Programs; });
+  std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
   if (isAlone(seed))
-    turns = {standard->schedule().turns[seed / 7 % (turns.size() - 1)]};
+    turns = {standard->schedule().turns[seed / 7 % turns.size()]};
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
   table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
-  table->add(std::make_unique<Borrowed>(*standard->findMethod("symbolic")->engine));
+  addEnginesForData(*table);
   return {.engines = table, .review = false};
 }
 
@@ -139,7 +139,7 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   });
   std::shared_ptr<const EngineTable> standard = standardEngines();
   for (const Turn &turn : standard->schedule().turns)
-    EXPECT_TRUE(turn.suits || winners.contains(turn.engine->name.str()) ||
+    EXPECT_TRUE(turn.engine->input == Engine::Input::Programs || winners.contains(turn.engine->name.str()) ||
                 winnersOnPrograms.contains(turn.engine->name.str()))
         << turn.engine->name.str();
   EXPECT_TRUE(winners.contains("direct"));
@@ -153,7 +153,7 @@ TEST(Schedule, NothingDependsOnTheJobs) {
     for (const char *property : {"", "P", "Live"}) {
       CheckOptions options = eagerTurns(seed);
       Answer alone = ask(text, options, property).at(0);
-      if (alone.answeredBy && alone.answeredBy->isTimed())
+      if (alone.answeredBy && alone.answeredBy->needsProcess())
         continue;
       violated += alone.verdict == Verdict::Violated;
       for (unsigned jobs : {2, 5}) {

@@ -76,8 +76,8 @@ TEST(ProgramCheckerTest, StatesAgreeWithTryingAllValues) {
   compareRandomSystems(onlyWith(ProgramEngine::States), 300, 200'000);
 }
 
-TEST(ProgramCheckerTest, CountedTurnsAgreeWithTryingAllValues) {
-  compareRandomSystems({.countsWork = true}, 60, 600'000);
+TEST(ProgramCheckerTest, SolversAgreeWithTryingAllValues) {
+  compareRandomSystems({.jobs = 2, .engines = {/*States=*/false, true, true, true, true}}, 60, 600'000);
 }
 
 /// The canonical run is one, whoever finds it.
@@ -112,7 +112,7 @@ TEST(ProgramCheckerTest, StatesAndSearchFindTheSameRun) {
   EXPECT_GT(deadlocked, 8U);
 }
 
-TEST(ProgramCheckerTest, PortfolioAgreesWithTryingAllValues) {
+TEST(ProgramCheckerTest, AllEnginesAgreeWithTryingAllValues) {
   compareRandomSystems({}, 100, 100'000);
 }
 
@@ -209,7 +209,6 @@ TEST(ProgramCheckerTest, ProversAreRight) {
     trials += !expected.violationDepth;
     for (ProgramEngine engine : {ProgramEngine::Intervals, ProgramEngine::Induction, ProgramEngine::Spacer}) {
       ProgramCheckOptions options = onlyWith(engine);
-      options.countsWork = true; // A prover may go on for ever, and where it is stopped must not depend on the machine.
       Budget budget;
       budget.limitWork(2000 * WorkPerMillisecond);
       ProgramAnswer answer = checkProgram(system.system, options, budget);

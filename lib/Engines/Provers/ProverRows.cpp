@@ -1,0 +1,300 @@
+//===- ProverRows.cpp - The engines for data as rows of a table -----------===//
+
+#include "ProverRows.h"
+
+#include "FiniteSearch.h"
+#include "SolverProofs.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// What suits whom
+//===----------------------------------------------------------------------===//
+
+std::string whyNotFinite(const Task &task) {
+  if (!task.programs || !std::holds_alternative<SafetyAim>(task.aim))
+    return "it is for deadlock and safety of systems with data";
+  return all_of(task.programs->variables, smallDomainOf) && FiniteStates::canEnumerate(*task.programs)
+             ? ""
+             : "the data is not finite";
+}
+
+/// Whether the programs have numbers of a wide range, and steps that make small terms.
+static bool suitsSolver(const Task &task) {
+  constexpr uint64_t FewValues = 256;
+  auto isArray = [](const ProgramVariable &variable) { return variable.sort.kind == SortKind::Array; };
+  return task.programs && hasSolver() &&
+         !(hasCompoundSteps(*task.programs) && any_of(task.programs->variables, isArray)) &&
+         (!hasFewInputs(*task.programs, FewValues) || any_of(task.programs->variables, [](const ProgramVariable &v) {
+           return smallDomainOf(v).value_or(SmallDomain()).size() > FewValues;
+         }));
+}
+
+/// Whether there are very many instances to write out, or unbounded values are multiplied or divided by variables.
+static bool isHardForSolvers(const ProgramSystem &system) {
+  constexpr double ManyInstances = 4096;
+  auto isUnbounded = [&](Term term) {
+    TermBounds bounds = boundsOf(term, system.variables);
+    return !bounds.low || !bounds.high;
+  };
+  auto isNonlinear = [&](Term term) {
+    bool divides = term->op() == TermOp::Divide || term->op() == TermOp::Remainder;
+    return (divides || (term->op() == TermOp::Multiply && !isConstant(term->operand(0)))) &&
+           !isConstant(term->operand(1)) && any_of(term->operands(), isUnbounded);
+  };
+  for (size_t number = 0; number < system.components.size() + system.monitor.has_value(); ++number)
+    for (const ProgramTransition &transition : programAt(system, number).transitions)
+      for (Term term : transition.action.terms())
+        if (term->hasWideArithmetic() || any_of(subtermsOf(term), isNonlinear))
+          return true;
+  auto [copies, instances] = sizeOfExpansion(system);
+  return copies + instances > ManyInstances;
+}
+
+/// Only single states get to the end of a long count in a wide range. And where the solver is slow, integers without
+/// bounds often take few values nevertheless.
+static bool suitsSingleStates(const ProgramSystem &system, const Budget &budget) {
+  constexpr size_t ManyPlaces = 1000;
+  auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
+  if (all_of(system.variables, isBounded) || isHardForSolvers(system))
+    return true;
+  ProgramSystem copies = system;
+  return expandForSolver(copies, budget) ||
+         !StepGraph(copies, ReachabilityGoal::Violation).complete(ManyPlaces, budget);
+}
+
+static bool selects(const ProgramCheckOptions &options, ProgramEngine engine) {
+  return options.engines[static_cast<size_t>(engine)];
+}
+
+//===----------------------------------------------------------------------===//
+// The searches
+//===----------------------------------------------------------------------===//
+
+static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, const ProgramSystem &system,
+                          const ProgramCheckOptions &options, const Budget &budget) {
+  // This is paid in advance, because another engine may have a short invariant before a long one is confirmed.
+  constexpr Work WorkOfDescribedState = 5000;
+  bool needsInvariant = options.wantInvariant && !options.certifiesStates;
+  if (needsInvariant && !hasSolver())
+    return leaveUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
+  std::optional<ProgramInvariant> invariant;
+  if (needsInvariant ? budget.spend(WorkOfDescribedState * search.stateCount()) == Budget::Limit::None
+                     : search.isDescribable())
+    invariant = invariantOfStates(system, budget);
+  if (needsInvariant && (!invariant || certifyInvariant(system, options.goal, *invariant, budget) != true))
+    return;
+  answer.verdict = Verdict::Holds;
+  answer.invariant = std::move(invariant);
+  answer.isFaultless = search.isFaultless();
+}
+
+/// Takes portions of steps until it has `most` states, and at least one. An integer without small bounds gets 32 bits.
+static ProgramAnswer searchSingleStates(const ProgramSystem &system, const ProgramCheckOptions &options, size_t most,
+                                        const Budget &budget) {
+  using Status = FiniteSearch::Status;
+  ProgramAnswer answer;
+  if (!selects(options, ProgramEngine::States) || !FiniteStates::canEnumerate(system))
+    return answer;
+  bool isDeadlock = options.goal == ReachabilityGoal::Deadlock;
+  // A certificate is about all states, so the search shows that they are within reach.
+  FiniteSearch search(
+      system, {!isDeadlock, isDeadlock, options.jobs, options.wantInvariant ? StepPasses() : options.passes}, budget);
+  Status status = search.advance();
+  while (status == Status::Running && search.stateCount() < most && budget.exceeded() == Budget::Limit::None)
+    status = search.advance();
+  answer.states = search.stateCount();
+  answer.depth = search.statistics().depth;
+  answer.reachesError = search.reachesError();
+  if (status == Status::Exhausted)
+    proveByStates(answer, search, system, options, budget);
+  if (status == Status::Violated)
+    answer.run = search.run();
+  if (answer.run)
+    answer.verdict = Verdict::Violated;
+  if (answer.verdict != Verdict::Unknown) {
+    answer.engine = ProgramEngine::States;
+    if (all_of(system.variables, smallDomainOf))
+      answer.searched = search.statistics();
+    return answer;
+  }
+  answer.limit = status == Status::GivenUp && !search.isIncomplete() ? budget.causeOfFailure() : budget.exceeded();
+  if (answer.limit != Budget::Limit::None)
+    answer.reason = budget.describe(answer.limit);
+  return answer;
+}
+
+/// Without the solver there are only single states. Integers without small bounds may take new values for ever.
+static ProgramAnswer searchWithoutSolver(const ProgramSystem &system, const ProgramCheckOptions &options,
+                                         const std::optional<ExpansionFailure> &obstacle, const Budget &budget) {
+  constexpr size_t UnboundedStates = 1'000'000;
+  size_t most = options.maxSets != 0 ? 0 : all_of(system.variables, smallDomainOf) ? SIZE_MAX : UnboundedStates;
+  ProgramAnswer answer = searchSingleStates(system, options, most, budget);
+  if (answer.verdict != Verdict::Unknown)
+    return answer;
+  answer.obstacle = obstacle;
+  if (obstacle || answer.reason.empty())
+    answer.reason = obstacle ? obstacle->describe(nullptr, budget) : needsSolver();
+  return answer;
+}
+
+/// The work of the engine that takes every task about programs. A short look has no rivals and needs no process, so it
+/// calls the engines that can be limited one after the other.
+static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options, const Budget &budget) {
+  const ProgramSystem &system = *task.programs;
+  if (options.maxStates != 0)
+    return searchSingleStates(system, options, options.maxStates, budget);
+  if (!hasSolver())
+    return searchWithoutSolver(system, options, std::nullopt, budget);
+  if (all_of(system.variables, smallDomainOf) || isHardForSolvers(system))
+    if (ProgramAnswer first = searchSingleStates(system, options, 0, budget); first.engine)
+      return first;
+  if (options.maxSets != 0)
+    task.startWorker = nullptr;
+  SolverProofs proofs(task, options, budget);
+  if (proofs.obstacle())
+    return searchWithoutSolver(system, options, proofs.obstacle(), budget);
+  ProgramAnswer answer;
+  answer.limit = Budget::Limit::States;
+  if (selects(options, ProgramEngine::Search))
+    answer = proofs.searchSets();
+  if (!proofs.hasAllPlaces())
+    answer.notes.push_back("proofs: none was tried, because there are more than " +
+                           std::to_string(proofs.placeCount()) + " places");
+  if (answer.engine || options.maxSets == 0 || !proofs.hasAllPlaces())
+    return answer;
+  ProgramAnswer proof = selects(options, ProgramEngine::Intervals) ? proofs.analyzeIntervals() : ProgramAnswer();
+  if (!proof.engine)
+    proof = proofs.searchBackwards();
+  return proof.engine ? proof : answer;
+}
+
+//===----------------------------------------------------------------------===//
+// The rows
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+class ProverRow : public Engine {
+public:
+  ProverRow(ProgramEngine engine, ProverCaller caller, StringRef name = "", StringRef summary = "")
+      : Engine(name, summary, Input::Programs), engine(engine), caller(std::move(caller)) {}
+
+  StringRef title() const override { return programEngineName(engine); }
+  bool needsProcess() const override { return engine != ProgramEngine::States; }
+  std::string obstacle(const Task &task) const override {
+    if (!task.programs)
+      return "it is for deadlock and safety of systems with data";
+    return task.hasRivals && !hasSolver() ? needsSolver() : "";
+  }
+
+protected:
+  Expected<Finding> conclude(const ProgramAnswer &answer, const Task &task, const Budget &budget) const {
+    if (answer.run && !replays(*answer.run, caller.optionsOf(task).goal == ReachabilityGoal::Deadlock))
+      return wrongTrace();
+    Finding finding = caller.findingOf(answer, task, budget);
+    if (finding.verdict() != Verdict::Unknown)
+      return finding;
+    finding.limit = answer.limit == Budget::Limit::None ? budget.exceeded() : answer.limit;
+    // A finding without a limit would end the contest.
+    if (task.hasRivals && finding.limit == Budget::Limit::None)
+      finding.limit = Budget::Limit::States;
+    return finding;
+  }
+
+  ProgramEngine engine;
+  ProverCaller caller;
+};
+
+/// It begins if the data is finite, and is otherwise a rival.
+class SingleStatesRow : public ProverRow {
+public:
+  explicit SingleStatesRow(ProverCaller given) : ProverRow(ProgramEngine::States, std::move(given)) {}
+
+  std::string obstacle(const Task &task) const override {
+    if (task.maxStates != 0 || task.maxSets != 0)
+      return "only a short look is wanted";
+    return task.hasRivals ? ProverRow::obstacle(task) : whyNotFinite(task);
+  }
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    if (!FiniteStates::canEnumerate(*task.programs) || !suitsSingleStates(*task.programs, budget))
+      return problem("the data is unbounded");
+    ProgramAnswer answer = searchSingleStates(*task.programs, caller.optionsOf(task), SIZE_MAX, budget);
+    if (!answer.engine && answer.limit == Budget::Limit::None)
+      return problem("a value or a step is too large for single states");
+    return conclude(answer, task, budget);
+  }
+};
+
+class AnyDataRow : public ProverRow {
+public:
+  explicit AnyDataRow(ProverCaller given)
+      : ProverRow(ProgramEngine::Search, std::move(given), "symbolic",
+                  "reason about the data of components, which may be unbounded") {}
+
+  bool isOpenEnded() const override { return true; }
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    return conclude(searchAnyData(task, caller.optionsOf(task), budget), task, budget);
+  }
+};
+
+class SolverRow : public ProverRow {
+public:
+  SolverRow(ProgramEngine which, ProverCaller given, bool quantifiers)
+      : ProverRow(which, std::move(given)), quantifiers(quantifiers) {}
+
+  StringRef title() const override { return quantifiers ? "spacer with quantifiers" : ProverRow::title(); }
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    ProgramCheckOptions options = caller.optionsOf(task);
+    if (!selects(options, engine))
+      return conclude({}, task, budget);
+    auto isArray = [](const CellView::Variable &variable) { return variable.term->sort().kind == SortKind::Array; };
+    if (quantifiers && none_of(CellView(*task.programs).variables(), isArray))
+      return problem("the system has no large array");
+    SolverProofs proofs(task, options, budget);
+    if (proofs.obstacle())
+      return problem(proofs.obstacle()->describe(nullptr, budget));
+    if (engine == ProgramEngine::Search)
+      return conclude(proofs.searchSets(), task, budget);
+    if (!proofs.hasAllPlaces())
+      return problem("the system has too many places");
+    budget.progress({.text = "no answer yet"});
+    if (engine != ProgramEngine::Intervals)
+      return conclude(engine == ProgramEngine::Spacer ? proofs.askSpacer(quantifiers) : proofs.searchBackwards(), task,
+                      budget);
+    Expected<Finding> finding = conclude(proofs.analyzeIntervals(), task, budget);
+    if (finding && finding->verdict() == Verdict::Unknown)
+      finding->handover = proofs.handover();
+    return finding;
+  }
+
+private:
+  bool quantifiers;
+};
+
+} // namespace
+
+void addProverRows(EngineTable &table, const ProverCaller &caller) {
+  auto addSolver = [&](ProgramEngine engine, const Engine *follows = nullptr, bool quantifiers = false) {
+    table.add(std::make_unique<SolverRow>(engine, caller, quantifiers), Turn{.suits = suitsSolver, .follows = follows});
+    return table.schedule().turns.back().engine;
+  };
+  if (!caller.hasSearchOfStates)
+    table.add(std::make_unique<SingleStatesRow>(caller));
+  table.add(std::make_unique<AnyDataRow>(caller));
+  table.add(std::make_unique<SingleStatesRow>(caller), Turn());
+  addSolver(ProgramEngine::Search);
+  const Engine *intervals = addSolver(ProgramEngine::Intervals);
+  addSolver(ProgramEngine::Spacer, intervals, /*quantifiers=*/true);
+  addSolver(ProgramEngine::Spacer, intervals);
+  addSolver(ProgramEngine::Induction, intervals);
+}
+
+} // namespace tenon

@@ -1,0 +1,234 @@
+//===- SolverProofs.cpp - The engines for data that use the solver --------===//
+
+#include "SolverProofs.h"
+
+#include "BackwardSearch.h"
+#include "HornEngine.h"
+#include "IntervalAnalysis.h"
+#include "SymbolicSearch.h"
+#include "tenon/Check/Goals/Apart.h"
+#include "tenon/Core/Program/ChosenMoves.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options, const Budget &budget)
+    : task(task), system(*task.programs), options(options), budget(budget), smt(*system.terms) {
+  constexpr Work QuickExpansion = 100 * WorkPerMillisecond;
+  constexpr size_t MaxPlaces = 100'000;
+  Budget limits;
+  limits.inherit(budget);
+  if (options.maxSets != 0)
+    limits.limitWork(QuickExpansion);
+  if (needsExpansion(system, {.arithmetic = true}))
+    failure = expandForSolver(copies.emplace(system), limits);
+  if (failure)
+    return;
+  graph.emplace(copies ? *copies : system, options.goal).complete(MaxPlaces, budget);
+  facts.resize(graph->size());
+  if (const auto *bytes = std::any_cast<std::string>(&task.handover))
+    takeFacts(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);
+}
+
+//===----------------------------------------------------------------------===//
+// Answers
+//===----------------------------------------------------------------------===//
+
+static NodeLemmas lemmasOfFacts(const NodeFacts &facts) {
+  NodeLemmas lemmas(facts.size());
+  for (auto [node, conditions] : enumerate(facts))
+    for (Term condition : conditions)
+      lemmas[node].push_back({{}, condition});
+  return lemmas;
+}
+
+void SolverProofs::takeFacts(const NodeLemmas &lemmas) {
+  for (auto [conditions, known] : zip(facts, lemmas)) {
+    conditions.clear();
+    for (const Lemma &lemma : known)
+      conditions.push_back(lemma.condition);
+  }
+}
+
+std::any SolverProofs::handover() const {
+  return EngineAnswer{Verdict::Unknown, lemmasOfFacts(facts), ""}.pack();
+}
+
+EngineAnswer SolverProofs::apart(function_ref<EngineAnswer(const Budget &, bool)> work) {
+  constexpr Work WorkOfStart = 10 * WorkPerMillisecond;
+  std::string bytes = runApart(task, budget, [&](const Budget &limits, bool isInWorker) {
+    EngineAnswer found;
+    if (limits.spend(WorkOfStart) == Budget::Limit::None)
+      found = work(limits, isInWorker);
+    if (found.limit == Budget::Limit::None)
+      found.limit = limits.exceeded();
+    return found.pack();
+  });
+  return EngineAnswer::unpack(*system.terms, bytes)
+      .value_or(EngineAnswer{Verdict::Unknown, {}, "it broke down", false, budget.exceeded()});
+}
+
+ProgramInvariant SolverProofs::invariantOf(const EngineAnswer &found) const {
+  ProgramInvariant invariant;
+  TermContext &terms = graph->terms();
+  for (uint32_t node = 0; node < found.lemmas.size(); ++node) {
+    ProgramInvariant::Entry entry{found.places.empty() ? graph->node(node).place : Place(ArrayRef(found.places[node])),
+                                  {}};
+    bool isReached = true;
+    for (const Lemma &lemma : found.lemmas[node]) {
+      Lemma original{lemma.forAll, graph->view().original(lemma.condition)};
+      isReached &= original.condition != terms.boolean(false);
+      if (original.condition != terms.boolean(true) && !is_contained(entry.lemmas, original))
+        entry.lemmas.push_back(std::move(original));
+    }
+    if (isReached)
+      invariant.entries.push_back(std::move(entry));
+  }
+  return invariant;
+}
+
+void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const {
+  if (std::optional<ProgramRun> run = canonicalRun(graph->theSystem(), options.goal, trace, budget)) {
+    answer.run = sameRunIn(system, graph->theSystem(), std::move(*run));
+    answer.verdict = Verdict::Violated;
+  } else if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
+    leaveUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
+  } else {
+    answer.reason = "a run that violates exists, but Z3 does not find rational values for it";
+  }
+}
+
+ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &found) const {
+  ProgramAnswer answer;
+  answer.states = found.sets;
+  answer.depth = found.depth;
+  if (found.verdict == Verdict::Violated && engine == ProgramEngine::Search) {
+    answer.engine = engine;
+    addRun(answer, found.trace);
+    return answer;
+  }
+  std::string ending = found.reason;
+  if (found.verdict == Verdict::Holds) {
+    std::optional<ProgramInvariant> invariant;
+    if (!found.lemmas.empty())
+      invariant = invariantOf(found);
+    // An invariant that is to be checked later has to pass: engines forget, and cannot write all that they know.
+    if (!options.wantInvariant || (invariant && certifyInvariant(system, options.goal, *invariant, budget) == true)) {
+      answer.verdict = Verdict::Holds;
+      answer.engine = engine;
+      answer.invariant = std::move(invariant);
+      return answer;
+    }
+    ending = "a proof, but its invariant was not confirmed";
+  }
+  Budget::Limit limit = found.limit == Budget::Limit::None ? budget.exceeded() : found.limit;
+  answer.limit = limit == Budget::Limit::None ? Budget::Limit::States : limit;
+  answer.reason = limit == Budget::Limit::None ? "no engine could decide it" : budget.describe(limit);
+  if (found.verdict == Verdict::Violated) {
+    leaveUnconfirmed(answer, Verdict::Violated, "a shortest run was not found");
+    ending = "a violation exists";
+  }
+  if (found.limit == Budget::Limit::None && !ending.empty())
+    budget.progress({.text = ending});
+  return answer;
+}
+
+//===----------------------------------------------------------------------===//
+// The engines
+//===----------------------------------------------------------------------===//
+
+ProgramAnswer SolverProofs::searchSets() {
+  auto work = [this](const Budget &limits, bool) {
+    using Status = SymbolicSearch::Status;
+    SymbolicSearch search(*graph, smt, limits);
+    Status status = search.run(maxSets());
+    EngineAnswer found;
+    found.sets = search.stateCount();
+    found.depth = search.depth();
+    if (status == Status::Violated) {
+      found.verdict = Verdict::Violated;
+      found.trace = search.trace();
+    } else if (status == Status::Exhausted) {
+      found.verdict = Verdict::Holds;
+      for (Term set : search.invariants().value_or(std::vector<Term>())) {
+        const Place &place = graph->node(found.places.size()).place;
+        found.places.emplace_back(place.begin(), place.end());
+        found.lemmas.push_back({Lemma{{}, set}});
+      }
+    } else if (status == Status::Undecided) {
+      found.reason = std::to_string(found.sets) + " sets of states; some runs were too hard to decide";
+    } else if (status == Status::Limit) {
+      found.limit = limits.causeOfFailure();
+    }
+    return found;
+  };
+  return answerOf(ProgramEngine::Search, apart(work));
+}
+
+/// No step leads to the node, by what octagons and congruences say together.
+bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
+  constexpr uint64_t ProofEffort = 1'000'000;
+  SmtSolver solver(smt, ProofEffort);
+  auto isPossible = [&](uint32_t at, Term condition) {
+    return solver.checkWith(facts[at], condition, limits) != SmtAnswer::Unsatisfiable;
+  };
+  if (!isPossible(node, graph->node(node).violation))
+    return true;
+  if (node == 0)
+    return false;
+  for (uint32_t from = 0; from < graph->size(); ++from)
+    for (const GraphStep &step : graph->node(from).steps)
+      if (step.target == node && isPossible(from, step.guard))
+        return false;
+  facts[node] = {graph->terms().boolean(false)};
+  return true;
+}
+
+ProgramAnswer SolverProofs::analyzeIntervals() {
+  EngineAnswer found = apart([this](const Budget &limits, bool) -> EngineAnswer {
+    IntervalAnalysis analysis(*graph, limits);
+    if (!analysis.run())
+      return {Verdict::Unknown, {}, "there are too many places and variables"};
+    facts = analysis.facts();
+    if (all_of(analysis.openViolations(), [&](uint32_t node) { return factsExclude(node, limits); }))
+      return {Verdict::Holds, lemmasOfFacts(facts), ""};
+    return {Verdict::Unknown, lemmasOfFacts(facts), "a violation is within the bounds"};
+  });
+  takeFacts(found.lemmas);
+  return answerOf(ProgramEngine::Intervals, found);
+}
+
+/// Spacer does not tell of its work, and only a worker can be paused. So here it begins again with ever more effort,
+/// which is paid in advance. Z3 does not count all that it does, so a clock ends an attempt that takes far too long.
+static EngineAnswer solveInAttempts(const BlockGraph &blocks, bool quantifiers, const Budget &budget) {
+  constexpr double WorkOfSecond = 1000 * WorkPerMillisecond, Tolerance = 10;
+  for (Work share = 20 * WorkPerMillisecond; budget.spend(share) == Budget::Limit::None;
+       share = SaturatingAdd(share, share)) {
+    Budget limits;
+    limits.inherit(budget);
+    limits.limitTo(0.5 + Tolerance * double(share) / WorkOfSecond);
+    if (EngineAnswer found = solveBySpacer(blocks, quantifiers, share / WorkOfSmtEffort, limits); !found.isCut)
+      return found;
+  }
+  return {};
+}
+
+ProgramAnswer SolverProofs::askSpacer(bool quantifiers) {
+  auto work = [&](const Budget &limits, bool isInWorker) {
+    BlockGraph blocks(*graph, facts);
+    return isInWorker ? solveBySpacer(blocks, quantifiers, 0, limits) : solveInAttempts(blocks, quantifiers, limits);
+  };
+  return answerOf(ProgramEngine::Spacer, apart(work));
+}
+
+ProgramAnswer SolverProofs::searchBackwards() {
+  auto work = [this](const Budget &limits, bool) {
+    return solveBackwards(BlockGraph(*graph, facts), limits, maxSets());
+  };
+  return answerOf(ProgramEngine::Induction, apart(work));
+}
+
+} // namespace tenon
