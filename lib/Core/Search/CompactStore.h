@@ -30,13 +30,14 @@ public:
     const uint64_t *load(uint64_t key) {
       if (tree)
         return tree->unfold(key);
-      loaded[0] = key;
-      if (store.words > 1)
-        store.codes->decode(key, loaded.data());
-      return loaded.data();
+      return store.words > 1 ? store.codes->decode(key, decoded) : &(loaded = key);
     }
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
       return tree ? tree->stage(buffer, first, budget) : Room::Enough;
+    }
+    /// It must have succeeded before drain().
+    Room compress(SuccessorBuffer &buffer, const Budget &budget) {
+      return tree ? tree->compress(buffer, budget) : Room::Enough;
     }
     /// The keys of the staged successors but ERROR, good until the next call. Empties the buffer.
     llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer);
@@ -45,6 +46,8 @@ public:
       store.table.take(shorten(candidates), ownLevel, isTaken);
     }
     template <typename OnTransition> Room flush(SuccessorBuffer &buffer, const Budget &budget, OnTransition) {
+      if (Room room = compress(buffer, budget); room != Room::Enough)
+        return room;
       return insert(buffer, budget) ? Room::Enough : Room::OutOfMemory;
     }
 
@@ -54,7 +57,8 @@ public:
 
     CompactStore &store;
     unsigned number;
-    std::array<uint64_t, CompressFrom> loaded{};
+    uint64_t loaded = 0;
+    VectorCodes::Decoded decoded;
     std::optional<VectorTree::Worker> tree;
     llvm::SmallVector<uint64_t> keys, shortKeys;
     llvm::SmallVector<uint8_t> isNew;

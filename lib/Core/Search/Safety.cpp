@@ -86,6 +86,7 @@ public:
     Worker(NumberedLevels &owner, unsigned) : table(owner.table), levels(owner.levels) {}
     const uint64_t *load(uint64_t s) const { return table.vector(s); }
     static Room stage(SuccessorBuffer &, size_t, const Budget &) { return Room::Enough; }
+    static Room compress(SuccessorBuffer &, const Budget &) { return Room::Enough; }
     llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer) {
       numbers.clear();
       for (size_t i = 0; i < buffer.size(); ++i)
@@ -169,6 +170,8 @@ bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, F
     while (range.next != range.end && nodes.size() < first + Batch)
       if (!expandGroup(range, level, result))
         return !isWantedFrom(0);
+    if (reader.compress(buffer, budget) != Room::Enough)
+      break;
     keepNew(first, level + 1);
     stack.push_back({first, nodes.size()});
   }

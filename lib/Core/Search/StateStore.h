@@ -90,14 +90,16 @@ class VectorTree {
 public:
   VectorTree(unsigned wordsPerState, unsigned workerCount);
 
+  /// It compresses many vectors at a time, part by part. So its loops have few branches, and memory is read ahead.
   class Worker {
   public:
-    Worker(VectorTree &owner, unsigned ownNumber)
-        : number(ownNumber), tree(owner), loaded(owner.parts.size()), own(loaded), vectorWords(owner.words) {}
+    Worker(VectorTree &owner, unsigned ownNumber);
     /// The vector of a key; good until the next call.
     const uint64_t *unfold(uint64_t key);
-    /// Appends the keys of the successors from `first` on. It needs no room for vectors that were staged before.
+    /// Notes that the new successors in the buffer are those of the vector that was unfolded last.
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget);
+    /// Completes `keys` for all staged successors. Neither function needs room for vectors that have had keys before.
+    Room compress(SuccessorBuffer &buffer, const Budget &budget);
 
     std::vector<uint64_t> keys;
 
@@ -105,13 +107,29 @@ public:
     unsigned number;
 
   private:
-    Room compress(const uint64_t *vector, uint64_t &key, const Budget &budget);
+    static constexpr size_t Batch = 128;
+    /// A leaf or a node.
+    struct Part {
+      uint64_t content = 0;
+      uint32_t number = ErrorState;
+    };
+    /// A part of a successor in a batch, whose number is not known yet.
+    struct Change {
+      uint64_t content;
+      uint32_t successor, slot;
+    };
+
+    Room compressBatch(const uint64_t *vectors, llvm::ArrayRef<uint32_t> origins, const Budget &budget);
+    Room lookUp(size_t part, llvm::MutableArrayRef<Change> changes, const Budget &budget);
 
     VectorTree &tree;
-    bool isBlank = true;          ///< Nothing has been unfolded.
-    std::vector<uint32_t> loaded; ///< The parts of the vector that was unfolded last.
-    std::vector<uint32_t> own;    ///< The parts of the vector that is being compressed.
+    std::vector<Part> loaded; ///< The parts of the vector that was unfolded last.
     std::vector<uint64_t> vectorWords;
+    std::vector<Part> parents;     ///< A copy of `loaded` for each state whose successors wait for their keys.
+    std::vector<uint32_t> waiting; ///< For each of these successors, where that copy begins.
+    std::vector<uint32_t> numbers; ///< By part and by successor in the batch.
+    unsigned recentBits;
+    std::vector<Part> recent; ///< By part and by a hash of so many bits: what was looked up last.
   };
 
   size_t bytes() const;
@@ -138,6 +156,8 @@ public:
     const uint64_t *load(StateId s) { return unfold(*store.roots.vector(s)); }
     template <typename OnTransition>
     Room flush(SuccessorBuffer &buffer, const Budget &budget, OnTransition onTransition) {
+      if (Room room = compress(buffer, budget); room != Room::Enough)
+        return room;
       Room room = insertAll(
           store.roots, number, budget, buffer, pending, [&](size_t i) { return &keys[i]; }, onTransition);
       if (room == Room::Enough)

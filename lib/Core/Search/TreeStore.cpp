@@ -4,6 +4,8 @@
 
 #include "llvm/ADT/STLExtras.h"
 
+#include <array>
+
 namespace tenon::detail {
 
 VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wordsPerState), workers(workerCount) {
@@ -11,62 +13,113 @@ VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wor
     parts.push_back(std::make_unique<StateTable<1>>(1, workers));
 }
 
+VectorTree::Worker::Worker(VectorTree &owner, unsigned ownNumber)
+    : number(ownNumber), tree(owner), loaded(owner.parts.size()), vectorWords(owner.words) {
+  constexpr size_t RecentParts = 16384; // They fit into the processor's cache.
+  recentBits = llvm::Log2_64(RecentParts / loaded.size() | 16);
+}
+
 const uint64_t *VectorTree::Worker::unfold(uint64_t key) {
-  isBlank = false;
-  for (size_t node = loaded.size() + 1; node-- > tree.words;) {
-    if (node < loaded.size())
-      key = *tree.parts[node]->vector(loaded[node]);
-    size_t child = 2 * (node - tree.words);
-    loaded[child] = static_cast<uint32_t>(key);
-    loaded[child + 1] = static_cast<uint32_t>(key >> 32);
+  Part *parts = loaded.data();
+  size_t count = loaded.size(), words = tree.words;
+  for (size_t part = count; part-- > 0;) {
+    size_t above = words + part / 2;
+    auto own = static_cast<uint32_t>((above == count ? key : parts[above].content) >> part % 2 * 32);
+    parts[part] = {*tree.parts[part]->vector(own), own};
   }
-  for (size_t w = 0; w < tree.words; ++w)
-    vectorWords[w] = *tree.parts[w]->vector(loaded[w]);
+  for (size_t w = 0; w < words; ++w)
+    vectorWords[w] = parts[w].content;
   return vectorWords.data();
 }
 
-/// Only the parts in which the vector differs from the loaded one are looked up.
-Room VectorTree::Worker::compress(const uint64_t *vector, uint64_t &key, const Budget &budget) {
-  auto intern = [&](size_t part, uint64_t content) {
-    StateTable<1> &table = *tree.parts[part];
-    own[part] = table.find(&content);
-    if (own[part] != ErrorState)
-      return Room::Enough;
-    uint64_t hash = table.hash(&content);
-    Room room = table.reserve(number, 1, budget);
-    if (room == Room::Enough)
-      own[part] = table.insertFrom(table.home(hash), hash, &content, number);
-    return room;
+Room VectorTree::Worker::lookUp(size_t part, llvm::MutableArrayRef<Change> changes, const Budget &budget) {
+  StateTable<1> &table = *tree.parts[part];
+  uint32_t *found = &numbers[part * Batch];
+  auto recentOf = [own = &recent[part << recentBits], shift = 64 - recentBits](uint64_t content) -> Part & {
+    return own[(content ^ content >> 29) * 0x9e3779b97f4a7c15 >> shift];
   };
-  for (size_t w = 0; w < tree.words; ++w) {
-    own[w] = loaded[w];
-    if (isBlank || vector[w] != vectorWords[w])
-      if (Room room = intern(w, vector[w]); room != Room::Enough)
-        return room;
+  size_t open = 0;
+  for (Change change : changes) {
+    Part known = recentOf(change.content);
+    found[change.successor] = known.number;
+    changes.data()[open] = change;
+    open += ((known.content ^ change.content) | (known.number == ErrorState)) != 0;
   }
-  for (size_t node = tree.words; node <= own.size(); ++node) {
-    size_t child = 2 * (node - tree.words);
-    key = own[child] | uint64_t(own[child + 1]) << 32;
-    if (node == own.size())
-      break;
-    own[node] = loaded[node];
-    if (isBlank || own[child] != loaded[child] || own[child + 1] != loaded[child + 1])
-      if (Room room = intern(node, key); room != Room::Enough)
-        return room;
+  changes = changes.take_front(open);
+  Room room = open == 0 ? Room::Enough : table.reserve(number, open, budget);
+  for (Change &change : changes)
+    table.prefetchSlot(change.slot = table.home(table.hash(&change.content)));
+  for (Change &change : changes)
+    change.slot = table.probe(change.slot, table.hash(&change.content));
+  for (auto [content, successor, slot] : changes) {
+    found[successor] =
+        room == Room::Enough ? table.insertFrom(slot, table.hash(&content), &content, number) : table.find(&content);
+    if (found[successor] == ErrorState)
+      return room;
+    recentOf(content) = {content, found[successor]};
   }
+  return Room::Enough;
+}
+
+/// Only the parts in which a vector differs from its parent are looked up.
+Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<uint32_t> origins,
+                                       const Budget &budget) {
+  size_t words = tree.words;
+  auto pairsBelow = [&](size_t node) {
+    return
+        [left = &numbers[2 * (node - words) * Batch]](size_t i) { return left[i] | uint64_t(left[Batch + i]) << 32; };
+  };
+  std::array<Change, Batch> changes;
+  bool isBlank = parents[origins.front()].number == ErrorState; // Nothing had been unfolded.
+  for (size_t part = 0; part < loaded.size(); ++part) {
+    auto compare = [&, before = &parents[part], own = &numbers[part * Batch]](auto contentOf) {
+      Change *end = changes.data();
+      for (uint32_t i = 0; uint32_t origin : origins) {
+        uint64_t content = contentOf(i);
+        own[i] = before[origin].number;
+        end->content = content;
+        end->successor = i++;
+        end += ((content ^ before[origin].content) | isBlank) != 0;
+      }
+      return end;
+    };
+    Change *end =
+        part < words ? compare([=](size_t i) { return vectors[i * words + part]; }) : compare(pairsBelow(part));
+    if (Room room = lookUp(part, {changes.data(), end}, budget); room != Room::Enough)
+      return room;
+  }
+  auto rootOf = pairsBelow(loaded.size());
+  for (size_t i = 0; i < origins.size(); ++i)
+    keys.push_back(rootOf(i));
   return Room::Enough;
 }
 
 /// After growth the call is repeated and goes on where it stopped.
-Room VectorTree::Worker::stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
-  for (size_t i = std::max(first, keys.size()); i < buffer.size(); ++i) {
-    uint64_t key = 0;
-    if (!buffer.isError(i))
-      if (Room room = compress(buffer.vector(i), key, budget); room != Room::Enough)
-        return room;
-    keys.push_back(key);
+Room VectorTree::Worker::compress(SuccessorBuffer &buffer, const Budget &budget) {
+  numbers.resize(loaded.size() * Batch);
+  recent.resize(loaded.size() << recentBits);
+  for (size_t done = 0; done < waiting.size(); done += Batch) {
+    Room room =
+        compressBatch(buffer.vector(keys.size()), llvm::ArrayRef(waiting).drop_front(done).take_front(Batch), budget);
+    if (room != Room::Enough) {
+      waiting.erase(waiting.begin(), waiting.begin() + static_cast<ptrdiff_t>(done));
+      return room;
+    }
   }
+  waiting.clear();
+  parents.clear();
   return Room::Enough;
+}
+
+Room VectorTree::Worker::stage(SuccessorBuffer &buffer, size_t, const Budget &budget) {
+  for (size_t i = keys.size() + waiting.size(); i < buffer.size(); ++i) {
+    waiting.push_back(parents.size());
+    if (buffer.isError(i)) // Its vector means nothing, and must not take room.
+      llvm::copy(vectorWords, buffer.vector(i));
+  }
+  if (!waiting.empty() && waiting.back() == parents.size())
+    llvm::append_range(parents, loaded);
+  return waiting.size() < Batch * 3 / 4 ? Room::Enough : compress(buffer, budget);
 }
 
 size_t VectorTree::bytes() const {

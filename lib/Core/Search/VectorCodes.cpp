@@ -10,13 +10,16 @@ unsigned bitsOfVectors(const Product &product) {
 
 /// A piece ends where a field does, unless that field alone is too long for a table in the cache.
 VectorCodes::VectorCodes(const Product &product) : words(product.words()) {
-  constexpr unsigned MaxPieceBits = 14;
+  constexpr unsigned MaxPieceBits = 16;
   std::vector<uint64_t> ends = product.endsOfFields();
   for (unsigned word = 0; word < words; ++word)
     for (unsigned shift = 0; ends[word] != 0;) {
       uint64_t near = ends[word] % (1 << MaxPieceBits);
       unsigned bits = near ? llvm::bit_width(near) : MaxPieceBits;
-      pieces.push_back({word, shift, std::vector<uint64_t>(1 << bits), std::vector<uint16_t>(1 << bits)});
+      pieces.push_back({word, shift, (uint64_t(1) << bits) - 1, PageBuffer(sizeof(uint64_t) << bits),
+                        PageBuffer(sizeof(uint16_t) << bits)});
+      if (!pieces.back().parts || !pieces.back().values)
+        exhausted = true;
       shift += bits;
       ends[word] >>= bits;
     }
@@ -24,8 +27,9 @@ VectorCodes::VectorCodes(const Product &product) : words(product.words()) {
 
 uint64_t VectorCodes::add(Piece &piece, uint64_t value) {
   std::lock_guard guard(lock);
-  if (piece.parts[value] != 0)
-    return piece.parts[value];
+  uint64_t &part = piece.parts.as<uint64_t>()[value];
+  if (part != 0)
+    return part;
   if (llvm::has_single_bit(piece.count)) {
     if (usedBits == meanings.size()) {
       exhausted = true;
@@ -34,42 +38,53 @@ uint64_t VectorCodes::add(Piece &piece, uint64_t value) {
     meanings[usedBits] = {&piece - pieces.data(), piece.count};
     piece.ownBits |= uint64_t(1) << usedBits++;
   }
-  piece.values[piece.count++] = value;
+  piece.values.as<uint16_t>()[piece.count++] = value;
   // This counts within the bits of the piece.
   piece.last = (piece.last - piece.ownBits) & piece.ownBits;
-  __atomic_store_n(&piece.parts[value], ~piece.last, __ATOMIC_RELEASE);
+  __atomic_store_n(&part, ~piece.last, __ATOMIC_RELEASE);
   return ~piece.last;
 }
 
 void VectorCodes::encode(const uint64_t *vectors, size_t count, uint64_t *codes) {
+  constexpr size_t Batch = 512; // So many vectors stay in the cache for all pieces.
   std::fill_n(codes, count, 0);
-  for (Piece &piece : pieces) {
-    const uint64_t *parts = piece.parts.data();
-    uint64_t shift = piece.shift, mask = piece.parts.size() - 1, stride = words;
-    for (size_t i = 0, at = piece.word; i < count; ++i, at += stride) {
-      uint64_t value = vectors[at] >> shift & mask, part = __atomic_load_n(parts + value, __ATOMIC_ACQUIRE);
-      if (part == 0) [[unlikely]]
-        part = add(piece, value);
-      codes[i] |= ~part;
+  for (size_t first = 0; first < count && !exhausted; first += Batch)
+    for (Piece &piece : pieces) {
+      const auto *parts = piece.parts.as<uint64_t>();
+      uint64_t shift = piece.shift, mask = piece.mask, stride = words;
+      for (size_t i = first, end = std::min(first + Batch, count), at = first * stride + piece.word; i < end;
+           ++i, at += stride) {
+        uint64_t value = vectors[at] >> shift & mask, part = __atomic_load_n(parts + value, __ATOMIC_ACQUIRE);
+        if (part == 0) [[unlikely]]
+          part = add(piece, value);
+        codes[i] |= ~part;
+      }
     }
-  }
 }
 
-void VectorCodes::decode(uint64_t code, uint64_t *vector) const {
-  llvm::SmallVector<uint32_t, 32> numbers(pieces.size());
-  for (; code; code &= code - 1) {
-    auto [piece, weight] = meanings[llvm::countr_zero(code)];
-    numbers[piece] |= weight;
+const uint64_t *VectorCodes::decode(uint64_t code, Decoded &last) const {
+  if (last.vector.empty()) [[unlikely]] {
+    last.numbers.resize(pieces.size());
+    last.vector.resize(words);
   }
-  std::fill_n(vector, words, 0);
-  for (size_t i = 0; i < pieces.size(); ++i)
-    vector[pieces[i].word] |= uint64_t(pieces[i].values[numbers[i]]) << pieces[i].shift;
+  uint32_t *numbers = last.numbers.data();
+  for (uint64_t changed = std::exchange(last.code, code) ^ code; changed; changed &= changed - 1) {
+    auto [piece, weight] = meanings[llvm::countr_zero(changed)];
+    numbers[piece] ^= weight;
+  }
+  uint64_t *vector = last.vector.data(), word = 0;
+  for (const Piece &piece : pieces) {
+    word = (piece.shift == 0 ? 0 : word) | uint64_t(piece.values.as<uint16_t>()[*numbers++]) << piece.shift;
+    vector[piece.word] = word;
+  }
+  return vector;
 }
 
+/// Only the pages that have been written take memory.
 size_t VectorCodes::bytes() const {
   size_t total = 0;
   for (const Piece &piece : pieces)
-    total += piece.parts.size() * (sizeof(uint64_t) + sizeof(uint16_t));
+    total += std::min<uint64_t>(piece.parts.bytes() + piece.values.bytes(), (piece.count + 1) * PagePool::PageBytes);
   return total;
 }
 

@@ -9,6 +9,7 @@
 #ifndef TENON_LIB_CORE_SEARCH_VECTORCODES_H
 #define TENON_LIB_CORE_SEARCH_VECTORCODES_H
 
+#include "PageBuffer.h"
 #include "Product.h"
 
 #include <array>
@@ -26,17 +27,25 @@ public:
 
   /// The codes of `count` vectors that lie one after the other.
   void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
-  void decode(uint64_t code, uint64_t *vector) const;
-  /// Whether 64 bits were not enough, so that codes are wrong. This cannot happen to vectors of one word.
+  /// The last code that a thread has decoded.
+  struct Decoded {
+    uint64_t code = 0;
+    llvm::SmallVector<uint32_t, 32> numbers; ///< By piece.
+    llvm::SmallVector<uint64_t, 4> vector;
+  };
+  /// The vector is good until the next call. This is quick if the code differs from the last in few bits.
+  const uint64_t *decode(uint64_t code, Decoded &last) const;
+  /// Whether 64 bits or the memory were not enough, so that codes are wrong.
   bool isExhausted() const { return exhausted; }
   size_t bytes() const;
 
 private:
   struct Piece {
     unsigned word, shift;
+    uint64_t mask;
     /// By value: the complement of its part of the code, or 0 if it has not turned up.
-    std::vector<uint64_t> parts;
-    std::vector<uint16_t> values; ///< By number.
+    PageBuffer parts;
+    PageBuffer values; ///< By number, with 16 bits each.
     uint64_t ownBits = 0, count = 0, last = 0;
   };
   uint64_t add(Piece &piece, uint64_t value);
