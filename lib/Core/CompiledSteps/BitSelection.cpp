@@ -4,6 +4,21 @@
 
 namespace tenon {
 
+/// It is false if there is no room.
+bool BitSelection<0>::Pieces::add(uint32_t word, uint64_t bits) {
+  uint64_t taken = 0;
+  for (unsigned i = 0; i < count; ++i)
+    taken |= std::rotl(masks[i], rotations[i]);
+  for (uint8_t rotation = 0; rotation < 64 && count < masks.size(); ++rotation)
+    if ((std::rotl(bits, rotation) & taken) == 0) {
+      masks[count] = bits;
+      words[count] = word;
+      rotations[count++] = rotation;
+      return true;
+    }
+  return false;
+}
+
 bool BitSelection<0>::add(llvm::ArrayRef<uint64_t> bits) {
   bool isWider = false;
   for (size_t w = 0; w < mask.size(); ++w) {
@@ -12,24 +27,11 @@ bool BitSelection<0>::add(llvm::ArrayRef<uint64_t> bits) {
   }
   if (!isWider)
     return false;
-  pieces.clear();
-  key.clear();
-  uint64_t taken = UINT64_MAX;
-  for (uint32_t w = 0; w < mask.size(); ++w) {
-    if (mask[w] == 0)
-      continue;
-    uint8_t rotation = 0;
-    while (rotation < 64 && (std::rotl(mask[w], rotation) & taken) != 0)
-      ++rotation;
-    if (rotation < 64) {
-      pieces.back().endsWord = false;
-    } else {
-      key.push_back(0);
-      taken = rotation = 0;
-    }
-    taken |= std::rotl(mask[w], rotation);
-    pieces.push_back({mask[w], w, rotation, /*endsWord=*/true});
-  }
+  pieces.assign(1, {});
+  for (uint32_t w = 0; w < mask.size(); ++w)
+    if (mask[w] != 0 && !pieces.back().add(w, mask[w]))
+      pieces.emplace_back().add(w, mask[w]);
+  key.resize(pieces.size());
   return true;
 }
 

@@ -38,30 +38,33 @@ private:
 /// Of a long state, few bits are selected. Its words are rotated so that these fall into each other's gaps.
 template <> class BitSelection<0> {
 public:
-  explicit BitSelection(size_t words) : mask(words) {}
+  explicit BitSelection(size_t words) : pieces(1), key(1), mask(words) {}
 
   bool add(llvm::ArrayRef<uint64_t> bits);
   size_t keyWords() const { return key.size(); }
   /// It is good until the next call.
   llvm::ArrayRef<uint64_t> keyOf(const uint64_t *state) {
-    uint64_t sum = 0, *out = key.data();
-    for (const Piece &piece : pieces) {
-      sum |= std::rotl(state[piece.word] & piece.mask, piece.rotation);
-      if (piece.endsWord)
-        *out++ = std::exchange(sum, 0);
-    }
+    for (size_t w = 0; w < key.size(); ++w)
+      key[w] = wordOfKey(w, state);
     return key;
   }
-  llvm::ArrayRef<uint64_t> lastKey() const { return key; }
+  uint64_t wordOfKey(size_t number, const uint64_t *state) const {
+    const Pieces &of = pieces.data()[number];
+    auto piece = [&](unsigned i) { return std::rotl(state[of.words[i]] & of.masks[i], of.rotations[i]); };
+    return piece(0) | piece(1) | piece(2) | piece(3);
+  }
 
 private:
-  struct Piece {
-    uint64_t mask;
-    uint32_t word;
-    uint8_t rotation;
-    bool endsWord;
+  /// What makes one word of the key. Some pieces may be empty, because a fixed number needs no branch.
+  struct Pieces {
+    std::array<uint64_t, 4> masks{};
+    std::array<uint32_t, 4> words{};
+    std::array<uint8_t, 4> rotations{};
+    uint8_t count = 0;
+
+    bool add(uint32_t word, uint64_t bits);
   };
-  llvm::SmallVector<Piece, 4> pieces;
+  llvm::SmallVector<Pieces, 1> pieces;
   llvm::SmallVector<uint64_t, 2> key;
   std::vector<uint64_t> mask;
 };

@@ -1,2 +1,4 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program
-  COLD CopiedPlans ElementLinks PrivateCalls ShortLoops StepAccess StepPlan StepSymmetries StepTable SymmetryProof ValueMatching)
+  COLD CodeWriter CopiedPlans ElementLinks FusedRules PackedCode PackedLayout PackedScans PrivateCalls
+       RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
+       ShortLoops StepAccess StepPlan StepSymmetries StepTable SymmetryProof ValueMatching)

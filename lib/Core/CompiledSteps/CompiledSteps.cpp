@@ -28,6 +28,11 @@ public:
   StepGenerator(StepTable &steps, const StepReducers &shared)
       : table(steps), reducers(shared), runner(steps, Records), memos(steps.stations.size()),
         eagerMemos(steps.stations.size()), scratch(3 * words()) {
+    for (auto [component, field] : enumerate(table.layout.locations))
+      seats.push_back({field.mask, field.word, field.shift,
+                       static_cast<uint32_t>(table.stationNumber(component, field.domain.low))});
+    for (const StepTable::Station &station : table.stations)
+      mayBeEager.push_back(!station.eager.empty());
     if (reducers.facts) {
       persistent.emplace(table, *reducers.facts);
       ruleMemos.resize(table.rules.size());
@@ -42,48 +47,78 @@ public:
 
 private:
   using Memo = StepMemo<Words>;
-  /// The rules of a station share a table until it has so many entries. Then each half gets its own, with fewer bits.
-  static constexpr size_t SplitAt = 2048;
-  /// Each miss runs all rules of a table. So one with many is split after so many runs, if it misses most of the time.
-  static constexpr size_t FewRules = 4, MaxRuns = 4096;
-  static constexpr size_t MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
+  /// A component, with what it takes to find its station.
+  struct Seat {
+    size_t stationIn(const uint64_t *state) const { return first + ((state[word] & mask) >> shift); }
 
-  size_t words() const { return Words ? Words : table.layout.words(); }
+    uint64_t mask;
+    uint32_t word, shift, first;
+  };
+  /// Outcomes that are yet to become successors.
+  struct Pending {
+    const uint64_t *data;
+    uint32_t count, firstAction;
+  };
+  static constexpr size_t FewEntries = 2048, MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
+
+  size_t words() const { return Words ? Words : wordCount; }
+  /// The rules of a station share a table until that gets large, or has cost much and still misses most of the time.
+  /// Then each half gets its own, with fewer bits.
   static bool isToBeSplit(const Memo &memo) {
-    return (memo.rules.size() > 1 && memo.size() >= SplitAt) ||
-           (memo.rules.size() > FewRules && memo.runs >= MaxRuns && !memo.pays());
+    constexpr Work MuchWork = 200'000;
+    constexpr size_t FewRules = 4;
+    if (memo.isGivenUp || memo.rules.size() < 2)
+      return false;
+    return memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missesOneIn(2));
   }
+  LLVM_ATTRIBUTE_ALWAYS_INLINE
   StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
     StepOutcomes outcomes;
     return memo.find(state, outcomes) ? outcomes : learn(memo, eager, state);
   }
   LLVM_ATTRIBUTE_ALWAYS_INLINE std::vector<Memo> &memosOf(uint32_t component, const uint64_t *state) {
-    size_t number = table.stationOf(component, state);
-    std::vector<Memo> &parts = memos[number];
-    if (parts.empty() && !table.stations[number].rules.empty()) [[unlikely]]
-      bytes += parts.emplace_back(table.stations[number].rules, words()).bytes();
-    return parts;
+    size_t number = seats[component].stationIn(state);
+    if (memos[number].empty()) [[unlikely]]
+      addMemo(memos[number], table.stations[number].rules);
+    return memos[number];
+  }
+  LLVM_ATTRIBUTE_NOINLINE void addMemo(std::vector<Memo> &parts, ArrayRef<uint32_t> rules) {
+    bytes += parts.emplace_back(rules, words()).bytes();
+    pending.emplace_back();
   }
   StepOutcomes learn(Memo &memo, const StepTable::Station *eager, const uint64_t *state);
-  StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
-  void split(std::vector<Memo> &parts);
+  LLVM_ATTRIBUTE_ALWAYS_INLINE StepOutcomes eagerOutcomes(uint32_t component, const uint64_t *state);
+  void regroup(std::vector<Memo> &parts);
+  void expandStart(const uint64_t *zero, SuccessorBuffer &out) {
+    emit(runner.start(zero), 0, zero, out);
+    work += runner.takeWork();
+  }
   bool expandEager(const uint64_t *state, SuccessorBuffer &out);
   bool expandPersistent(const uint64_t *state, SuccessorBuffer &out);
   void expandAll(const uint64_t *state, SuccessorBuffer &out);
-  LLVM_ATTRIBUTE_ALWAYS_INLINE void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
-                                         SuccessorBuffer &out);
+  /// The lists have `count` outcomes in all, and only the last may be empty.
+  void emit(ArrayRef<Pending> lists, size_t count, const uint64_t *state, SuccessorBuffer &out);
+  void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out) {
+    emit(Pending{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
+  }
   bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
 
   StepTable &table;
   const StepReducers &reducers;
   StepRunner runner;
-  std::vector<std::vector<Memo>> memos; ///< By station.
-  std::vector<std::unique_ptr<Memo>> eagerMemos, ruleMemos;
+  std::vector<std::vector<Memo>> memos, eagerMemos; ///< By station.
+  std::vector<std::vector<Memo>> ruleMemos;
+  std::vector<uint8_t> mayBeEager; ///< By station.
+  std::vector<Seat> seats;
+  size_t wordCount = table.layout.words();
   std::optional<PersistentSteps> persistent;
   std::vector<uint64_t> scratch;
   size_t bytes = 0;
-  bool maySplit = false;
+  bool mayRegroup = false;
   std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors in which components may be eager.
+  size_t awakeCount = 0;
+  std::vector<Pending> pending; ///< It has room for each table.
+  Work work = 0;
 };
 
 } // namespace
@@ -94,66 +129,79 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   // Such a search is in vain, and the states that are left of its level may each take long.
   if (!Records && table.plan.listLength != 0 && table.isIncomplete)
     return {};
-  StepOutcomes outcomes = runner.run(memo.rules, eager, state);
+  StepOutcomes outcomes = runner.run(memo, eager, state);
+  Work done = runner.takeWork();
+  work += done;
   if (Records || memo.isGivenUp)
     return outcomes;
+  ++memo.runs;
+  memo.work += done;
   bytes -= memo.bytes();
-  if (memo.size() >= MaxEntries || (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
+  // A large table is slower than quick rules, because it does not fit the processor's cache.
+  constexpr Work EntriesForWork = 64;
+  if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
+      (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
     memo.isGivenUp = !memo.pays();
     memo.clear();
   } else if (bytes <= MaxBytes) {
     memo.add(state, runner.footprint(), outcomes);
   }
   bytes += memo.bytes();
-  memo.runs += memo.rules.size();
-  maySplit |= !eager && isToBeSplit(memo);
+  mayRegroup |= !eager && (memo.isGivenUp || isToBeSplit(memo));
   return outcomes;
 }
 
-template <unsigned Words, bool Records> void StepGenerator<Words, Records>::split(std::vector<Memo> &parts) {
-  maySplit = false;
+/// Splits the tables that are due. Neighbors that have been given up are joined, so that their rules share their code.
+template <unsigned Words, bool Records>
+LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<Memo> &parts) {
+  mayRegroup = false;
   for (Memo &memo : std::exchange(parts, {})) {
-    size_t half = memo.rules.size() / 2;
-    if (!isToBeSplit(memo)) {
+    if (isToBeSplit(memo)) {
+      bytes -= memo.bytes();
+      addMemo(parts, memo.rules.take_front(memo.rules.size() / 2));
+      addMemo(parts, memo.rules.drop_front(memo.rules.size() / 2));
+    } else if (memo.isGivenUp && !parts.empty() && parts.back().isGivenUp) {
+      bytes -= memo.bytes();
+      static_cast<RuleGroup &>(parts.back()) = RuleGroup({parts.back().rules.begin(), memo.rules.end()});
+    } else {
       parts.push_back(std::move(memo));
-      continue;
     }
-    bytes -= memo.bytes();
-    for (ArrayRef<uint32_t> rules : {memo.rules.take_front(half), memo.rules.drop_front(half)})
-      bytes += parts.emplace_back(rules, words()).bytes();
   }
 }
 
 template <unsigned Words, bool Records>
 inline StepOutcomes StepGenerator<Words, Records>::eagerOutcomes(uint32_t component, const uint64_t *state) {
-  size_t number = table.stationOf(component, state);
-  const StepTable::Station &station = table.stations[number];
-  if (station.eager.empty())
+  size_t number = seats[component].stationIn(state);
+  if (!mayBeEager[number])
     return {};
-  std::unique_ptr<Memo> &memo = eagerMemos[number];
-  if (!memo) [[unlikely]] {
-    memo = std::make_unique<Memo>(station.eager, words());
-    bytes += memo->bytes();
-  }
-  return outcomesOf(*memo, &station, state);
+  if (eagerMemos[number].empty()) [[unlikely]]
+    addMemo(eagerMemos[number], table.stations[number].eager);
+  work += Memo::WorkOfLookUp;
+  return outcomesOf(eagerMemos[number].front(), &table.stations[number], state);
 }
 
 template <unsigned Words, bool Records>
-inline void StepGenerator<Words, Records>::emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state,
-                                                SuccessorBuffer &out) {
-  if (Words == 0 && outcomes.count == 0)
-    return;
-  out.reserve(outcomes.count);
-  const uint64_t *outcome = outcomes.data;
-  for (uint32_t i = 0; i < outcomes.count; ++i, outcome += words() + 1) {
-    if (auto wakes = static_cast<uint32_t>(*outcome >> 32))
-      awake.emplace_back(out.size(), wakes);
-    uint64_t *successor = out.append(static_cast<uint32_t>(*outcome) + firstAction);
-    for (size_t w = 0; w < words(); ++w)
-      successor[w] = state[w] ^ outcome[w + 1];
+void StepGenerator<Words, Records>::emit(ArrayRef<Pending> lists, size_t count, const uint64_t *state,
+                                         SuccessorBuffer &out) {
+  out.reserve(count);
+  if (awake.size() < awakeCount + count) [[unlikely]]
+    awake.resize(2 * (awakeCount + count));
+  // One loop goes through all lists, so that the processor need not guess the length of each.
+  const Pending *list = lists.data();
+  size_t length = words(), woken = awakeCount;
+  for (uint32_t i = 0; count != 0; --count) {
+    const uint64_t *outcome = list->data + i * (length + 1);
+    auto wakes = static_cast<uint32_t>(*outcome >> 32);
+    awake[woken] = {out.size(), wakes};
+    woken += wakes != 0;
+    flipBits(state, outcome + 1, length, out.append(static_cast<uint32_t>(*outcome) + list->firstAction));
     if constexpr (Records)
       trails.push_back(runner.trail(i));
+    uint32_t isLast = ++i == list->count;
+    list += isLast;
+    i &= isLast - 1;
   }
+  awakeCount = woken;
 }
 
 template <unsigned Words, bool Records>
@@ -171,14 +219,12 @@ bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, Succ
   ArrayRef<uint32_t> rules = persistent->choose(state);
   uint32_t action = 0;
   for (uint32_t rule : rules) {
-    std::unique_ptr<Memo> &memo = ruleMemos[rule];
-    if (!memo) [[unlikely]] {
+    if (ruleMemos[rule].empty()) [[unlikely]] {
       const StepTable::Rule &source = table.rules[rule];
       ArrayRef<uint32_t> all = table.stations[table.stationNumber(source.component, source.transition->from)].rules;
-      memo = std::make_unique<Memo>(*find(all, rule), words());
-      bytes += memo->bytes();
+      addMemo(ruleMemos[rule], *find(all, rule));
     }
-    StepOutcomes outcomes = outcomesOf(*memo, nullptr, state);
+    StepOutcomes outcomes = outcomesOf(ruleMemos[rule].front(), nullptr, state);
     emit(outcomes, action, state, out);
     action += outcomes.actions;
   }
@@ -187,25 +233,33 @@ bool StepGenerator<Words, Records>::expandPersistent(const uint64_t *state, Succ
 
 template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBuffer &out) {
+  // Known outcomes are only gathered, without a branch on whether there are any. So the look-ups overlap.
   uint32_t action = 0;
+  size_t lists = 0, count = 0, lookUps = 0;
+  auto flush = [&] { emit({pending.data(), std::exchange(lists, 0)}, std::exchange(count, 0), state, out); };
   for (uint32_t component : table.leaders) {
     std::vector<Memo> &parts = memosOf(component, state);
-    // Long states have many tables, which do not fit the processor's cache.
-    if constexpr (Words == 0)
-      for (Memo &memo : parts)
-        memo.announce(state);
     for (Memo &memo : parts) {
       StepOutcomes outcomes;
-      if constexpr (Words != 0)
-        outcomes = outcomesOf(memo, nullptr, state);
-      else if (!memo.findAnnounced(outcomes))
+      bool isKnown = memo.find(state, outcomes);
+      if (!isKnown) [[unlikely]]
         outcomes = learn(memo, nullptr, state);
-      emit(outcomes, action, state, out);
+      __builtin_prefetch(outcomes.data);
+      pending[lists] = {outcomes.data, outcomes.count, action};
+      lists += outcomes.count != 0;
+      count += outcomes.count;
       action += outcomes.actions;
+      ++lookUps;
+      if (!isKnown) [[unlikely]]
+        flush();
     }
-    if (maySplit) [[unlikely]]
-      split(parts);
+    if (mayRegroup) [[unlikely]] {
+      flush();
+      regroup(parts);
+    }
   }
+  flush();
+  work += Memo::WorkOfLookUp * lookUps;
 }
 
 /// Lets components take their eager steps for as long as they have no choice. It is false if that leads to ERROR.
@@ -222,8 +276,7 @@ bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t
         append_range(trails[successor], runner.trail(0));
       if (*outcomes.data & SuccessorBuffer::ErrorFlag)
         return false;
-      for (size_t w = 0; w < words(); ++w)
-        state[w] ^= outcomes.data[w + 1];
+      flipBits(state, outcomes.data + 1, words(), state);
       wakes |= static_cast<uint32_t>(*outcomes.data >> 32);
       ++length;
     }
@@ -236,15 +289,15 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
   size_t first = out.size();
   if constexpr (Records)
     trails.clear();
-  awake.clear();
+  awakeCount = 0;
   bool postpones = false;
   if (table.layout.hasBegun.get(state) == 0) [[unlikely]]
-    emit(runner.start(state), 0, state, out);
+    expandStart(state, out);
   else if (expandEager(state, out) || (persistent && expandPersistent(state, out)))
     postpones = true;
   else
     expandAll(state, out);
-  for (auto [successor, wakes] : awake)
+  for (auto [successor, wakes] : ArrayRef(awake.data(), awakeCount))
     if (!out.isError(successor) && !goOn(out.vector(successor), wakes, successor - first))
       out.markError(successor);
   if constexpr (Records)
@@ -254,6 +307,7 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
       if (!out.isError(i))
         reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
                                                 Records ? &symmetries[i - first] : nullptr);
+  out.reductionWork += std::exchange(work, 0);
 }
 
 template <unsigned Words, bool Records>
@@ -265,7 +319,7 @@ void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t rando
     i += uint64_t(fraction) * count >> 32;
     return i < count ? i : i - count;
   };
-  awake.clear();
+  awakeCount = 0;
   bool moves = false;
   for (size_t leader = 0, seen = out.size(); !moves && leader < table.leaders.size(); ++leader) {
     std::vector<Memo> &parts = memosOf(table.leaders[rotated(leader, random >> 32, table.leaders.size())], state);
@@ -274,9 +328,10 @@ void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t rando
       for (; !moves && seen < out.size(); ++seen)
         moves = !out.isError(seen) && !std::equal(state, state + words(), out.vector(seen));
     }
-    if (maySplit) [[unlikely]]
-      split(parts);
+    if (mayRegroup) [[unlikely]]
+      regroup(parts);
   }
+  out.reductionWork += std::exchange(work, 0);
 }
 
 CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation) : written(system) {
@@ -312,7 +367,7 @@ bool CompiledSteps::mayRest(const uint64_t *state) const {
 }
 
 Work CompiledSteps::workOfState() const {
-  Work work = 60 + (10 + 2 * table->layout.words()) * (table->leaders.size() + 3 * table->eagerComponents.size());
+  Work work = 60 + 10 * table->layout.words() + 3 * (table->leaders.size() + table->eagerComponents.size());
   if (reducers->facts)
     work += 10 * reducers->facts->steps.size();
   if (reducers->representatives)

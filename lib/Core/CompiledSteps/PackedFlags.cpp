@@ -27,12 +27,6 @@ int64_t PackedFlags::next(const uint64_t *state, int64_t from, int64_t last, uin
 }
 
 bool PackedFlags::set(uint64_t *state, int64_t position, bool value, uint64_t *touched) const {
-  if (list.empty()) {
-    uint64_t bit = firstBit + position, mask = uint64_t(1) << bit % 64;
-    touched[bit / 64] |= mask;
-    state[bit / 64] = (state[bit / 64] & ~mask) | (value ? mask : 0);
-    return true;
-  }
   auto entryAt = [&](size_t i) -> int64_t {
     if (i == list.size())
       return 0;

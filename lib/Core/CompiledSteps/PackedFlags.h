@@ -24,7 +24,7 @@ struct BitField {
 struct PackedFlags {
   /// The least position from `from` to `last` that is true, or else a greater number. Both are inside the array.
   int64_t next(const uint64_t *state, int64_t from, int64_t last, uint64_t *touched) const;
-  /// It is false if the list has no room.
+  /// It is only for a list, and is false if that has no room.
   bool set(uint64_t *state, int64_t position, bool value, uint64_t *touched) const;
   void clear(uint64_t *state, uint64_t *touched) const;
 

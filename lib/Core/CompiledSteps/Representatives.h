@@ -10,7 +10,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_REPRESENTATIVES_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_REPRESENTATIVES_H
 
-#include "PackedCode.h"
+#include "PackedLayout.h"
 #include "StepReductions.h"
 
 #include "tenon/Support/Budget.h"

@@ -2,7 +2,7 @@
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
 
-#include "PackedCode.h"
+#include "PackedMachine.h"
 
 using namespace llvm;
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Core/CompiledSteps/SteeredWalks.h"
 
-#include "PackedCode.h"
+#include "PackedLayout.h"
 #include "StepSampler.h"
 #include "ViewArchive.h"
 
@@ -231,7 +231,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
     goesOn = step(archive, isNew);
     ++counts.steps;
     work += (isNew ? 2 : 1) * steps.workOfState() + (10 + here.size()) * successors.size() + 30 * moving.size() +
-            200 * novel.size();
+            200 * novel.size() + std::exchange(successors.reductionWork, 0);
     isNew = !novel.empty();
     if (isNew) {
       idle = 0;

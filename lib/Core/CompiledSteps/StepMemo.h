@@ -16,24 +16,19 @@
 namespace tenon {
 
 /// Words is the length of a state, or 0 if it is known only at run time.
-template <unsigned Words> class StepMemo {
+template <unsigned Words> class StepMemo : public RuleGroup {
 public:
-  StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : rules(own), wordCount(length), touched(length) { clear(); }
+  StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : RuleGroup(own), wordCount(length), touched(length) {
+    clear();
+  }
 
   /// Says whether the outcomes are known.
-  bool find(const uint64_t *state, StepOutcomes &outcomes) {
-    return read(slotOf(touched.keyOf(state).data()), outcomes);
-  }
-
-  /// These two are find() in two halves. Between them, the memory can serve several tables at once.
-  void announce(const uint64_t *state) requires(Words == 0) {
-    const uint64_t *key = touched.keyOf(state).data();
-    announced = keyWords() == 1 ? homeOf(key, 1) : homeOf(key, keyWords());
-    __builtin_prefetch(table.data() + announced * (keyWords() + 1));
-  }
-  bool findAnnounced(StepOutcomes &outcomes) requires(Words == 0) {
-    const uint64_t *key = touched.lastKey().data();
-    return read(keyWords() == 1 ? probe(announced, key, 1) : probe(announced, key, keyWords()), outcomes);
+  LLVM_ATTRIBUTE_ALWAYS_INLINE bool find(const uint64_t *state, StepOutcomes &outcomes) {
+    ++lookUps;
+    uint64_t head = headOf(state);
+    outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
+                static_cast<uint32_t>(head >> CountBits & MaxCount)};
+    return head != 0;
   }
 
   /// The state must not be known.
@@ -43,7 +38,8 @@ public:
       return;
     if (touched.add(footprint))
       clear();
-    if (3 * ++entries > lastSlot)
+    // A collision costs a wrong guess of the processor, which a small table can afford to avoid.
+    if (++entries * (lastSlot < SmallTable ? 8 : 3) > lastSlot)
       grow();
     put(touched.keyOf(state).data(),
         (uint64_t(results.size()) << CountBits | outcomes.actions) << CountBits | outcomes.count);
@@ -59,31 +55,39 @@ public:
 
   size_t size() const { return entries; }
   size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
-  /// Whether most look-ups have succeeded.
-  bool pays() const { return lookUps > 2 * entries; }
+  /// Whether the look-ups since the last clear() have saved more than they and the entries have cost.
+  bool pays() const {
+    constexpr Work WorkOfEntry = 100;
+    return (lookUps - std::min(lookUps, entries)) * workOfRun() >
+           lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
+  }
+  /// Whether more than one in so many look-ups has made an entry.
+  bool missesOneIn(unsigned count) const { return entries * count > lookUps; }
+  Work workOfRun() const { return work / std::max<uint64_t>(runs, 1); }
 
-  llvm::ArrayRef<uint32_t> rules;
+  static constexpr Work WorkOfLookUp = 10;
   bool isGivenUp = false;
-  size_t runs = 0; ///< How often a rule had to run because the outcomes were not known.
+  uint64_t runs = 0; ///< How often the rules had to run because the outcomes were not known.
+  Work work = 0;     ///< Of these runs.
 
 private:
-  static constexpr unsigned CountBits = 20;
+  static constexpr unsigned CountBits = 20, SmallTable = 1000;
   static constexpr uint64_t MaxCount = (uint64_t(1) << CountBits) - 1;
 
   size_t words() const { return Words ? Words : wordCount; }
   size_t keyWords() const { return touched.keyWords(); }
 
-  bool read(const uint64_t *slot, StepOutcomes &outcomes) {
-    ++lookUps;
-    uint64_t head = slot[keyWords()];
-    outcomes = {results.data() + (head >> 2 * CountBits), static_cast<uint32_t>(head & MaxCount),
-                static_cast<uint32_t>(head >> CountBits & MaxCount)};
-    return head != 0;
+  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t headOf(const uint64_t *state) {
+    if constexpr (Words == 0) {
+      if (keyWords() != 1)
+        return headOfLongKey(state);
+      uint64_t key = touched.wordOfKey(0, state);
+      return slotOf(&key, 1)[1];
+    }
+    return slotOf(touched.keyOf(state).data(), Words)[Words];
   }
-
-  /// The slot with this key, or else the empty one where it belongs.
-  uint64_t *slotOf(const uint64_t *key) {
-    return keyWords() == 1 ? probe(homeOf(key, 1), key, 1) : probe(homeOf(key, keyWords()), key, keyWords());
+  LLVM_ATTRIBUTE_NOINLINE uint64_t headOfLongKey(const uint64_t *state) {
+    return isGivenUp ? 0 : slotOf(touched.keyOf(state).data(), keyWords())[keyWords()];
   }
   LLVM_ATTRIBUTE_ALWAYS_INLINE size_t homeOf(const uint64_t *key, size_t length) const {
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
@@ -92,8 +96,9 @@ private:
       hash = (llvm::rotl(hash, 32) ^ key[w]) * GoldenRatio;
     return (hash ^ hash >> 32) * GoldenRatio >> shift;
   }
-  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *probe(size_t home, const uint64_t *key, size_t length) {
-    for (size_t at = home;; at = (at + 1) & lastSlot) {
+  /// The slot with this key, or else the empty one where it belongs.
+  LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t *slotOf(const uint64_t *key, size_t length) {
+    for (size_t at = homeOf(key, length);; at = (at + 1) & lastSlot) {
       uint64_t *slot = table.data() + at * (length + 1), difference = 0;
       for (size_t w = 0; w < length; ++w)
         difference |= key[w] ^ slot[w];
@@ -101,7 +106,7 @@ private:
         return slot;
     }
   }
-  void put(const uint64_t *key, uint64_t head) { *std::copy_n(key, keyWords(), slotOf(key)) = head; }
+  void put(const uint64_t *key, uint64_t head) { *std::copy_n(key, keyWords(), slotOf(key, keyWords())) = head; }
   void layOut(size_t slots) {
     table = std::vector<uint64_t>(slots * (keyWords() + 1));
     lastSlot = slots - 1;
@@ -121,7 +126,6 @@ private:
   std::vector<uint64_t> table;
   std::vector<uint64_t> results;
   uint64_t lastSlot = 0, entries = 0, lookUps = 0;
-  size_t announced = 0; ///< The slot at which findAnnounced() begins.
   unsigned shift = 0;
 };
 

@@ -10,6 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
+static constexpr Work WorkOfRule = 10, WorkOfStep = 10, WorkOfOutcome = 15;
+
 ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state) {
   const StepTable::Rule &rule = table.rules[number];
   auto locationOf = [&](size_t component) {
@@ -134,6 +136,7 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
 
 /// The step is loaded with its inputs, and its guard holds.
 void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  machine.work += WorkOfStep;
   size_t at = into.steps.size() * (words + 1);
   if (into.data.size() < at + words + 1)
     into.data.resize(2 * (at + words + 1));
@@ -147,6 +150,7 @@ void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint6
 }
 
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  machine.work += WorkOfStep;
   machine.load(step.code, state, nullptr);
   if (!machine.holds(step.guard))
     return;
@@ -164,16 +168,18 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
     }
 }
 
-uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,
-                             Found &into) {
+/// It is false if the station is not eager.
+bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, Found &into) {
   into.steps.clear();
   isEager = eager != nullptr;
-  if (eager) {
-    machine.load(*eager->code, state, nullptr);
-    if (!machine.holds(eager->isEager))
-      return 0;
-  }
-  uint32_t action = 0;
+  if (!eager)
+    return true;
+  machine.load(*eager->code, state, nullptr);
+  return machine.holds(eager->isEager);
+}
+
+uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into) {
+  machine.work += WorkOfRule * rules.size();
   for (uint32_t rule : rules)
     for (const PackedStep &step : stepsOf(rule, state))
       collect(step, action++, state, into);
@@ -188,7 +194,8 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
     const StepTable::Station &station = table.stations[table.stationOf(component, state)];
     if (!station.isLocal)
       return;
-    collect(station.eager, &station, state, next);
+    if (begin(&station, state, next))
+      collect(localGroups.try_emplace(&station, station.eager).first->second, state, next);
     if (next.steps.size() != 1)
       return;
     head |= next.data.front() & ~uint64_t(SuccessorBuffer::ErrorFlag - 1);
@@ -200,20 +207,67 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
 
 StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
   trails.clear();
+  machine.work += (WorkOfOutcome + words) * (found.steps.size() + 1);
   for (auto [outcome, step] : enumerate(found.steps)) {
     if (keepsTrails)
       trails.push_back({step});
     for (uint32_t component : step->goOn)
       goOn(component, outcome);
-    for (size_t w = 0; w < words; ++w)
-      found.data[outcome * (words + 1) + 1 + w] ^= state[w];
+    uint64_t *after = &found.data[outcome * (words + 1) + 1];
+    flipBits(after, state, words, after);
   }
   return {found.data.data(), static_cast<uint32_t>(found.steps.size()), table.plan.namesSteps ? 0 : actions};
 }
 
 StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
   std::fill(machine.touched.begin(), machine.touched.end(), 0);
-  return finish(collect(rules, eager, state, found), state);
+  return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
+}
+
+inline uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into) {
+  if (into.steps.size() >= into.enough)
+    return action;
+  if (!part.code)
+    return collect(part.rules, action, state, into);
+  size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
+  if (into.data.size() < room)
+    into.data.resize(room);
+  machine.load(*part.code, state, nullptr);
+  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  if (!end)
+    return collect(part.rules, action, state, into);
+  for (; head != end; head += words + 1) {
+    into.steps.push_back(part.steps[*head % SuccessorBuffer::ErrorFlag]);
+    *head += action;
+  }
+  return action + part.steps.size();
+}
+
+/// There are none until the group has run for about as long as it takes to compile them.
+inline ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
+  constexpr unsigned RunsBeforeFusing = 200;
+  if (group.versions.empty())
+    group.isWatched = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
+  size_t number = group.isWatched ? machine.read(table.layout.locations.back(), state) + 1 : 0;
+  if (group.versions.size() <= number)
+    group.versions.resize(number + 1);
+  RuleGroup::Version &version = group.versions[number];
+  if (version.parts.empty() && ++version.runs == RunsBeforeFusing)
+    version.parts = fuse(group.rules, state);
+  return version.parts;
+}
+
+uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &into) {
+  ArrayRef<RuleGroup::Part> parts = partsOf(group, state);
+  uint32_t action = parts.empty() ? collect(group.rules, 0, state, into) : 0;
+  for (const RuleGroup::Part &part : parts)
+    action = collect(part, action, state, into);
+  return action;
+}
+
+StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state) {
+  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  return finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
 }
 
 StepOutcomes StepRunner::start(const uint64_t *zero) {

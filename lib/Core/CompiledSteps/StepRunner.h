@@ -15,6 +15,42 @@ struct StepOutcomes {
   uint32_t actions = 0; ///< The number of steps, also of those that are not enabled. Actions count from 0.
 };
 
+/// The exclusive or of two vectors. The result may be the first.
+inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words, uint64_t *result) {
+  // Compilers make one instruction for each pair.
+  for (size_t w = 1; w < words; w += 2) {
+    uint64_t first = vector[w - 1] ^ bits[w - 1], second = vector[w] ^ bits[w];
+    result[w - 1] = first;
+    result[w] = second;
+  }
+  if (words % 2 != 0)
+    result[words - 1] = vector[words - 1] ^ bits[words - 1];
+}
+
+/// Rules of one station that run together. Once they have done so often, a StepRunner compiles neighbors to one
+/// routine.
+class RuleGroup {
+public:
+  explicit RuleGroup(llvm::ArrayRef<uint32_t> members) : rules(members) {}
+
+  llvm::ArrayRef<uint32_t> rules;
+
+private:
+  friend class StepRunner;
+  struct Part {
+    llvm::ArrayRef<uint32_t> rules;
+    std::vector<const PackedStep *> steps = {};
+    std::shared_ptr<PackedCode> code = {}; ///< Without it, the steps run one by one.
+    uint32_t routine = 0;
+  };
+  struct Version {
+    unsigned runs = 0;
+    std::vector<Part> parts;
+  };
+  std::vector<Version> versions; ///< By the location of the monitor, if that matters.
+  bool isWatched = false;
+};
+
 /// Each thread needs its own.
 class StepRunner {
 public:
@@ -31,10 +67,13 @@ public:
   /// The outcomes of the rules, with the local eager steps that follow. With a station, there are none unless it is
   /// eager. They are good until the next call.
   StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state);
   /// The same for the step from the zero vector.
   StepOutcomes start(const uint64_t *zero);
   /// Any state that has these bits as in the last run() has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touched; }
+  /// What it has done since the last call.
+  Work takeWork() { return std::exchange(machine.work, 0); }
   /// If it records, these are the steps of an outcome.
   const Trail &trail(size_t outcome) const { return trails[outcome]; }
 
@@ -66,8 +105,9 @@ public:
 private:
   /// Here an outcome has the successor itself.
   struct Found {
-    std::vector<uint64_t> data;
-    std::vector<const PackedStep *> steps;
+    size_t enough; ///< The steps behind so many outcomes need not be tried.
+    std::vector<uint64_t> data = {};
+    std::vector<const PackedStep *> steps = {};
   };
 
   struct KnownGuard {
@@ -79,7 +119,13 @@ private:
     bool holds = false;
   };
 
-  uint32_t collect(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state, Found &into);
+  bool begin(const StepTable::Station *eager, const uint64_t *state, Found &into);
+  std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state);
+  llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
+  /// These two get the action of their first step, and return the one behind their last.
+  uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into);
+  uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
+  uint32_t collect(RuleGroup &group, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   bool addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries);
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
@@ -100,7 +146,8 @@ private:
   bool isEager = false;
   std::vector<int64_t> sent;
   Chosen chosen;
-  Found found, next;
+  Found found{SIZE_MAX}, next{2};
+  llvm::DenseMap<const StepTable::Station *, RuleGroup> localGroups;
   std::vector<Trail> trails;
 };
 

@@ -178,15 +178,18 @@ void StepTable::compileGuard(PackedStep &step) const {
     if (input.low)
       for (Term bound : input.admits(terms, input.name)->operands())
         erase(late, bound);
-  if (Term first = early.size() == 1 ? early.front() : terms.andOf(early); first != terms.boolean(true))
+  Term first = early.size() == 1 ? early.front() : terms.andOf(early), filter = terms.andOf(late);
+  step.code.announce(first);
+  step.code.announce(filter);
+  if (first != terms.boolean(true))
     step.guard = step.code.add(first);
   if (!late.empty())
-    step.filter = step.code.add(terms.andOf(late));
+    step.filter = step.code.add(filter);
   for (const StepInput &input : chosen) {
     SmallDomain values{-PackedMachine::Reach, PackedMachine::Reach};
     if (input.low)
       chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
-    step.choices.push_back({step.code.addScan(terms.andOf(late), input.name, chosen.front().name->variable()), values});
+    step.choices.push_back({step.code.addScan(filter, input.name, chosen.front().name->variable()), values});
   }
 }
 
@@ -195,6 +198,9 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   unrollShortLoops(source, system);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
+  for (const SystemStep::Update &update : step.source.updates)
+    if (isLive(target, update.variable))
+      step.code.announce(update.value);
   compileGuard(step);
   for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
     step.message.push_back(step.code.add(value));
@@ -215,7 +221,7 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   }
   for (const SystemStep::Update &update : step.source.updates)
     if (isLive(target, update.variable))
-      step.updates.emplace_back(update.variable, step.code.add(update.value));
+      step.updates.emplace_back(update.variable, step.code.addAssignment(update.variable, update.value));
   for (uint32_t component = 0; component < system.components.size(); ++component) {
     if (from && !is_contained(make_first_range(step.source.movers), component))
       continue;

@@ -8,7 +8,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
 
-#include "PackedCode.h"
+#include "PackedMachine.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/StepAccess.h"

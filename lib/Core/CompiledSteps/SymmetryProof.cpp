@@ -2,7 +2,7 @@
 
 #include "SymmetryProof.h"
 
-#include "PackedCode.h"
+#include "PackedLayout.h"
 
 #include "llvm/ADT/STLExtras.h"
 

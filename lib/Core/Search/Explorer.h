@@ -10,6 +10,7 @@
 
 #include "Product.h"
 #include "StateStore.h"
+#include "WorkGauge.h"
 
 #include "tenon/Support/Host/Threads.h"
 
@@ -170,6 +171,7 @@ private:
   std::atomic<bool> endedByVisitor{false};
   uint64_t statesBefore = 0, transitionsBefore = 0; ///< When the level began.
 
+  WorkGauge gauge{product.hasGenerators()};
   Work paid = 0;
   Phase phase = Phase::Level;
 };
@@ -193,8 +195,9 @@ template <typename Store> void Explorer<Store>::beginLevel() {
   for (unsigned k = 0; k < jobs(); ++k)
     bounds.push_back(states.states().size(k));
   levelTotal = levelSize(levelCount() - 1);
-  statesBefore = states.states().size();
   transitionsBefore = transitionCount();
+  gauge.note(statesBefore, workers.front().buffer.reductionWork, product.workOf(statesBefore, transitionsBefore));
+  statesBefore = states.states().size();
   blockSize = std::clamp<size_t>(levelTotal / (jobs() * 8), 64, 4096);
   cursor.store(0, std::memory_order_relaxed);
 }
@@ -212,7 +215,8 @@ template <typename Store> bool Explorer<Store>::payForLevel() {
 
 template <typename Store>
 Budget::Limit Explorer<Store>::pay(uint64_t stateCount, uint64_t transitions, uint64_t expectedTransitions) {
-  Work due = product.workOf(statesBefore, expectedTransitions);
+  Work due = product.workOf(statesBefore, expectedTransitions) +
+             (paysInAdvance ? gauge.workOf(statesBefore) : workers.front().buffer.reductionWork);
   if (due < paid + WorkBatch)
     return Budget::Limit::None;
   showProgress(stateCount, transitions);
@@ -384,7 +388,7 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
     beginLevel();
   }
   phase = Phase::Level;
-  while (phase != Phase::Done && states.states().size() < StatesForMany) {
+  while (phase != Phase::Done && (states.states().size() < StatesForMany || gauge.isMeasuring())) {
     phase = supervise(visitor);
     if (phase == Phase::Level)
       work(workers.front(), visitor);
@@ -401,7 +405,7 @@ template <typename Store> template <typename Visitor> Budget::Limit Explorer<Sto
   }
   // A search too small for a batch still counts, because a rule makes thousands of them.
   if (paid == 0 && !isResumed)
-    budget.spend(product.setUpWork() + product.workOf(statesBefore, transitionsBefore));
+    budget.spend(product.setUpWork() + product.workOf(statesBefore, transitionsBefore) + gauge.workOf(statesBefore));
   return limit;
 }
 

@@ -72,6 +72,8 @@ public:
 
   /// What it takes to expand so many states, and to look up the targets of so many transitions.
   Work workOf(uint64_t states, uint64_t transitions) const { return states * stateWork + transitions * transitionWork; }
+  /// Whether a generator makes the successors. It adds further work to SuccessorBuffer::reductionWork.
+  bool hasGenerators() const { return nextState != nullptr; }
   /// What it took to build the tables.
   Work setUpWork() const;
 

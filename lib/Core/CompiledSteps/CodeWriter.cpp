@@ -1,0 +1,105 @@
+//===- CodeWriter.cpp - Instructions, and what is known between them ------===//
+
+#include "CodeWriter.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// These bounds keep the time of compiling linear.
+static constexpr size_t MaxFactsOfEdge = 64, MaxOpenEdges = 32;
+
+void CodeWriter::aim(const Edge &edge, size_t target) {
+  (edge.isYes ? code[edge.from].yes : code[edge.from].no) = static_cast<int32_t>(target - edge.from);
+}
+
+/// Aims all ways at the end of the code, and leaves one edge with their common facts.
+void CodeWriter::join() {
+  bool fallsThrough =
+      code.back().code == Opcode::Jump && any_of(here, [&](const Edge &edge) { return edge.from + 1 == code.size(); });
+  size_t target = code.size() - fallsThrough;
+  if (!fallsThrough || here.size() > 1)
+    lastTarget = target;
+  for (const Edge &edge : here)
+    aim(edge, target);
+  code.truncate(target);
+  for (; here.size() > 1; here.pop_back())
+    erase_if(here.front().facts, [&](Fact fact) { return !binary_search(here.back().facts, fact); });
+}
+
+void CodeWriter::write(const Instruction &instruction) {
+  if (!isReached())
+    return;
+  join();
+  // Constants that follow each other are written with one instruction for each word.
+  Instruction *same = nullptr;
+  if (instruction.code == Opcode::WriteBits)
+    for (size_t at = code.size(); at-- > lastTarget && code[at].code == Opcode::WriteBits && !same;)
+      same = code[at].b == instruction.b ? &code[at] : nullptr;
+  if (same) {
+    same->x |= instruction.x;
+    same->y = (same->y & ~instruction.x) | instruction.y;
+  } else if (instruction.code != Opcode::Jump) {
+    code.push_back(instruction);
+  }
+  here.front().from = code.size();
+  here.front().isYes = true;
+  code.emplace_back();
+}
+
+CodeWriter::Edges CodeWriter::test(const Instruction &instruction, bool wanted) {
+  if (!isReached())
+    return {};
+  join();
+  here.front().from = code.size();
+  Edges other = here;
+  here.front().isYes = wanted;
+  other.front().isYes = !wanted;
+  code.push_back(instruction);
+  return other;
+}
+
+void CodeWriter::divert(Fact fact, Edges &to) {
+  for (size_t i = here.size(); i-- > 0;)
+    if (binary_search(here[i].facts, fact)) {
+      to.push_back(std::move(here[i]));
+      here.erase(here.begin() + static_cast<ptrdiff_t>(i));
+    }
+  if (here.size() > MaxOpenEdges)
+    write({.code = Opcode::Jump});
+}
+
+void CodeWriter::jumpBack(uint32_t target) {
+  for (const Edge &edge : leave())
+    aim(edge, target);
+}
+
+void CodeWriter::learn(Fact fact, Edges &edges) {
+  for (Edge &edge : edges) {
+    if (edge.facts.size() == MaxFactsOfEdge)
+      edge.facts.erase(edge.facts.begin());
+    if (Fact *place = lower_bound(edge.facts, fact); place == edge.facts.end() || *place != fact)
+      edge.facts.insert(place, fact);
+  }
+}
+
+void CodeWriter::append(Edges &to, Edges more) {
+  if (to.size() < more.size())
+    to.swap(more);
+  for (Edge &edge : more)
+    to.push_back(std::move(edge));
+}
+
+ArrayRef<Instruction> CodeWriter::finish(uint32_t result) {
+  assert(isReached());
+  join();
+  code.push_back({.code = Opcode::Return, .a = result});
+  for (Instruction &jump : code)
+    if (jump.code == Opcode::Jump && &jump + jump.yes == &code.back())
+      jump = code.back();
+  return code;
+}
+
+} // namespace tenon

@@ -1,0 +1,65 @@
+//===- CodeWriter.h - Instructions, and what is known between them --------===//
+//
+// The writer keeps the jumps that have no target yet, each with the facts that hold on its way. They are joined only
+// when an instruction follows. Until then, a jump that already knows a value or the result of a test can be led around
+// the code for it. This threads jumps and removes repeated computations in one pass, without copying any code.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_CODEWRITER_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_CODEWRITER_H
+
+#include "Instruction.h"
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/SmallVector.h"
+
+#include <vector>
+
+namespace tenon {
+
+class CodeWriter {
+public:
+  /// The facts are numbers that the caller chooses. If there are many, the least are forgotten.
+  using Fact = uint32_t;
+  struct Edge {
+    uint32_t from = 0;
+    bool isYes = true;
+    llvm::SmallVector<Fact, 10> facts = {}; ///< They ascend.
+  };
+  using Edges = std::vector<Edge>;
+
+  /// Whether any way leads to the next instruction. If not, nothing is written.
+  bool isReached() const { return !here.empty(); }
+  void write(const Instruction &instruction);
+  /// Writes a test, and goes on where it has the wanted result. It returns the other way.
+  Edges test(const Instruction &instruction, bool wanted);
+
+  /// Takes away all ways to the next instruction, or those on which a fact is known.
+  Edges leave() { return std::exchange(here, {}); }
+  void divert(Fact fact, Edges &to);
+  /// Lets these ways lead to the next instruction, too.
+  void resume(Edges edges) { append(here, std::move(edges)); }
+  /// Leads all ways back to an earlier instruction. What was known there must still hold.
+  void jumpBack(uint32_t target);
+
+  void learn(Fact fact) { learn(fact, here); }
+  static void learn(Fact fact, Edges &edges);
+  static void append(Edges &to, Edges more);
+
+  /// Ends the routine with the value of a register.
+  llvm::ArrayRef<Instruction> finish(uint32_t result);
+
+private:
+  void join();
+  void aim(const Edge &edge, size_t target);
+
+  /// Each instruction other than a test is followed by a jump, which join() removes if it would lead to the next one.
+  llvm::SmallVector<Instruction, 0> code{Instruction()};
+  Edges here{Edge()};
+  size_t lastTarget = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_CODEWRITER_H

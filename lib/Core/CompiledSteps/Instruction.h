@@ -1,0 +1,64 @@
+//===- Instruction.h - The instructions of the packed machine -------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_INSTRUCTION_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_INSTRUCTION_H
+
+#include "tenon/Support/Scalars.h"
+
+#include <cstdint>
+
+namespace tenon {
+
+/// The letters are the members of an Instruction, and `[a]` is the register with the number a. An element outside of
+/// its array reads as 0, and is not written.
+enum class Opcode : uint8_t {
+  // These set the register `to`.
+  Constant,     ///< x
+  Cell,         ///< the bits x of word b, moved down by `bits`, plus y
+  Element,      ///< element [a] of the x cells from cell b on
+  ListedFlag,   ///< element [a] of variable b, which is a list with x possible members
+  Input,        ///< number b of the inputs
+  InputElement, ///< element [a] of the x numbers of the inputs from b on
+  Scale,        ///< [a] * x + y
+  ScaleAndAdd,  ///< [a] * x + [b] + y
+  Operate,      ///< `op` of [a] and [b], which wraps around unless `bits` is 0
+  SetIndex,     ///< [a], and the clock `bits` ticks
+  Demand,       ///< the result of routine b, which runs only if that is not known yet
+  Call,         ///< the result of routine b, which gets [a] in register x
+  GiveUp,       ///< any value, and the run is not exact
+
+  // These go on at `yes` or at `no`.
+  Jump,        ///< always
+  IfBitsEqual, ///< the bits x of word b are y
+  IfBitsLess,  ///< they are less than y
+  IfEqualTo,   ///< [a] == x
+  IfLessThan,  ///< [a] < x
+  IfEqual,     ///< [a] == [b]
+  IfLess,      ///< [a] < [b]
+  /// Scan x lets a value from [a] to [b] pass. The least one is then set as by SetIndex, [a] moves behind it, and y
+  /// rounds are used up.
+  IfNext,
+
+  // These make the successor.
+  Open,         ///< Another outcome begins, with the word x and a copy of the state.
+  WriteBits,    ///< The bits x of word b become y.
+  WriteCell,    ///< Cell b becomes [a].
+  WriteElement, ///< Element [b] of the x cells from cell y on becomes [a].
+  WriteFlag,    ///< Element [b] of variable y, which has x flags, becomes [a].
+  ClearFlags,   ///< All flags of variable y become false.
+
+  Return, ///< The routine ends with the result [a].
+};
+
+struct Instruction {
+  Opcode code = Opcode::Jump;
+  TermOp op = TermOp::Constant;
+  uint8_t bits = 0;
+  uint32_t to = 0, a = 0, b = 0;
+  int32_t yes = 0, no = 0; ///< These are distances from this instruction.
+  int64_t x = 0, y = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_INSTRUCTION_H

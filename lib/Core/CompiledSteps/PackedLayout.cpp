@@ -1,0 +1,69 @@
+//===- PackedLayout.cpp - The bit fields of a state -----------------------===//
+
+#include "PackedLayout.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MathExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, const BitVector &pinned)
+    : variables(system.variables), rows(variables),
+      cells(rows.offset(static_cast<VariableId>(system.variables.size()))), flags(variables.size()) {
+  unsigned used = 0;
+  auto fieldFor = [&](SmallDomain domain) {
+    unsigned bits = Log2_64_Ceil(domain.size());
+    if (bits == 0)
+      return BitField{.domain = domain};
+    if (used + bits > 64) {
+      ends.push_back(0);
+      used = 0;
+    }
+    unsigned shift = std::exchange(used, used + bits);
+    ends.back() |= uint64_t(1) << (used - 1);
+    return BitField{static_cast<uint32_t>(words() - 1), shift, maskTrailingOnes<uint64_t>(bits) << shift, domain};
+  };
+  auto addVariable = [&](VariableId id) {
+    constexpr uint64_t LeastSaving = 4;
+    const Sort &sort = variables[id].sort;
+    PackedFlags &set = flags[id];
+    set.length = sort.element == SortKind::Bool ? static_cast<int64_t>(sort.length) : 0;
+    set.firstBit = static_cast<int64_t>(64 * (words() - 1) + used);
+    if (set.length != 0 && !(id < pinned.size() && pinned[id]) &&
+        LeastSaving * listLength * Log2_64_Ceil(sort.length + 1) <= sort.length)
+      while (set.list.size() < listLength)
+        set.list.push_back(fieldFor({0, set.length}));
+    SmallDomain domain = *FiniteStates::domainOf(variables[id]);
+    for (size_t i = 0; set.list.empty() && i < rows.size(id); ++i)
+      cells[rows.offset(id) + i] = fieldFor(domain);
+  };
+  hasBegun = fieldFor({0, 1});
+  for (auto [component, program] : enumerate(system.components)) {
+    locations.push_back(fieldFor({0, std::max<int64_t>(std::ssize(program.locations), 1) - 1}));
+    for (auto [id, variable] : enumerate(system.variables))
+      if (variable.component == component)
+        addVariable(id);
+  }
+  if (system.monitor) // ERROR is -1.
+    locations.push_back(fieldFor({-1, std::ssize(system.monitor->program.locations) - 1}));
+}
+
+PackedLayout::PackedLayout(ArrayRef<ProgramVariable> rowVariables)
+    : variables(rowVariables), rows(variables), cells(rows.offset(static_cast<VariableId>(variables.size()))),
+      flags(variables.size()), ends(cells.size(), uint64_t(1) << 63) {
+  for (auto [word, cell] : enumerate(cells))
+    cell = {static_cast<uint32_t>(word), 0, UINT64_MAX, {}};
+}
+
+Place PackedLayout::placeOf(const uint64_t *state) const {
+  Place place;
+  for (const BitField &field : locations)
+    place.push_back(static_cast<Location>(field.get(state)));
+  return place;
+}
+
+} // namespace tenon

@@ -1,0 +1,44 @@
+//===- PackedLayout.h - The bit fields of a state -------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDLAYOUT_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDLAYOUT_H
+
+#include "PackedFlags.h"
+
+#include "llvm/ADT/BitVector.h"
+
+namespace tenon {
+
+/// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
+struct PackedLayout {
+  /// An array of truth values is a list of `listLength` entries if that is much shorter, unless it is `pinned`.
+  explicit PackedLayout(const ProgramSystem &system, unsigned listLength = 0, const llvm::BitVector &pinned = {});
+  /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
+  explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
+
+  size_t words() const { return ends.size(); }
+  bool isListed(VariableId id) const { return !flags[id].list.empty(); }
+  /// The field of each element, or else the entries of the list.
+  llvm::ArrayRef<BitField> cellsOf(VariableId id) const {
+    if (isListed(id))
+      return flags[id].list;
+    return llvm::ArrayRef(cells).slice(rows.offset(id), rows.size(id));
+  }
+  /// By the numbers of StepSlots.
+  const BitField &fieldOf(size_t slot) const {
+    return slot < locations.size() ? locations[slot] : cells[slot - locations.size()];
+  }
+  Place placeOf(const uint64_t *state) const;
+
+  llvm::ArrayRef<ProgramVariable> variables;
+  RowLayout rows;
+  BitField hasBegun;               ///< It is 0 only in the state before the initial ones.
+  std::vector<BitField> locations; ///< As in a Place.
+  std::vector<BitField> cells;     ///< As in a row. Those of a list have no bits.
+  std::vector<PackedFlags> flags;  ///< By variable.
+  std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_PACKEDLAYOUT_H

@@ -1,0 +1,399 @@
+//===- PackedMachine.cpp - The machine that runs flat code ----------------===//
+
+#include "PackedMachine.h"
+
+#include "tenon/Core/Program/TermInterpreter.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/bit.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The loops of one step may take so many values in one state, which takes about a second. The interpreter is slower.
+static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
+static constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 6, WorkOfScan = 8, WorkOfSlowNumber = 100;
+
+//===----------------------------------------------------------------------===//
+// Instructions
+//===----------------------------------------------------------------------===//
+
+static std::optional<int64_t> smallPower(int64_t base, int64_t exponent) {
+  int64_t result = exponent >= 0;
+  for (; exponent > 0; exponent /= 2)
+    if ((exponent % 2 != 0 && __builtin_mul_overflow(result, base, &result)) ||
+        (exponent > 1 && __builtin_mul_overflow(base, base, &base)))
+      return std::nullopt;
+  return result;
+}
+
+/// This is applyScalar() for small numbers.
+int64_t PackedMachine::combine(TermOp op, unsigned width, int64_t a, int64_t b) {
+  switch (op) {
+  case TermOp::Minimum:
+    return std::min(a, b);
+  case TermOp::Maximum:
+    return std::max(a, b);
+  case TermOp::Add:
+    return add(a, b);
+  case TermOp::Multiply:
+    return multiply(a, b);
+  case TermOp::Negate:
+    return a == INT64_MIN ? giveUp() : -a;
+  case TermOp::Divide:
+    return b == 0 ? 0 : a == INT64_MIN ? giveUp() : a / b;
+  case TermOp::Remainder:
+    return b == 0 ? a : b == -1 ? 0 : a % b;
+  case TermOp::BitAnd:
+    return a & b;
+  case TermOp::BitOr:
+    return a | b;
+  case TermOp::BitXor:
+    return a ^ b;
+  case TermOp::BitNot:
+    return ~a;
+  case TermOp::ShiftLeft:
+    if (b < 0 || a == 0 || (width != 0 && b >= width))
+      return 0;
+    return b > 62 ? giveUp() : multiply(a, int64_t(1) << b);
+  case TermOp::ShiftRight:
+    return b < 0 ? 0 : a >> std::min<int64_t>(b, 63);
+  case TermOp::Power:
+    if (std::optional<int64_t> power = smallPower(a, b))
+      return *power;
+    return giveUp();
+  case TermOp::BitsToInt:
+  case TermOp::IntToBits:
+    return a;
+  default:
+    return giveUp();
+  }
+}
+
+inline void PackedMachine::write(const BitField &field, int64_t value) {
+  touched.data()[field.word] |= field.mask;
+  if (value < field.domain.low || value > field.domain.high)
+    giveUp();
+  else
+    field.set(successor, value);
+}
+
+void PackedMachine::writeElement(VariableId variable, int64_t index, int64_t value) {
+  if (!layout.isListed(variable))
+    write(layout.cellsOf(variable)[index], value);
+  else if (!layout.flags[variable].set(successor, index, value != 0, touched.data()))
+    giveUp();
+}
+
+inline void PackedMachine::openOutcome(uint64_t head) {
+  *nextOutcome = head;
+  successor = nextOutcome + 1;
+  nextOutcome = std::copy_n(state, touched.size(), successor);
+}
+
+inline int64_t PackedMachine::demand(uint32_t routine) {
+  uint64_t changed = loadedAt;
+  for (uint32_t clocks = code->routines[routine].clocks; clocks != 0; clocks &= clocks - 1)
+    changed = std::max(changed, changedAt[countr_zero(clocks)]);
+  Known &result = known[routine];
+  if (result.epoch < changed && isExact) {
+    result.value = run(routine);
+    result.epoch = isExact ? epoch : 0;
+  }
+  return result.value;
+}
+
+bool PackedMachine::advanceLoop(const Instruction &next) {
+  int64_t from = registers[next.a], last = registers[next.b];
+  if (from < -Reach || last > Reach || roundsLeft < 0)
+    giveUp();
+  if (!isExact)
+    return false;
+  int64_t value = next.x == 0 ? from : nextCandidate(next.x, from, last);
+  if (value > last)
+    return false;
+  roundsLeft -= next.y;
+  changedAt[next.bits] = ++epoch;
+  registers[next.to] = value;
+  registers[next.a] = value + 1;
+  return true;
+}
+
+static bool isInside(int64_t position, int64_t length) {
+  return static_cast<uint64_t>(position) < static_cast<uint64_t>(length);
+}
+
+/// These instructions are kept out of the loop of run(), which then has its variables in the processor's registers.
+LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instruction) {
+  int64_t a = registers[instruction.a], &result = registers[instruction.to];
+  uint32_t b = instruction.b;
+  switch (instruction.code) {
+  case Opcode::ListedFlag:
+    result = isInside(a, instruction.x) && layout.flags[b].next(state, a, a, touched.data()) == a;
+    break;
+  case Opcode::InputElement:
+    result = isInside(a, instruction.x) ? inputs[b + a] : 0;
+    break;
+  case Opcode::Operate:
+    result = combine(instruction.op, instruction.bits, a, registers[b]);
+    if (instruction.bits != 0)
+      result &= (int64_t(1) << instruction.bits) - 1;
+    break;
+  case Opcode::SetIndex:
+    changedAt[instruction.bits] = ++epoch;
+    result = a;
+    break;
+  case Opcode::Call:
+    registers[instruction.x] = a;
+    result = run(b);
+    break;
+  case Opcode::WriteFlag:
+    if (isInside(registers[b], instruction.x))
+      writeElement(instruction.y, registers[b], a);
+    break;
+  case Opcode::ClearFlags:
+    layout.flags[instruction.y].clear(successor, touched.data());
+    break;
+  default:
+    assert(instruction.code == Opcode::GiveUp);
+    giveUp();
+  }
+}
+
+int64_t PackedMachine::run(uint32_t routine) {
+  int64_t *r = registers.data();
+  const Instruction *next = &code->instructions[code->routines[routine].start];
+  for (Work done = WorkOfRoutine;; done += WorkOfInstruction) {
+    const Instruction &i = *next++;
+    auto bits = [&] {
+      touched.data()[i.b] |= i.x;
+      return state[i.b] & i.x;
+    };
+    auto branch = [&](bool holds) { next = holds ? &i + i.yes : &i + i.no; };
+    switch (i.code) {
+    case Opcode::Constant:
+      r[i.to] = i.x;
+      break;
+    case Opcode::Cell:
+      r[i.to] = static_cast<int64_t>(bits() >> i.bits) + i.y;
+      break;
+    case Opcode::Element:
+      r[i.to] = isInside(r[i.a], i.x) ? read(layout.cells[i.b + r[i.a]], state) : 0;
+      break;
+    case Opcode::Input:
+      r[i.to] = inputs[i.b];
+      break;
+    case Opcode::Scale:
+      r[i.to] = add(multiply(r[i.a], i.x), i.y);
+      break;
+    case Opcode::ScaleAndAdd:
+      r[i.to] = add(add(multiply(r[i.a], i.x), i.y), r[i.b]);
+      break;
+    case Opcode::Demand:
+      r[i.to] = demand(i.b);
+      break;
+    case Opcode::Jump:
+      branch(true);
+      break;
+    case Opcode::IfBitsEqual:
+      branch(bits() == static_cast<uint64_t>(i.y));
+      break;
+    case Opcode::IfBitsLess:
+      branch(bits() < static_cast<uint64_t>(i.y));
+      break;
+    case Opcode::IfEqualTo:
+      branch(r[i.a] == i.x);
+      break;
+    case Opcode::IfLessThan:
+      branch(r[i.a] < i.x);
+      break;
+    case Opcode::IfEqual:
+      branch(r[i.a] == r[i.b]);
+      break;
+    case Opcode::IfLess:
+      branch(r[i.a] < r[i.b]);
+      break;
+    case Opcode::IfNext:
+      branch(advanceLoop(i));
+      break;
+    case Opcode::WriteBits:
+      touched.data()[i.b] |= i.x;
+      successor[i.b] = (successor[i.b] & ~i.x) | i.y;
+      break;
+    case Opcode::WriteCell:
+      write(layout.cells[i.b], r[i.a]);
+      break;
+    case Opcode::WriteElement:
+      if (isInside(r[i.b], i.x))
+        write(layout.cells[i.y + r[i.b]], r[i.a]);
+      break;
+    case Opcode::Open:
+      openOutcome(i.x);
+      if (--outcomesLeft != 0)
+        break;
+      [[fallthrough]];
+    case Opcode::Return:
+      work += done;
+      return r[i.a];
+    default:
+      runRare(i);
+    }
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// Scans
+//===----------------------------------------------------------------------===//
+
+/// The least position up to `last` at which an array of truth values is true, or else a greater number.
+int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last) {
+  int64_t found = std::max<int64_t>(from, 0),
+          end = std::min(last, static_cast<int64_t>(layout.rows.size(variable)) - 1);
+  if (found <= end && layout.flags[variable].length != 0)
+    found = layout.flags[variable].next(state, found, end, touched.data());
+  else
+    while (found <= end && read(layout.cellsOf(variable)[found], state) == 0)
+      ++found;
+  return found <= end ? found : last + 1;
+}
+
+int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last) {
+  using Form = PackedCode::Scan::Form;
+  if (scan.form == Form::Fixed)
+    return demand(scan.subject) == scan.shift ? from : last + 1;
+  if (scan.form == Form::Either)
+    return nextCandidate(scan.parts[demand(scan.subject) != 0 ? 0 : 1], from, last);
+  int64_t shift = scan.shift;
+  for (uint32_t part : scan.parts)
+    if (__builtin_add_overflow(shift, demand(part), &shift) || shift < INT32_MIN || shift > INT32_MAX)
+      return from;
+  if (scan.form == Form::Shifted)
+    return nextCandidate(scan.subject, from + shift, last + shift) - shift;
+  int64_t bound = std::clamp(std::clamp(demand(scan.subject), -2 * Reach, 2 * Reach) - shift, -Reach, Reach);
+  if (from > bound)
+    return scan.form == Form::AtLeast ? from : last + 1;
+  return scan.form == Form::AtMost ? from : bound;
+}
+
+int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last) {
+  using Form = PackedCode::Scan::Form;
+  if (number == 0 || from > last)
+    return from;
+  const PackedCode::Scan &scan = code->scans[number];
+  work += WorkOfScan;
+  if (scan.form == Form::Flag)
+    return nextFlag(scan.subject, from, last);
+  if (scan.form == Form::All) {
+    for (size_t i = 0, agreeing = 0; agreeing < scan.parts.size() && from <= last;
+         i = i + 1 == scan.parts.size() ? 0 : i + 1) {
+      int64_t found = nextCandidate(scan.parts[i], from, last);
+      agreeing = std::exchange(from, found) == found ? agreeing + 1 : 1;
+    }
+    return from;
+  }
+  if (scan.form == Form::Some) {
+    int64_t least = last + 1;
+    for (uint32_t part : scan.parts)
+      least = std::min(least, nextCandidate(part, from, least - 1));
+    return least;
+  }
+  // What the machine cannot compute rules nothing out.
+  bool wasExact = std::exchange(isExact, true);
+  int64_t found = nextOfLeaf(scan, from, last);
+  return std::exchange(isExact, wasExact) ? found : from;
+}
+
+//===----------------------------------------------------------------------===//
+// Terms
+//===----------------------------------------------------------------------===//
+
+void PackedMachine::load(const PackedCode &source, const uint64_t *before, const int64_t *sent) {
+  code = &source;
+  state = before;
+  inputs = sent;
+  loadedAt = ++epoch;
+  roundsLeft = MaxRounds;
+  if (registers.size() < source.registerCount)
+    registers.resize(source.registerCount);
+  if (known.size() < source.routines.size())
+    known.resize(source.routines.size());
+}
+
+uint64_t *PackedMachine::runCommands(uint32_t routine, uint64_t *outcomes, size_t enough) {
+  outcomesLeft = enough;
+  isExact = true;
+  nextOutcome = outcomes;
+  run(routine);
+  return isExact ? nextOutcome : nullptr;
+}
+
+std::optional<int64_t> PackedMachine::quickly(PackedCode::Root value) {
+  isExact = true;
+  int64_t number = demand(value.routine);
+  return isExact ? std::optional(number) : std::nullopt;
+}
+
+DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
+  DataValue value{layout.variables[variable].sort, {}};
+  for (const BitField &field : layout.cellsOf(variable))
+    value.elements.emplace_back(DynamicAPInt(read(field, from)));
+  if (layout.isListed(variable))
+    for (const Rational &entry : std::exchange(value.elements, std::vector<Rational>(value.sort.length)))
+      if (entry.numerator != 0)
+        value.elements[static_cast<int64_t>(entry.numerator) - 1] = truth(true);
+  return value;
+}
+
+DataValue PackedMachine::slowly(Term term) {
+  for (Term part : subtermsOf(term))
+    work += WorkOfSlowNumber * (2 + part->sort().length / 8);
+  auto given = [&](VariableId id) {
+    return id < FirstInput ? variableIn(id, state) : code->inputValues(inputs)[id - FirstInput];
+  };
+  if (!isIncomplete || !needsInterpreter(term))
+    return evaluate(term, given);
+  TermInterpreter interpreter(given, roundsLeft < 0 ? 0 : MaxSlowRounds);
+  DataValue value = interpreter.valueOf(term);
+  if (interpreter.hasGivenUp())
+    *isIncomplete = true;
+  return value;
+}
+
+bool PackedMachine::holds(PackedCode::Root condition) {
+  if (!condition.term)
+    return true;
+  isExact = true;
+  bool result = demand(condition.routine) != 0;
+  return isExact ? result : slowly(condition.term).scalar().numerator != 0;
+}
+
+void PackedMachine::spell(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
+  isExact = value.term->sort().kind != SortKind::Array;
+  int64_t number = isExact ? demand(value.routine) : 0;
+  bytes.push_back(isExact ? '=' : '~');
+  if (isExact)
+    bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
+  else
+    append_range(bytes, printValue(slowly(value.term)) + ";");
+}
+
+bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t *after) {
+  isExact = true;
+  successor = after;
+  run(value.routine);
+  if (isExact)
+    return true;
+  DataValue exact = slowly(value.term);
+  isExact = true;
+  if (layout.isListed(variable))
+    layout.flags[variable].clear(after, touched.data());
+  for (auto [index, number] : enumerate(exact.elements)) {
+    if (!layout.cellsOf(variable).front().domain.contains(number))
+      return false;
+    writeElement(variable, static_cast<int64_t>(index), static_cast<int64_t>(number.numerator));
+  }
+  return isExact;
+}
+
+} // namespace tenon

@@ -1,0 +1,163 @@
+//===- PackedScans.cpp - The values that a loop has to try ----------------===//
+//
+// A loop asks a scan for the next value that is worth a try. The scan is read off the condition of the loop: `s[k + i]`
+// goes to the next member of a set, and `i >= n` to n. A disjunction goes to the nearest value of its parts, and the
+// parts of a conjunction go on in turn until they agree. A scan may let too much pass, because the condition is still
+// tested.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PackedCode.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The code has analyzed all terms that it is given.
+class PackedCode::ScanBuilder {
+public:
+  using Form = Scan::Form;
+
+  /// `isKnown` says whether a term has its value before the index has one.
+  ScanBuilder(PackedCode &code, Term index, function_ref<bool(Term)> isKnown)
+      : code(code), index(index), isKnown(isKnown) {}
+
+  /// The scan for the values with which a condition may be as wanted.
+  uint32_t of(Term condition, bool wanted);
+  uint32_t join(Form form, ArrayRef<uint32_t> scans);
+
+private:
+  uint32_t ofOperator(Term condition, bool wanted);
+  uint32_t leaf(Form form, Term sum, Term other, int64_t shift);
+  /// `left + gap <= right`
+  uint32_t order(Term left, Term right, int64_t gap) {
+    return join(Form::All, {leaf(Form::AtMost, left, right, gap), leaf(Form::AtLeast, right, left, -gap)});
+  }
+
+  PackedCode &code;
+  Term index;
+  function_ref<bool(Term)> isKnown;
+  unsigned depth = 0;
+};
+
+uint32_t PackedCode::ScanBuilder::join(Form form, ArrayRef<uint32_t> scans) {
+  Scan joined{form};
+  copy_if(scans, std::back_inserter(joined.parts), [](uint32_t scan) { return scan != 0; });
+  if (joined.parts.empty() || (form == Form::Some && joined.parts.size() != scans.size()))
+    return 0;
+  return joined.parts.size() == 1 ? joined.parts.front() : code.addScan(std::move(joined));
+}
+
+/// It asks for nothing unless `sum` is the index plus known terms, and `other` is known.
+uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t shift) {
+  ArrayRef<Term> summands = sum->op() == TermOp::Add ? sum->operands() : ArrayRef(sum);
+  if (count(summands, index) != 1 || !isKnown(other) ||
+      !all_of(summands, [&](Term part) { return part == index || isKnown(part); }))
+    return 0;
+  Scan scan{form, form == Form::Shifted ? code.scanOfMembers(other) : code.routineOf(other), shift};
+  for (Term part : summands)
+    if (part != index)
+      scan.parts.push_back(code.routineOf(part));
+  return form == Form::Shifted && scan.parts.empty() ? scan.subject : code.addScan(std::move(scan));
+}
+
+uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
+  ArrayRef<Term> parts = condition->operands();
+  switch (TermOp op = condition->op()) {
+  case TermOp::Not:
+    return of(parts[0], !wanted);
+  case TermOp::And:
+  case TermOp::Or: {
+    SmallVector<uint32_t, 8> scans;
+    for (Term part : parts)
+      scans.push_back(of(part, wanted));
+    return join((op == TermOp::And) == wanted ? Form::All : Form::Some, scans);
+  }
+  case TermOp::IfThenElse:
+    return join(Form::Some, {join(Form::All, {of(parts[0], true), of(parts[1], wanted)}),
+                             join(Form::All, {of(parts[0], false), of(parts[2], wanted)})});
+  case TermOp::Select:
+    return wanted ? leaf(Form::Shifted, parts[1], parts[0], 0) : 0;
+  case TermOp::Equal:
+    if (parts[0]->sort().kind == SortKind::Bool)
+      return wanted ? 0 : join(Form::Some, {of(parts[0], true), of(parts[1], true)});
+    return wanted ? join(Form::All,
+                         {leaf(Form::Exactly, parts[0], parts[1], 0), leaf(Form::Exactly, parts[1], parts[0], 0)})
+                  : 0;
+  case TermOp::Less:
+  case TermOp::LessEqual:
+    return wanted ? order(parts[0], parts[1], op == TermOp::Less) : order(parts[1], parts[0], op != TermOp::Less);
+  default:
+    return 0;
+  }
+}
+
+uint32_t PackedCode::ScanBuilder::of(Term condition, bool wanted) {
+  constexpr unsigned MaxDepth = 8; // A scan is a tree, and may be exponential in a term with shared parts.
+  if (isConstant(condition) && (condition->constant().numerator != 0) == wanted)
+    return 0;
+  if (isKnown(condition))
+    return code.addScan({Form::Fixed, code.routineOf(condition), wanted});
+  uint32_t scan = ++depth > MaxDepth ? 0 : ofOperator(condition, wanted);
+  --depth;
+  return scan;
+}
+
+uint32_t PackedCode::addScan(Term condition, Term input, VariableId firstKnown) {
+  analyzeAll(condition);
+  DenseSet<Term> open;
+  for (Term part : subtermsOf(condition))
+    if (VariableId id = part->variable();
+        part->op() == TermOp::Variable ? id >= input->variable() || (id >= FirstInput && id < firstKnown)
+                                       : any_of(part->operands(), [&](Term operand) { return open.contains(operand); }))
+      open.insert(part);
+  auto isKnown = [&](Term term) { return !open.contains(term); };
+  return ScanBuilder(*this, input, isKnown).of(condition, true);
+}
+
+uint32_t PackedCode::addScan(Scan scan) {
+  if (scans.empty())
+    scans.emplace_back();
+  scans.push_back(std::move(scan));
+  return scans.size() - 1;
+}
+
+uint32_t PackedCode::scanOfLoop(Term binder) {
+  Term index = binder->operand(0);
+  auto isKnown = [&](Term term) { return !term->mentionsIndex(index); };
+  ScanBuilder builder(*this, index, isKnown);
+  if (binder->op() == TermOp::Tabulate)
+    return builder.of(binder->operand(1), true);
+  BinderParts parts(binder);
+  uint32_t scan = builder.of(parts.filter, true);
+  return scan == 0 && binder->op() == TermOp::Exists ? builder.of(parts.body, true) : scan;
+}
+
+/// The scan for the positions at which an array of truth values may be true.
+uint32_t PackedCode::scanOfMembers(Term array) {
+  using Form = Scan::Form;
+  Usage &usage = usageOf(array);
+  if (usage.isTooHard)
+    return 0;
+  if (usage.scan != None)
+    return usage.scan;
+  ArrayRef<Term> parts = array->operands();
+  switch (array->op()) {
+  case TermOp::Variable:
+    return usage.scan = array->variable() < FirstInput ? addScan({Form::Flag, array->variable()}) : 0;
+  case TermOp::Tabulate:
+    return usage.scan = scanOfLoop(array);
+  case TermOp::Fill:
+    return usage.scan = addScan({Form::Fixed, routineOf(parts[0]), 1});
+  case TermOp::IfThenElse:
+    return usage.scan =
+               addScan({Form::Either, routineOf(parts[0]), 0, {scanOfMembers(parts[1]), scanOfMembers(parts[2])}});
+  default:
+    return usage.scan =
+               addScan({Form::Some, 0, 0, {addScan({Form::Exactly, routineOf(parts[1])}), scanOfMembers(parts[0])}});
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,217 @@
+//===- RoutineBuilder.cpp - Routines, and the code of numbers -------------===//
+
+#include "RoutineBuilder.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+uint32_t RoutineBuilder::finish(Register result, uint32_t clocks) {
+  code.routines.push_back({static_cast<uint32_t>(code.size()), clocks});
+  append_range(code.instructions, out.finish(result));
+  return code.routines.size() - 1;
+}
+
+uint32_t RoutineBuilder::buildValue(Term term) {
+  PackedCode::Usage &usage = code.usageOf(term);
+  Register result = fresh();
+  if (term->sort().kind == SortKind::Array) {
+    usage.argument = fresh();
+    computeElement(term, {std::nullopt, usage.argument}, result);
+  } else {
+    compute(term, result);
+  }
+  return finish(result, usage.clocks);
+}
+
+uint32_t RoutineBuilder::buildAssignment(VariableId variable, Term value) {
+  assign(variable, value);
+  return finish(0, 0);
+}
+
+uint32_t RoutineBuilder::buildCommands(ArrayRef<PackedCode::Command> commands) {
+  isOfCommands = true;
+  for (const PackedCode::Command &command : commands) {
+    Edges disabled = command.guard ? require(command.guard, true) : Edges();
+    out.write({.code = Opcode::Open, .x = static_cast<int64_t>(command.head)});
+    for (uint32_t word = 0; word < command.cleared.size(); ++word)
+      if (command.cleared[word] != 0)
+        out.write({.code = Opcode::WriteBits,
+                   .b = word,
+                   .x = static_cast<int64_t>(command.cleared[word]),
+                   .y = static_cast<int64_t>(command.raised[word])});
+    for (auto [variable, value] : command.updates)
+      assign(variable, value.term);
+    out.resume(std::move(disabled));
+  }
+  return finish(0, 0);
+}
+
+RoutineBuilder::Scope &RoutineBuilder::scopeOf(Term term) {
+  size_t level = scopes.size() - 1;
+  while (level != 0 && !term->mentionsIndex(scopes[level].index))
+    --level;
+  return scopes[level];
+}
+
+RoutineBuilder::Register RoutineBuilder::registerOf(Term term) {
+  Register &number = scopeOf(term).registers[term];
+  if (number == 0)
+    number = fresh();
+  return number;
+}
+
+std::optional<int64_t> RoutineBuilder::constantOf(Term term) {
+  if (!isConstant(term) || code.usageOf(term).isTooHard)
+    return std::nullopt;
+  return static_cast<int64_t>(term->constant().numerator);
+}
+
+/// The field that has the value of a term in every state, if there is one.
+const BitField *RoutineBuilder::fieldOf(Term term) {
+  bool selects = term->op() == TermOp::Select;
+  Term variable = selects ? term->operand(0) : term;
+  if (variable->op() != TermOp::Variable || variable->variable() >= FirstInput ||
+      layout.isListed(variable->variable()) || code.usageOf(term).isTooHard)
+    return nullptr;
+  ArrayRef<BitField> cells = layout.cellsOf(variable->variable());
+  int64_t position = selects ? constantOf(term->operand(1)).value_or(-1) : 0;
+  return position >= 0 && position < std::ssize(cells) ? &cells[position] : nullptr;
+}
+
+uint32_t RoutineBuilder::inputOf(Term variable) const {
+  VariableId number = variable->variable() - FirstInput;
+  return code.knowsInputs ? code.inputOffsets[number] : number;
+}
+
+/// Whether the value comes from a routine of its own.
+bool RoutineBuilder::isDemanded(Term term) {
+  constexpr unsigned WeightOfDemand = 3;
+  const PackedCode::Usage &usage = code.usageOf(term);
+  if (usage.isInvariant || &scopeOf(term) != &scopes.back())
+    return usage.weight > WeightOfDemand;
+  return usage.weight > LightWeight && (usage.isShared || usage.routine != PackedCode::None);
+}
+
+RoutineBuilder::Register RoutineBuilder::load(int64_t constant, Register to) {
+  out.write({.code = Opcode::Constant, .to = to, .x = constant});
+  return to;
+}
+
+RoutineBuilder::Register RoutineBuilder::copy(Register from, Register to) {
+  out.write({.code = Opcode::Scale, .to = to, .a = from, .x = 1});
+  return to;
+}
+
+void RoutineBuilder::read(const BitField &field, Register to) {
+  out.write({.code = Opcode::Cell,
+             .bits = static_cast<uint8_t>(field.shift),
+             .to = to,
+             .b = field.word,
+             .x = static_cast<int64_t>(field.mask),
+             .y = field.domain.low});
+}
+
+RoutineBuilder::Register RoutineBuilder::valueOf(Term term) {
+  if (term->op() == TermOp::Index)
+    return code.usageOf(term).argument;
+  if (term->op() == TermOp::BitsToInt)
+    return valueOf(term->operand(0));
+  Register result = registerOf(term);
+  Edges knowing;
+  out.divert(isComputed(result), knowing);
+  if (out.isReached() && isDemanded(term))
+    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term)});
+  else if (out.isReached())
+    compute(term, result);
+  out.learn(isComputed(result));
+  out.resume(std::move(knowing));
+  return result;
+}
+
+void RoutineBuilder::valueInto(Term term, Register to) {
+  if (term->operands().empty() || (!code.usageOf(term).isShared && !isDemanded(term)))
+    compute(term, to);
+  else
+    copy(valueOf(term), to);
+}
+
+/// A term as another one times a constant.
+std::pair<Term, int64_t> RoutineBuilder::factorsOf(Term term) {
+  if (term->op() == TermOp::Negate)
+    return {term->operand(0), -1};
+  for (unsigned side = 0; side < 2 && term->op() == TermOp::Multiply; ++side)
+    if (std::optional<int64_t> factor = constantOf(term->operand(side)))
+      return {term->operand(1 - side), *factor};
+  return {term, 1};
+}
+
+void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
+  SmallVector<std::pair<Register, int64_t>, 2> parts;
+  std::optional<int64_t> offset;
+  for (Term summand : summands) {
+    if (!offset && constantOf(summand)) {
+      offset = constantOf(summand);
+      continue;
+    }
+    auto [term, factor] =
+        isDemanded(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
+    parts.emplace_back(valueOf(term), factor);
+    if (factor == 1) // The first part then needs no instruction.
+      std::swap(parts.front(), parts.back());
+  }
+  auto [sum, firstFactor] = parts.front();
+  int64_t rest = offset.value_or(0);
+  if (firstFactor != 1 || parts.size() == 1)
+    out.write(
+        {.code = Opcode::Scale, .to = to, .a = std::exchange(sum, to), .x = firstFactor, .y = std::exchange(rest, 0)});
+  for (auto [part, factor] : drop_begin(parts))
+    out.write({.code = Opcode::ScaleAndAdd,
+               .to = to,
+               .a = part,
+               .b = std::exchange(sum, to),
+               .x = factor,
+               .y = std::exchange(rest, 0)});
+}
+
+/// Writes the code of the outermost operator. Nothing else may use `to` meanwhile.
+void RoutineBuilder::compute(Term term, Register to) {
+  if (code.usageOf(term).isTooHard)
+    return out.write({.code = Opcode::GiveUp, .to = to});
+  if (const BitField *field = fieldOf(term))
+    return read(*field, to);
+  ArrayRef<Term> parts = term->operands();
+  switch (term->op()) {
+  case TermOp::Constant:
+    load(*constantOf(term), to);
+    return;
+  case TermOp::Index:
+    copy(valueOf(term), to);
+    return;
+  case TermOp::Variable:
+    return out.write({.code = Opcode::Input, .to = to, .b = inputOf(term)});
+  case TermOp::IfThenElse:
+    return fork(require(parts[0], true), [&](bool holds) { valueInto(parts[holds ? 1 : 2], to); });
+  case TermOp::Select:
+    return computeSelect(parts[0], parts[1], to);
+  default:
+    break;
+  }
+  if (isBinder(term->op()))
+    return computeLoop(term, to);
+  if (term->sort().kind == SortKind::Bool)
+    return fork(requireOperator(term, true), [&](bool holds) { load(holds, to); });
+  auto width = static_cast<uint8_t>(term->sort().kind == SortKind::Bits ? term->sort().width : 0);
+  if (width == 0 && (term->op() == TermOp::Add || factorsOf(term).first != term))
+    return computeSum(term->op() == TermOp::Add ? parts : ArrayRef(term), to);
+  Register left = valueOf(parts[0]);
+  for (Term right : parts.drop_front(parts.size() > 1))
+    out.write({.code = Opcode::Operate,
+               .op = term->op(),
+               .bits = width,
+               .to = to,
+               .a = std::exchange(left, to),
+               .b = valueOf(right)});
+}
+
+} // namespace tenon

@@ -1,0 +1,104 @@
+//===- RoutineBuilder.h - From terms to the instructions of one routine ---===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_ROUTINEBUILDER_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_ROUTINEBUILDER_H
+
+#include "CodeWriter.h"
+#include "PackedCode.h"
+
+namespace tenon {
+
+/// Each builder makes one routine, and returns its number. The code must have analyzed the terms.
+///
+/// No two routines share a register other than those of indices and arguments, and a routine calls only those of its
+/// subterms. So the machine needs no frames.
+class RoutineBuilder {
+public:
+  explicit RoutineBuilder(PackedCode &target) : code(target), layout(target.layout), scopes(1) {}
+
+  uint32_t buildValue(Term term);
+  uint32_t buildAssignment(VariableId variable, Term value);
+  uint32_t buildCommands(llvm::ArrayRef<PackedCode::Command> commands);
+
+private:
+  using Register = uint32_t;
+  using Edges = CodeWriter::Edges;
+  /// A position in an array. It has no register if it is a constant.
+  struct Position {
+    std::optional<int64_t> constant;
+    Register number = 0;
+  };
+  /// The routine or a loop. It has the terms that mention its index, and none of a loop further in.
+  struct Scope {
+    Term index = nullptr;
+    llvm::SmallDenseMap<Term, Register, 16> registers{};
+  };
+
+  /// A shared term up to this weight is computed in place wherever its value is not known.
+  static constexpr unsigned LightWeight = 16;
+  /// These facts are about the term that a register belongs to.
+  static CodeWriter::Fact isComputed(Register number) { return 3 * number + 2; }
+  static CodeWriter::Fact hasTruth(Register number, bool truth) { return 3 * number + truth; }
+
+  // Numbers (RoutineBuilder.cpp)
+  uint32_t finish(Register result, uint32_t clocks);
+  Register fresh() { return code.registerCount++; }
+  Scope &scopeOf(Term term);
+  Register registerOf(Term term);
+  std::optional<int64_t> constantOf(Term term);
+  const BitField *fieldOf(Term term);
+  uint32_t inputOf(Term variable) const;
+  bool isDemanded(Term term);
+  Register load(int64_t constant, Register to);
+  Register copy(Register from, Register to);
+  void read(const BitField &field, Register to);
+  Register valueOf(Term term);
+  void valueInto(Term term, Register to);
+  void compute(Term term, Register to);
+  void computeSum(llvm::ArrayRef<Term> summands, Register to);
+  std::pair<Term, int64_t> factorsOf(Term term);
+
+  // Conditions (RoutineConditions.cpp). Each goes on where the result is as wanted, and returns the other ways.
+  Edges require(Term condition, bool wanted);
+  Edges requireOperator(Term condition, bool wanted);
+  Edges requireAll(llvm::ArrayRef<Term> conditions, bool wanted);
+  Edges requireOrder(TermOp op, Term left, Term right, bool wanted);
+  Edges requireBound(TermOp op, Term term, int64_t bound, bool wanted);
+  Edges inverted(Edges others);
+  /// Writes `branch(true)` here, and `branch(false)` for the other ways.
+  void fork(Edges others, llvm::function_ref<void(bool)> branch);
+
+  // Arrays and assignments (RoutineArrays.cpp)
+  bool isCalled(Term array);
+  Position positionOf(Term index);
+  Register registerOf(Position position);
+  void computeSelect(Term array, Term index, Register to);
+  void elementInto(Term array, Position position, Register to);
+  void computeElement(Term array, Position position, Register to);
+  void readElement(Term variable, Position position, Register to);
+  Edges requireSame(Position one, Position other);
+  Edges requireSameElements(Term left, Term right);
+  void assign(VariableId variable, Term value);
+  void assignPart(VariableId variable, Term array);
+  void assignElement(VariableId variable, Position position, Term value);
+  void writeElement(VariableId variable, Register position, Register value);
+
+  // Loops (RoutineLoops.cpp)
+  uint8_t clockOf(Term index);
+  void setIndex(Term index, Register value);
+  void withIndex(Term index, llvm::function_ref<void()> body);
+  void repeat(const Instruction &next, llvm::function_ref<void()> body);
+  void forEachPosition(Term array, uint32_t scan, llvm::function_ref<void(Position)> body);
+  Register boundOf(Term bound, TermOp op, const std::optional<llvm::DynamicAPInt> &limit);
+  void computeLoop(Term binder, Register to);
+
+  PackedCode &code;
+  const PackedLayout &layout;
+  CodeWriter out;
+  std::vector<Scope> scopes;
+  bool isOfCommands = false;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_ROUTINEBUILDER_H

@@ -1,0 +1,112 @@
+//===- RoutineConditions.cpp - Conditions as jumps ------------------------===//
+
+#include "RoutineBuilder.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+RoutineBuilder::Edges RoutineBuilder::inverted(Edges others) {
+  Edges these = out.leave();
+  out.resume(std::move(others));
+  return these;
+}
+
+void RoutineBuilder::fork(Edges others, function_ref<void(bool)> branch) {
+  if (out.isReached())
+    branch(true);
+  Edges done = inverted(std::move(others));
+  if (out.isReached())
+    branch(false);
+  out.resume(std::move(done));
+}
+
+RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
+  if (condition->op() == TermOp::Not)
+    return require(condition->operand(0), !wanted);
+  if (isConstant(condition))
+    return (constantOf(condition) != 0) == wanted ? Edges() : out.leave();
+  Register number = registerOf(condition);
+  Edges agreeing, others;
+  out.divert(hasTruth(number, wanted), agreeing);
+  out.divert(hasTruth(number, !wanted), others);
+  if (out.isReached()) {
+    // Jumps tell later code which of the parts have held, and a routine would not. So they are worth a few copies.
+    constexpr unsigned MaxCopies = 4;
+    PackedCode::Usage &usage = code.usageOf(condition);
+    bool mayBeCopied = isOfCommands && scopes.size() == 1 && !condition->hasBinders();
+    bool isInPlace = !usage.isTooHard && (!isDemanded(condition) || (mayBeCopied && usage.copies < MaxCopies));
+    usage.copies += isInPlace && usage.copies < MaxCopies;
+    Edges failing = isInPlace ? requireOperator(condition, wanted) : requireBound(TermOp::Equal, condition, 0, !wanted);
+    out.learn(hasTruth(number, wanted));
+    CodeWriter::learn(hasTruth(number, !wanted), failing);
+    CodeWriter::append(others, std::move(failing));
+  }
+  out.resume(std::move(agreeing));
+  return others;
+}
+
+RoutineBuilder::Edges RoutineBuilder::requireAll(ArrayRef<Term> conditions, bool wanted) {
+  Edges others;
+  // A way on which a later part is known to fail need not test the earlier ones.
+  for (Term part : conditions.drop_front()) {
+    bool isNegated = part->op() == TermOp::Not;
+    out.divert(hasTruth(registerOf(isNegated ? part->operand(0) : part), isNegated == wanted), others);
+  }
+  for (Term part : conditions)
+    CodeWriter::append(others, require(part, wanted));
+  return others;
+}
+
+RoutineBuilder::Edges RoutineBuilder::requireOperator(Term condition, bool wanted) {
+  ArrayRef<Term> parts = condition->operands();
+  Edges others;
+  switch (TermOp op = condition->op()) {
+  case TermOp::Not:
+    return require(parts[0], !wanted);
+  case TermOp::And:
+  case TermOp::Or:
+    others = requireAll(parts, op == TermOp::And);
+    return wanted == (op == TermOp::And) ? std::move(others) : inverted(std::move(others));
+  case TermOp::IfThenElse:
+    fork(require(parts[0], true),
+         [&](bool holds) { CodeWriter::append(others, require(parts[holds ? 1 : 2], wanted)); });
+    return others;
+  case TermOp::Equal:
+  case TermOp::Less:
+  case TermOp::LessEqual:
+    if (parts[0]->sort().kind != SortKind::Array)
+      return requireOrder(op, parts[0], parts[1], wanted);
+    others = requireSameElements(parts[0], parts[1]);
+    return wanted ? std::move(others) : inverted(std::move(others));
+  default:
+    return requireBound(TermOp::Equal, condition, 0, !wanted);
+  }
+}
+
+RoutineBuilder::Edges RoutineBuilder::requireOrder(TermOp op, Term left, Term right, bool wanted) {
+  if (op == TermOp::LessEqual)
+    return requireOrder(TermOp::Less, right, left, !wanted);
+  if (std::optional<int64_t> bound = constantOf(right))
+    return requireBound(op, left, *bound, wanted);
+  if (std::optional<int64_t> bound = constantOf(left); bound && *bound != INT64_MAX)
+    return op == TermOp::Equal ? requireBound(op, right, *bound, wanted) : requireBound(op, right, *bound + 1, !wanted);
+  return out.test(
+      {.code = op == TermOp::Equal ? Opcode::IfEqual : Opcode::IfLess, .a = valueOf(left), .b = valueOf(right)},
+      wanted);
+}
+
+/// The operator is Equal or Less. A field is compared where it lies.
+RoutineBuilder::Edges RoutineBuilder::requireBound(TermOp op, Term term, int64_t bound, bool wanted) {
+  const BitField *field = fieldOf(term);
+  if (!field || field->mask == UINT64_MAX || bound < field->domain.low || bound > field->domain.high)
+    return out.test(
+        {.code = op == TermOp::Equal ? Opcode::IfEqualTo : Opcode::IfLessThan, .a = valueOf(term), .x = bound}, wanted);
+  return out.test({.code = op == TermOp::Equal ? Opcode::IfBitsEqual : Opcode::IfBitsLess,
+                   .b = field->word,
+                   .x = static_cast<int64_t>(field->mask),
+                   .y = (bound - field->domain.low) << field->shift},
+                  wanted);
+}
+
+} // namespace tenon
