@@ -568,7 +568,7 @@ private:
   bool spend(const ir::Stmt &statement) {
     constexpr unsigned MaxStatements = 100'000;
     if (++statements > MaxStatements && !problem)
-      refuse(statement.range,
+      refuse(statement.range.isValid() ? statement.range : running,
              "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
     return !problem;
   }
@@ -590,7 +590,7 @@ private:
   }
 
   Ways run(const ir::Stmt &statement, Way way) {
-    if (statement.kind == Kind::Block ? problem.has_value() : !spend(statement))
+    if (statement.kind == Kind::Block || statement.kind == Kind::Branch ? problem.has_value() : !spend(statement))
       return {};
     SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
     switch (statement.kind) {

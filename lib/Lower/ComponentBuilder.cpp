@@ -45,8 +45,8 @@ namespace {
 class ComponentBuilder {
 public:
   ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &terms,
-                   std::optional<Diagnostic> &problem)
-      : component(source), model(model), problem(problem), program(declare(source, model, terms)),
+                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn)
+      : component(source), model(model), problem(problem), mayGoOn(mayGoOn), program(declare(source, model, terms)),
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
         finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
@@ -69,6 +69,10 @@ private:
   const ComponentModel &component;
   const Model &model;
   std::optional<Diagnostic> &problem;
+  llvm::function_ref<bool(llvm::SMRange)> mayGoOn;
+  size_t unpolledPieces = 0;
+  bool isStopped = false;
+  llvm::SMRange latestPlace;
   Program program;
   ControlGraph graph;
   StepTransitions transitions;
@@ -78,20 +82,32 @@ private:
 } // namespace
 
 ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
-  std::optional<RestPlace> place = finder.stepsFrom(point);
+  constexpr size_t PiecesBetweenPolls = 4096;
+  std::optional<RestPlace> place = isStopped ? std::nullopt : finder.stepsFrom(point);
   if (!place) {
-    if (!problem)
-      problem.emplace(Diagnostic{Severity::Error, component.range, "'" + component.name + "' has too many steps", {}})
+    if (!problem && !isStopped)
+      problem
+          .emplace(Diagnostic{Severity::Error,
+                              latestPlace.isValid() ? latestPlace : component.range,
+                              "'" + component.name + "' has too many steps",
+                              {}})
           .note("a step goes on past the accesses that `&&`, `||` or a quantifier leaves out, so n of these make n*n/2 "
-                "steps; a loop takes one step for each");
+                "steps; a loop takes one step for each, and `when` or `atomic` one in all");
     return {point, {}};
   }
+  latestPlace = place->range;
   Draft draft{point, {place->name, place->isAccepting, place->isEnd, place->range, place->isIdle}};
   auto orderOf = [](const StepPath &path) {
     return path.pieces.empty() ? ~uint32_t(0) : path.pieces.back().edge->order;
   };
   llvm::stable_sort(place->paths, [&](const StepPath &a, const StepPath &b) { return orderOf(a) < orderOf(b); });
   for (const StepPath &path : place->paths) {
+    if ((unpolledPieces += path.pieces.size()) > PiecesBetweenPolls) {
+      unpolledPieces = 0;
+      isStopped = !mayGoOn(place->range);
+    }
+    if (isStopped)
+      break;
     draft.firstWork = std::min(draft.firstWork, orderOf(path));
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
@@ -239,6 +255,6 @@ void ComponentBuilder::nameLocations() {
 }
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem) {
-  return ComponentBuilder(component, model, terms, problem).build();
+                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn) {
+  return ComponentBuilder(component, model, terms, problem, mayGoOn).build();
 }

@@ -9,9 +9,10 @@
 namespace tenon {
 
 /// The program of a component, in either form. It has a location for each place where control can rest, also if no run
-/// gets there. `problem` gets the error of an invalid step.
+/// gets there. `problem` gets the error of an invalid step. `mayGoOn` is asked now and then with the statement at work,
+/// and the program is incomplete if it says no.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                  std::optional<Diagnostic> &problem);
+                  std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn);
 
 } // namespace tenon
 

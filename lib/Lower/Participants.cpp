@@ -2,6 +2,8 @@
 
 #include "tenon/Lower/Participants.h"
 
+#include "ComponentBuilder.h"
+
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -39,9 +41,11 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
   if (participant.leaf.component) {
     TermContext terms;
     std::optional<Diagnostic> problem;
-    Program program =
-        lowerComponent(*participant.leaf.component, lowering.theModel(), terms, {.clean = false, .problem = &problem});
-    if (problem) // An invalid step has no transitions, so its action would look blocked.
+    bool isWhole = true;
+    Program program = lowerBody(*participant.leaf.component, lowering.theModel(), terms, problem, [&](SMRange) {
+      return isWhole = lowering.theBudget().exceeded() == Budget::Limit::None;
+    });
+    if (problem || !isWhole) // An invalid step has no transitions, so its action would look blocked.
       return std::nullopt;
     for (const ProgramTransition &transition : program.transitions)
       done.insert(transition.action.label);

@@ -26,24 +26,43 @@ using namespace tenon;
 // Components
 //===----------------------------------------------------------------------===//
 
-Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
-                              const ProgramOptions &options) {
-  std::optional<Diagnostic> unheard;
-  Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
+static Program cleanedIfWanted(Program program, TermContext &terms, const ProgramOptions &options) {
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
   return cleaned(std::move(program), variables, terms);
 }
 
-std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
+Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
+                              const ProgramOptions &options) {
+  std::optional<Diagnostic> unheard;
+  return cleanedIfWanted(lowerBody(component, model, terms, options.problem ? *options.problem : unheard,
+                                   [](llvm::SMRange) { return true; }),
+                         terms, options);
+}
+
+static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
+                                            const ProgramOptions &options) {
   std::optional<Diagnostic> problem;
-  how.problem = &problem;
-  Program lowered = lowerComponent(component, model, terms, how);
-  if (!problem)
-    return lowered;
-  diagnostics.error(problem->range, problem->message).notes = problem->notes;
-  return std::nullopt;
+  const Budget &budget = lowering.theBudget();
+  ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange statement) {
+    stop.range = statement;
+    stop.limit = budget.exceeded();
+    return stop.limit == Budget::Limit::None;
+  });
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  if (problem) {
+    diagnostics.error(problem->range, problem->message).notes = problem->notes;
+    return std::nullopt;
+  }
+  if (stop.limit != Budget::Limit::None)
+    return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
+  return cleanedIfWanted(std::move(lowered), terms, options);
+}
+
+std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
+  return programWithinBudget(component, *this, terms, how);
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -76,15 +95,15 @@ Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowe
   SystemParts result{std::make_shared<TermContext>(), {}};
   ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
-    std::optional<Program> program;
+    Lowered<Program> program = std::nullopt;
     if (leaf.component)
-      program = lowering.program(*leaf.component, *result.terms, options);
+      program = programWithinBudget(*leaf.component, lowering, *result.terms, options);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
       return lts.failure();
     if (!program)
-      return std::nullopt;
+      return program.failure();
     if (Budget::Limit limit = lowering.pollBudget(result.programs.size()); limit != Budget::Limit::None)
       return LoweringFailure::at(limit, lowering.theBudget());
     result.programs.push_back(std::move(*program));

@@ -105,7 +105,8 @@ bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
   if (definition.restarts)
     diagnostics
         .error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
-        .note("declare it at the beginning of the component, before anything but constant initializers");
+        .note("declare it at the beginning of the component, before anything but constant initializers; its own has to "
+              "be constant too");
   return !definition.restarts;
 }
 

@@ -165,7 +165,13 @@ private:
     ExprRef domain = written->op == Op::Span
                          ? withOperands(written, {keep(written->operands[0]), keep(written->operands[1])})
                          : keep(written);
-    ExprRef whole = joinInstances(e->op, instancesOf(*e, domain), e->range);
+    std::vector<ExprRef> instances = instancesOf(*e, domain);
+    // A step passes over the values that the domain lacks. In a balanced tree, the ways for that would multiply.
+    constexpr size_t LongestChain = 256;
+    if (e->op <= Op::Exists && !kept.empty() && !isWithinStep && instances.size() <= LongestChain)
+      for (; instances.size() > 2; instances.pop_back())
+        instances.end()[-2] = joinInstances(e->op, ArrayRef(instances).take_back(2), e->range);
+    ExprRef whole = joinInstances(e->op, instances, e->range);
     for (const auto &[variable, value] : reverse(kept))
       whole = let(variable, value, whole);
     return whole;
