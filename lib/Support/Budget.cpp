@@ -79,9 +79,13 @@ bool Budget::allows(size_t bytes) const {
     return true;
   MemoryUse use = memoryUse();
   const SystemLimits &system = systemLimits();
+  size_t most = std::min(uncountedBytes + *maxBytes, mostOf(system.container));
+  // What an earlier search has freed must not count against this one.
+  if (use.resident + bytes > most && releaseSpareMemory())
+    use = memoryUse();
   if (use.addressSpace + bytes > mostOf(system.addressSpace) || use.data + bytes > mostOf(system.data))
     noteShortage(Shortage::Allocation);
-  else if (use.resident + bytes > std::min(uncountedBytes + *maxBytes, mostOf(system.container)))
+  else if (use.resident + bytes > most)
     noteShortage(Shortage::Budget);
   else
     return true;

@@ -68,6 +68,7 @@ static constexpr StepPass StepPassTable[] = {
     {"persistent-sets", "steps of a system: postpone those that are independent of others",
      &StepPasses::persistentSets},
     {"symmetry", "steps of a system: find and prove permutations of equal threads", &StepPasses::symmetry},
+    {"narrow-fields", "steps of a system: find the values that each number can reach", &StepPasses::narrowFields},
 };
 
 static ExitCode fail(const Twine &message, ExitCode code = ExitCode::BadInput) {

@@ -22,6 +22,7 @@ void Contestant::resume(Work share, std::unique_lock<std::mutex> &lock) {
   if (hasEnded() || allowance < (thread.empty() ? 2 * spent : spent))
     return;
   state = State::Running;
+  sinceResumed = {};
   if (thread.empty()) {
     spent = 0;
     thread = startThreads(2, [this](unsigned) { run(/*canWait=*/true); });
@@ -39,6 +40,7 @@ bool Contestant::spend(Work work, bool canWait) {
   spent += work;
   if (spent > allowance && canWait) {
     state = State::Waiting;
+    seconds += sinceResumed.seconds();
     --venue.working;
     venue.change.notify_all();
     venue.change.wait(lock, [this] { return isRunning() || isDismissed; });
@@ -86,6 +88,7 @@ void Contestant::run(bool canWait) {
   }
   lock.lock();
   --venue.working;
+  seconds += sinceResumed.seconds();
   // What it has found only after its share was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;
   if (hasEnded()) {

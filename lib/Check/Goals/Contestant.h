@@ -5,6 +5,7 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -46,6 +47,7 @@ public:
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
   SearchProgress progress;
+  double seconds = 0;             ///< Its turns have taken so long. Only the log reads this.
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
   std::string obstacle;           ///< The clause, if the engine has met one.
   std::string internalError;      ///< The message, if the engine has ended with one.
@@ -58,6 +60,7 @@ private:
   std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
   Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
+  Stopwatch sinceResumed;
   double memoryShare;
   Venue &venue;
   State state = State::Waiting;

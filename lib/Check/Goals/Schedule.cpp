@@ -45,8 +45,8 @@ std::string describeTurn(const Contestant &contestant, double share) {
     ending = "ends: " + describeOutcome(*contestant.finding);
   else
     ending = "gives up: " + contestant.obstacle + contestant.internalError;
-  return formatv("  {0} gets {1}, has used {2} in all, and {3}", contestant.turn.engine->title(), describeWork(share),
-                 describeWork(double(contestant.workSpent())), ending);
+  return formatv("  {0} gets {1}, has used {2} in all ({4:f3} s), and {3}", contestant.turn.engine->title(),
+                 describeWork(share), describeWork(double(contestant.workSpent())), ending, contestant.seconds);
 }
 
 /// Shortens the traces of a finding, and says whether they are runs of the network.

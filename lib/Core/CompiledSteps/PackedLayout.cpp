@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, const BitVector &pinned)
+PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, const BitVector &pinned,
+                           ArrayRef<SmallDomain> domains)
     : variables(system.variables), rows(variables),
       cells(rows.offset(static_cast<VariableId>(system.variables.size()))), flags(variables.size()) {
   unsigned used = 0;
@@ -39,7 +40,8 @@ PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, con
         set.list.push_back(fieldFor({0, set.length}));
     SmallDomain domain = *FiniteStates::domainOf(variables[id]);
     for (size_t i = 0; set.list.empty() && i < rows.size(id); ++i)
-      cells[rows.offset(id) + i] = fieldFor(domain);
+      cells[rows.offset(id) + i] =
+          fieldFor(domains.empty() ? domain : domains.take_back(cells.size())[rows.offset(id) + i]);
   };
   hasBegun = fieldFor({0, 1});
   for (auto [component, program] : enumerate(system.components)) {

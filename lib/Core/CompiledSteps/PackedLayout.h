@@ -12,7 +12,9 @@ namespace tenon {
 /// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
 struct PackedLayout {
   /// An array of truth values is a list of `listLength` entries if that is much shorter, unless it is `pinned`.
-  explicit PackedLayout(const ProgramSystem &system, unsigned listLength = 0, const llvm::BitVector &pinned = {});
+  /// `domains` is StepPlan::domains.
+  explicit PackedLayout(const ProgramSystem &system, unsigned listLength = 0, const llvm::BitVector &pinned = {},
+                        llvm::ArrayRef<SmallDomain> domains = {});
   /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
   explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
 

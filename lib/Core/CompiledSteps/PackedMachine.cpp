@@ -389,7 +389,7 @@ bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t
   if (layout.isListed(variable))
     layout.flags[variable].clear(after, touched.data());
   for (auto [index, number] : enumerate(exact.elements)) {
-    if (!layout.cellsOf(variable).front().domain.contains(number))
+    if (!layout.isListed(variable) && !layout.cellsOf(variable)[index].domain.contains(number))
       return false;
     writeElement(variable, static_cast<int64_t>(index), static_cast<int64_t>(number.numerator));
   }

@@ -54,14 +54,16 @@ BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &
   if (!reductions.canFail)
     return advances;
   auto count = static_cast<uint32_t>(system.components.size());
-  std::vector<size_t> conflicts;
+  std::vector<size_t> conflicts(steps.size());
   for (auto [number, step] : enumerate(steps)) {
     mayRecur[number] = !step.fails;
     if (step.parts.front().component == count)
       advances[number] = mayRecur[number] = false;
-    conflicts.push_back(count_if(steps, [&one = step](const StaticStep &other) {
-      return one.parts.front().component != other.parts.front().component && mayCollide(one, other);
-    }));
+    for (size_t other = 0; other < number; ++other)
+      if (step.parts.front().component != steps[other].parts.front().component && mayCollide(step, steps[other])) {
+        ++conflicts[number];
+        ++conflicts[other];
+      }
   }
   for (uint32_t component = 0; component < count; ++component) {
     std::vector<std::pair<unsigned, StaticStep::Part>> moves;

@@ -18,6 +18,17 @@ static uint64_t mixedColor(uint64_t a, uint64_t b) {
   return (color ^ color >> 29) >> 1; // The greatest numbers are special keys of tables.
 }
 
+/// A color for the graph of a program and the kinds of its steps, without any names and terms.
+static uint64_t colorOfShape(const Program &program) {
+  uint64_t color = 0;
+  for (const ProgramTransition &transition : program.transitions)
+    for (uint64_t part :
+         std::array<uint64_t, 4>{transition.from, transition.to, static_cast<uint64_t>(transition.action.kind),
+                                 transition.action.stores.size()})
+      color = mixedColor(color, part);
+  return color;
+}
+
 PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> all) : system(source), steps(all) {
   size_t count = initialPlace(system).size();
   for (size_t component = 0; component < count; ++component) {
@@ -35,18 +46,29 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   for (auto [component, program] : enumerate(system.components))
     if (!program.isBuffer && !program.transitions.empty())
       byText[{plain.components[component], program.transitions.front().range.Start.getPointer()}].push_back(component);
-  BitVector isCopy(count);
+  // Components that were written one by one are copies if they have one shape. The text of the first stands for all.
+  MapVector<uint64_t, std::vector<uint32_t>> byShape;
+  std::vector<const Program *> texts(count);
   for (std::vector<uint32_t> &members : make_second_range(byText))
+    if (uint32_t first = members.front(); members.size() == 1)
+      byShape[mixedColor(plain.components[first], colorOfShape(system.components[first]))].push_back(first);
+    else
+      for (uint32_t member : classes.emplace_back(std::move(members)))
+        texts[member] = &system.components[member];
+  for (std::vector<uint32_t> &members : make_second_range(byShape))
     if (members.size() > 1)
       for (uint32_t member : classes.emplace_back(std::move(members)))
-        isCopy.set(member);
+        texts[member] = &system.components[classes.back().front()];
+
   // The steps of copies are told apart by their statements, which are numbered as they turn up.
   DenseMap<const char *, uint64_t> statements;
   for (const StaticStep &step : steps) {
     uint64_t &color = plain.steps.emplace_back(step.fails);
-    for (auto mover : step.step.movers)
-      if (const char *text = transitionAt(system, mover).range.Start.getPointer(); isCopy[mover.first])
+    for (auto [component, position] : step.step.movers)
+      if (texts[component] && position < texts[component]->transitions.size()) {
+        const char *text = texts[component]->transitions[position].range.Start.getPointer();
         color += mixedColor(statements.try_emplace(text, statements.size()).first->second, 0);
+      }
   }
 }
 

@@ -42,7 +42,7 @@ public:
   /// The same graph with these links. Its classes have only copies that are linked alike, and the smallest is first.
   PlaceMatching linkedBy(llvm::ArrayRef<DataLink> given) const;
 
-  /// The classes of components that seem to be copies of one text, with two members or more.
+  /// The classes of components that seem to be copies of each other, with two members or more.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
   /// Extends a permutation of some copies, and moves as little else as it can. There is no match if they are connected
   /// in different ways.

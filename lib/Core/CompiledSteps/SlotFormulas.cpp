@@ -8,6 +8,9 @@ using namespace llvm;
 
 namespace tenon {
 
+/// This operator marks a slot that can be negative.
+static constexpr TermOp SignedSlot = TermOp::Variable;
+
 /// The formulas 0 and 1 are these numbers.
 SlotFormulas::SlotFormulas() {
   constant(0);
@@ -19,8 +22,10 @@ SlotFormulas::Formula SlotFormulas::constant(int64_t value) {
 }
 
 SlotFormulas::Formula SlotFormulas::slot(unsigned number, SmallDomain domain, SmallDomain bounds) {
+  if (bounds.size() == 1)
+    return constant(bounds.low);
   if (domain.size() > MaxCases)
-    return bounds.size() == 1 ? constant(bounds.low) : store({Kind::Slot, TermOp::Constant, number, {}});
+    return store({Kind::Slot, domain.low < 0 ? SignedSlot : TermOp::Constant, number, {}});
   SmallVector<Formula, 16> cases;
   for (int64_t value = domain.low; value <= domain.high; ++value)
     cases.push_back(constant(value < bounds.low || value > bounds.high ? bounds.low : value));
@@ -31,6 +36,18 @@ SlotFormulas::Formula SlotFormulas::pick(Formula index, int64_t low, ArrayRef<Fo
   SmallVector<Formula, 16> operands{index};
   append_range(operands, entries);
   return make({Kind::Pick, TermOp::Constant, low, operands});
+}
+
+SlotFormulas::Formula SlotFormulas::rename(Formula value, const Renaming &renaming) {
+  int64_t position = find(renamings, renaming) - renamings.begin();
+  if (position == std::ssize(renamings))
+    renamings.push_back(renaming);
+  return make({Kind::Renamed, TermOp::Constant, position, value});
+}
+
+int64_t SlotFormulas::imageUnder(int64_t renaming, int64_t value) const {
+  auto found = renamings[renaming].find(value);
+  return found == renamings[renaming].end() ? value : found->second;
 }
 
 SlotFormulas::Formula SlotFormulas::apply(TermOp op, ArrayRef<Formula> operands, unsigned width) {
@@ -74,6 +91,8 @@ SlotFormulas::Formula SlotFormulas::make(Node node) {
 }
 
 SlotFormulas::Formula SlotFormulas::fold(Node node) {
+  if (node.kind == Kind::Renamed)
+    return constant(imageUnder(node.number, nodes[node.operands.front()].number));
   if (node.op == TermOp::Equal || node.op == TermOp::Not)
     return node.operands.front() == (node.op == TermOp::Not ? 0 : node.operands.back());
   if (node.op == TermOp::And || node.op == TermOp::Or)
@@ -121,8 +140,46 @@ SlotFormulas::Formula SlotFormulas::distribute(Node node, size_t count) {
   return make({outer.kind, outer.op, outer.number, branches});
 }
 
-SlotFormulas::Formula SlotFormulas::simplify(Node node) {
+/// The same index or comparison about the value that was renamed, if there is one.
+std::optional<SlotFormulas::Formula> SlotFormulas::withoutRenaming(Node node) {
+  bool isOrder = node.op == TermOp::Less || node.op == TermOp::LessEqual;
+  if (node.kind != Kind::Pick && node.op != TermOp::Equal && !isOrder)
+    return std::nullopt;
+  size_t side = node.kind != Kind::Pick && nodes[node.operands.front()].kind != Kind::Renamed;
+  Node renamed = nodes[node.operands[side]], other = nodes[node.operands[1 - side]];
+  if (renamed.kind != Kind::Renamed)
+    return std::nullopt;
+  const Renaming &renaming = renamings[renamed.number];
+  auto keepsBelow = [&](int64_t bound) {
+    return all_of(renaming, [&](auto move) { return (move.first < bound) == (move.second < bound); });
+  };
+  SmallVector<Formula, 16> operands(node.operands);
+  operands[side] = renamed.operands.front();
   if (node.kind == Kind::Pick) {
+    int64_t low = node.number, end = low + std::ssize(operands) - 1;
+    if (!keepsBelow(low) || !keepsBelow(end))
+      return std::nullopt;
+    for (int64_t index = low; index < end; ++index)
+      operands[1 + index - low] = node.operands[1 + imageUnder(renamed.number, index) - low];
+  } else if (isOrder) {
+    if (other.kind != Kind::Constant || !keepsBelow(other.number + ((node.op == TermOp::Less) == (side == 1))))
+      return std::nullopt;
+  } else if (other.kind == Kind::Renamed && other.number == renamed.number) {
+    operands[1 - side] = other.operands.front();
+  } else if (other.kind == Kind::Constant) {
+    for (auto [from, to] : renaming)
+      if (to == other.number)
+        operands[1 - side] = constant(from);
+  } else {
+    return std::nullopt;
+  }
+  return make({node.kind, node.op, node.number, operands});
+}
+
+SlotFormulas::Formula SlotFormulas::simplify(Node node) {
+  if (std::optional<Formula> plain = withoutRenaming(node))
+    return *plain;
+  if (node.kind == Kind::Pick || node.kind == Kind::Renamed) {
     const Node &index = nodes[node.operands.front()];
     return index.kind == Kind::Cases || index.op == TermOp::IfThenElse ? distribute(node, 1) : store(node);
   }
@@ -192,12 +249,66 @@ std::optional<SlotFormulas::Formula> SlotFormulas::differingCases(Formula a, For
   return found ? found : firstCases(b, seen);
 }
 
+/// The formula where a slot that is too large for cases has one of these values.
+SlotFormulas::Formula SlotFormulas::confine(Formula formula, Formula slot, SmallDomain values,
+                                            DenseMap<Formula, Formula> &done) {
+  Node node = nodes[formula];
+  if (node.operands.empty())
+    return formula == slot && values.low == values.high ? constant(values.low) : formula;
+  if (auto found = done.find(formula); found != done.end())
+    return found->second;
+  if (node.kind == Kind::Pick && node.operands.front() == slot &&
+      (values.high < node.number || values.low >= node.number + std::ssize(node.operands) - 1))
+    return 0;
+  if ((node.op == TermOp::Less || node.op == TermOp::LessEqual) && is_contained(node.operands, slot)) {
+    bool isLeft = node.operands.front() == slot;
+    const Node &other = nodes[node.operands[isLeft]];
+    int64_t firstAbove = other.number + (isLeft == (node.op == TermOp::LessEqual));
+    if (other.kind == Kind::Constant && (values.high < firstAbove || values.low >= firstAbove))
+      return (values.high < firstAbove) == isLeft;
+  }
+  SmallVector<Formula, 16> operands;
+  for (Formula operand : node.operands)
+    operands.push_back(confine(operand, slot, values, done));
+  return done[formula] = make({node.kind, node.op, node.number, operands});
+}
+
+std::optional<SlotFormulas::Formula> SlotFormulas::firstWidePick(Formula formula, DenseSet<Formula> &seen) const {
+  const Node &node = nodes[formula];
+  if (node.kind == Kind::Pick && nodes[node.operands.front()].kind == Kind::Slot)
+    return formula;
+  if (seen.insert(formula).second)
+    for (Formula operand : node.operands)
+      if (std::optional<Formula> found = firstWidePick(operand, seen))
+        return found;
+  return std::nullopt;
+}
+
+/// An index of a wide type has a case for each element, and one for either side of the array.
+bool SlotFormulas::agreeForEachIndex(Formula pick, Formula condition, Formula a, Formula b) {
+  Formula slot = nodes[pick].operands.front();
+  int64_t first = nodes[pick].number, end = first + std::ssize(nodes[pick].operands) - 1;
+  auto agreeWithin = [&](SmallDomain values) {
+    DenseMap<Formula, Formula> done;
+    Formula given = confine(condition, slot, values, done), left = confine(a, slot, values, done);
+    return agree(given, left, confine(b, slot, values, done));
+  };
+  for (int64_t index = first; index < end; ++index)
+    if (!agreeWithin({index, index}))
+      return false;
+  bool mayBeBelow = first > 0 || nodes[slot].op == SignedSlot;
+  return agreeWithin({end, INT64_MAX}) && (!mayBeBelow || agreeWithin({INT64_MIN, first - 1}));
+}
+
 bool SlotFormulas::agree(Formula condition, Formula a, Formula b) {
   if (hasGivenUp())
     return false;
   if (a == b || condition == 0 || proved.contains({condition, a, b}))
     return true;
   std::optional<Formula> split = differingCases(a, b);
+  if (DenseSet<Formula> seen; !split)
+    if (std::optional<Formula> pick = firstWidePick(a, seen))
+      return agreeForEachIndex(*pick, condition, a, b);
   if (DenseSet<Formula> seen; !split && !(split = firstCases(condition, seen)))
     return false;
   Node cases = nodes[*split];

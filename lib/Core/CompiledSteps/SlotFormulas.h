@@ -14,6 +14,8 @@
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Allocator.h"
 
+#include <map>
+
 namespace tenon {
 
 /// Owns formulas, which are numbers. After hasGivenUp(), they mean nothing, and none agree.
@@ -30,6 +32,10 @@ public:
   Formula slot(unsigned number, SmallDomain domain, SmallDomain bounds);
   /// The entry at `index - low`, or 0 if there is none.
   Formula pick(Formula index, int64_t low, llvm::ArrayRef<Formula> entries);
+  /// A permutation of all numbers. It lists those that it moves, each with its image.
+  using Renaming = std::map<int64_t, int64_t>;
+  /// The image of a value. Comparisons and indices see through it, also for slots that cannot be split.
+  Formula rename(Formula value, const Renaming &renaming);
   /// An operator on numbers. The width is that of a result that wraps around.
   Formula apply(TermOp op, llvm::ArrayRef<Formula> operands, unsigned width = 0);
 
@@ -52,8 +58,9 @@ public:
 
 private:
   static constexpr uint64_t FirstWork = 4'000'000, MaxWork = 4 * FirstWork;
-  enum class Kind : uint8_t { Constant, Slot, Cases, Pick, Operator };
-  /// The number is the constant, the slot, the least index or the width. Cases has an operand for each value of a slot.
+  enum class Kind : uint8_t { Constant, Slot, Cases, Pick, Renamed, Operator };
+  /// The number is the constant, the slot, the least index, the position of the renaming or the width. Cases has an
+  /// operand for each value of a slot.
   using Head = std::tuple<uint8_t, uint8_t, int64_t>;
   using Key = std::pair<Head, llvm::ArrayRef<Formula>>;
   struct Node {
@@ -66,15 +73,21 @@ private:
   Formula make(Node node);
   Formula store(Node node);
   Formula simplify(Node node);
+  int64_t imageUnder(int64_t renaming, int64_t value) const;
+  std::optional<Formula> withoutRenaming(Node node);
   Formula junction(TermOp op, llvm::ArrayRef<Formula> operands);
   Formula fold(Node node);
   Formula distribute(Node node, size_t count);
   Formula restrict(Formula formula, Case given);
+  Formula confine(Formula formula, Formula slot, SmallDomain values, llvm::DenseMap<Formula, Formula> &done);
+  std::optional<Formula> firstWidePick(Formula formula, llvm::DenseSet<Formula> &seen) const;
+  bool agreeForEachIndex(Formula pick, Formula condition, Formula a, Formula b);
   std::optional<Formula> firstCases(Formula formula, llvm::DenseSet<Formula> &seen) const;
   std::optional<Formula> differingCases(Formula a, Formula b) const;
 
   llvm::BumpPtrAllocator memory;
   std::vector<Node> nodes;
+  std::vector<Renaming> renamings;
   llvm::DenseMap<Key, Formula> made;
   llvm::DenseSet<std::tuple<Formula, Formula, Formula>> proved;
   llvm::DenseMap<std::pair<Formula, Case>, Formula> restricted;

@@ -5,6 +5,8 @@
 #include "PrivateCalls.h"
 #include "StepReductions.h"
 
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
@@ -441,7 +443,10 @@ void Planner::reduce() {
 StepPlan Planner::run() {
   for (uint32_t component = 0; component < system.components.size(); ++component)
     keepVariables(component);
-  if (system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry)) {
+  bool comparesSteps =
+      system.components.size() > 1 && (passes.mergePrivate || passes.persistentSets || passes.symmetry);
+  bool narrows = passes.narrowFields && !system.variables.empty() && FiniteStates::canEnumerate(system);
+  if (comparesSteps || narrows) {
     auto slots = std::make_unique<StepSlots>(system);
     if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxListedSteps); steps && !steps->empty()) {
       reductions = std::make_shared<StepReductions>();
@@ -451,8 +456,10 @@ StepPlan Planner::run() {
   }
   if ((passes.mergeLocal || passes.orderBuffers) && mayReorder())
     findEager();
-  if (reductions)
+  if (reductions && comparesSteps)
     reduce();
+  if (reductions && narrows)
+    plan.domains = findReachedValues(system, *reductions);
   return std::move(plan);
 }
 
@@ -477,6 +484,23 @@ static std::string describeReductions(const ProgramSystem &system, const StepRed
   return text;
 }
 
+static std::string describeDomains(const ProgramSystem &system, ArrayRef<SmallDomain> domains) {
+  std::string text;
+  RowLayout rows(system.variables);
+  domains = domains.drop_front(initialPlace(system).size());
+  for (auto [id, variable] : enumerate(system.variables)) {
+    std::vector<std::string> ranges;
+    bool isNarrower = false;
+    for (SmallDomain domain : domains.slice(rows.offset(id), rows.size(id))) {
+      ranges.push_back(std::to_string(domain.low) + (domain.size() == 1 ? "" : ".." + std::to_string(domain.high)));
+      isNarrower |= domain.size() < FiniteStates::domainOf(variable)->size();
+    }
+    if (isNarrower)
+      text += variable.name + " takes " + (all_equal(ranges) ? ranges.front() : "{" + join(ranges, ", ") + "}") + "\n";
+  }
+  return text;
+}
+
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
   std::string text;
   for (auto [program, locations] : zip(system.components, plan.components)) {
@@ -497,7 +521,9 @@ std::string describePlan(const ProgramSystem &system, const StepPlan &plan) {
       text += "\n";
     }
   }
-  return plan.reductions ? text + describeReductions(system, *plan.reductions) : text;
+  if (plan.reductions)
+    text += describeReductions(system, *plan.reductions);
+  return plan.domains.empty() ? text : text + describeDomains(system, plan.domains);
 }
 
 } // namespace tenon

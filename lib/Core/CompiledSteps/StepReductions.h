@@ -54,6 +54,10 @@ std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan)
 /// The values of each slot.
 std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
 
+/// For each slot, a part of these that covers the reachable states and their images under the symmetries. It looks at a
+/// step about ten times for each variable that this reads, at most.
+std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const StepReductions &reductions);
+
 /// Computes StepReductions::advances. Each loop loses the step that has the most conflicts.
 llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);
 

@@ -28,8 +28,9 @@ static BitVector movedVariables(const ProgramSystem &system, const StepPlan &pla
 }
 
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
-    : system(source), plan(std::move(given)), layout(source, plan.listLength, movedVariables(source, plan)),
-      rest(source), failsAtViolation(stopsAtViolation) {
+    : system(source), plan(std::move(given)),
+      layout(source, plan.listLength, movedVariables(source, plan), plan.domains), rest(source),
+      failsAtViolation(stopsAtViolation) {
   for (const BitField &field : layout.locations) {
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());

@@ -184,14 +184,15 @@ SymmetryProof::Formula SymmetryProof::renamed(const StepSymmetry::Image &image, 
                                               function_ref<Formula(unsigned)> valueOf) {
   if (image.values.empty())
     return value;
-  SmallVector<Formula, 16> entries;
-  for (uint32_t entry : image.values)
-    entries.push_back(formulas.constant(domain.low + entry));
-  Formula result = formulas.pick(value, domain.low, entries);
+  SlotFormulas::Renaming renaming;
+  for (uint32_t from = 0; from < image.values.size(); ++from)
+    if (image.values[from] != from)
+      renaming[domain.low + from] = domain.low + image.values[from];
+  Formula result = formulas.rename(value, renaming);
   for (const StepSymmetry::Exemption &exemption : image.exemptions) {
     if (exemption.slot < slots.slotOf(0))
       continue;
-    entries.clear();
+    SmallVector<Formula, 16> entries;
     for (unsigned i = 0; i < exemption.values.size(); ++i)
       entries.push_back(exemption.values[i] ? value : result);
     result = formulas.pick(valueOf(exemption.slot), domains[exemption.slot].low, entries);

@@ -182,8 +182,9 @@ int64_t ValueMatching::renamed(Kind kind, int64_t value) const {
 
 /// What is no permutation of the domain is left for the proof to refuse.
 std::vector<uint32_t> ValueMatching::tableOf(Kind kind, SmallDomain domain) const {
+  constexpr uint64_t MaxTable = 1024; // Each element of an array has one for each symmetry.
   std::vector<uint32_t> table;
-  if (!renamings.contains(kinds[kind]) || domain.size() > SlotFormulas::MaxCases)
+  if (!renamings.contains(kinds[kind]) || domain.size() > MaxTable)
     return table;
   bool renames = false;
   for (int64_t value = domain.low; value <= domain.high; ++value) {

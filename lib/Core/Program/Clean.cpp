@@ -67,6 +67,11 @@ TermBounds hull(const TermBounds &a, const TermBounds &b) {
   return {least(a.low, b.low), greatest(a.high, b.high)};
 }
 
+TermBounds intersection(const TermBounds &a, const TermBounds &b) {
+  return {!a.low || (b.low && *a.low < *b.low) ? b.low : a.low,
+          !a.high || (b.high && *b.high < *a.high) ? b.high : a.high};
+}
+
 TermBounds withZero(const TermBounds &a) {
   return hull(a, {Rational(), Rational()});
 }
@@ -85,6 +90,13 @@ TermBounds digitwise(TermOp op, const TermBounds &a, const TermBounds &b) {
     return {};
   Integer limit = powerOfTwo(digitCountOf(largest->numerator));
   return {Rational(isNotNegative(a.low) && isNotNegative(b.low) ? Integer(0) : -limit), Rational(limit - 1)};
+}
+
+TermBounds shiftedRight(const TermBounds &a, const TermBounds &distance) {
+  TermBounds result = withZero(a);
+  if (result.high && isNotNegative(distance.low))
+    result.high = applyScalar(TermOp::ShiftRight, Sort::integer(), {&*result.high, &*distance.low});
+  return result;
 }
 
 /// Of `a << b` or `a ** b`.
@@ -110,8 +122,19 @@ public:
     TermBounds interval = compute(term);
     if (term->sort().kind == SortKind::Bits)
       interval = withinWidth(interval, term->sort().width);
+    if (auto limits = assumed.find(term); limits != assumed.end())
+      interval = intersection(interval, limits->second);
     intervals[term] = interval;
     return interval;
+  }
+
+  TermBounds assume(Term term, const TermBounds &limits) {
+    TermBounds before = of(term), after = intersection(before, limits);
+    if (before.low != after.low || before.high != after.high) {
+      assumed[term] = after;
+      intervals.clear();
+    }
+    return after;
   }
 
 private:
@@ -164,7 +187,6 @@ private:
     case TermOp::ShiftLeft:
     case TermOp::Power:
       return growth(term->op(), operand(0), operand(1));
-    case TermOp::ShiftRight:
     case TermOp::Remainder:
       return withZero(operand(0));
     case TermOp::Divide:
@@ -208,6 +230,8 @@ private:
         break;
       return division(term->op(), of(term->operand(0)), divisor->constant());
     }
+    case TermOp::ShiftRight:
+      return shiftedRight(of(term->operand(0)), of(term->operand(1)));
     case TermOp::IfThenElse:
       return hull(of(term->operand(1)), of(term->operand(2)));
     case TermOp::BitsToInt:
@@ -219,7 +243,7 @@ private:
   }
 
   llvm::ArrayRef<ProgramVariable> variables;
-  llvm::DenseMap<Term, TermBounds> intervals;
+  llvm::DenseMap<Term, TermBounds> intervals, assumed;
 };
 
 namespace {
@@ -241,6 +265,8 @@ std::optional<bool> decide(Term term, TermIntervals &analysis) {
   if (!isComparison || !hasInterval(term->operand(0)))
     return std::nullopt;
   TermBounds a = analysis.of(term->operand(0)), b = analysis.of(term->operand(1));
+  if (term->op() == TermOp::Equal && isAtMost(a.high, b.low) && isAtMost(b.high, a.low))
+    return true;
   if (term->op() == TermOp::Equal)
     return isBelow(a.high, b.low) || isBelow(b.high, a.low) ? std::optional(false) : std::nullopt;
   bool strict = term->op() == TermOp::Less;
@@ -263,6 +289,47 @@ RangeSimplifier::~RangeSimplifier() = default;
 
 TermBounds RangeSimplifier::bounds(Term term) {
   return analysis->of(term);
+}
+
+bool RangeSimplifier::assume(Term number, const TermBounds &limits) {
+  TermBounds left = analysis->assume(number, limits);
+  if (isBelow(left.high, left.low))
+    return false;
+  if (number->op() != TermOp::Add || number->sort().kind != SortKind::Int)
+    return true;
+  constexpr size_t FewSummands = 4;
+  for (auto [position, summand] : llvm::enumerate(number->operands().take_front(FewSummands))) {
+    TermBounds rest = left;
+    for (auto [otherPosition, other] : llvm::enumerate(number->operands()))
+      if (otherPosition != position)
+        rest = {plus(rest.low, negated(bounds(other).high)), plus(rest.high, negated(bounds(other).low))};
+    if (!isConstant(summand) && !assume(summand, rest))
+      return false;
+  }
+  return true;
+}
+
+bool RangeSimplifier::assume(Term condition) {
+  if (condition->op() == TermOp::And)
+    return llvm::all_of(condition->operands(), [this](Term part) { return assume(part); });
+  bool isNegated = condition->op() == TermOp::Not;
+  Term test = isNegated ? condition->operand(0) : condition;
+  if (!llvm::is_contained({TermOp::Less, TermOp::LessEqual, TermOp::Equal}, test->op()) ||
+      !hasInterval(test->operand(0)))
+    return true;
+  Term left = test->operand(isNegated), right = test->operand(!isNegated);
+  auto assumeOrder = [this](Term lower, Term higher, bool isStrict) {
+    Rational gap = Integer(isStrict);
+    return assume(lower, {std::nullopt, plus(bounds(higher).high, negated(gap))}) &&
+           assume(higher, {plus(bounds(lower).low, gap), std::nullopt});
+  };
+  if (test->op() != TermOp::Equal)
+    return assumeOrder(left, right, (test->op() == TermOp::Less) != isNegated);
+  if (!isNegated)
+    return assume(left, bounds(right)) && assume(right, bounds(left));
+  if (isAtMost(bounds(right).high, bounds(left).low))
+    std::swap(left, right);
+  return !isAtMost(bounds(left).high, bounds(right).low) || assumeOrder(left, right, /*isStrict=*/true);
 }
 
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
@@ -307,6 +374,7 @@ static bool isSame(const ProgramTransition &a, const ProgramTransition &b) {
 /// Simplifies conditions; drops steps that are never possible.
 static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   std::vector<ProgramTransition> kept;
+  llvm::DenseMap<std::tuple<Location, LabelId, Term>, llvm::SmallVector<size_t, 1>> alike;
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
     for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter}) {
@@ -321,11 +389,11 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
     // A step that can only fail must not keep its target, or the END behind it, in the program.
     if (isClosed && transition.to != ErrorLocation)
       transition.to = transition.from;
-    bool isRepeated = false;
-    for (size_t i = kept.size(); i-- > 0 && kept[i].from == transition.from && !isRepeated;)
-      isRepeated = isSame(kept[i], transition);
-    if (!isRepeated)
-      kept.push_back(std::move(transition));
+    llvm::SmallVector<size_t, 1> &earlier = alike[{transition.from, action.label, action.guard}];
+    if (llvm::any_of(earlier, [&](size_t position) { return isSame(kept[position], transition); }))
+      continue;
+    earlier.push_back(kept.size());
+    kept.push_back(std::move(transition));
   }
   program.transitions = std::move(kept);
 }

@@ -52,8 +52,24 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> 
   return shortKeys;
 }
 
+/// Neighbors in the queue share many successors. A small cache tells that for a fraction of what the table takes.
+void CompactStore::Worker::dropRecent() {
+  constexpr unsigned Bits = 13;
+  if (store.size(number) >> Bits == 0)
+    return;
+  recent.resize(size_t(1) << Bits); // The key 0 is that of the initial state.
+  uint64_t *cache = recent.data(), *kept = keys.data();
+  for (uint64_t key : keys) {
+    *kept = key;
+    kept += std::exchange(cache[key * 0x9e3779b97f4a7c15 >> (64 - Bits)], key) != key;
+  }
+  keys.truncate(kept - keys.data());
+}
+
 bool CompactStore::Worker::insert(SuccessorBuffer &buffer, const Budget &budget) {
-  size_t count = drain(buffer).size();
+  if (!drain(buffer).empty())
+    dropRecent();
+  size_t count = keys.size();
   isNew.resize_for_overwrite(count);
   if (store.isExhausted() || !store.table.insert(shorten(keys), store.level, isNew.data(), budget))
     return false;

@@ -53,6 +53,7 @@ public:
 
   private:
     llvm::ArrayRef<uint64_t> shorten(llvm::ArrayRef<uint64_t> whole);
+    void dropRecent();
     bool insert(SuccessorBuffer &buffer, const Budget &budget);
 
     CompactStore &store;
@@ -62,6 +63,7 @@ public:
     std::optional<VectorTree::Worker> tree;
     llvm::SmallVector<uint64_t> keys, shortKeys;
     llvm::SmallVector<uint8_t> isNew;
+    std::vector<uint64_t> recent; ///< By a hash, the keys that this worker has inserted last.
   };
 
   CompactStore &states() { return *this; }

@@ -29,6 +29,7 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
   // An eager step is tried behind each successor, so two with many inputs would cost their product in one state.
   if (!hasFewInputs(system, FewInputsOfStep))
     options.passes = {.dropUnused = options.passes.dropUnused};
+  options.passes.narrowFields = true;
   budget.inherit(limits);
   // The search also stores the state before the initial ones.
   if (limits.stateLimit() != UINT64_MAX)
@@ -120,6 +121,11 @@ void FiniteSearch::endOpening() {
        /*isLarge=*/true);
   if (!large->steps.reduces())
     plain.reset();
+  constexpr Work WorkOfPlannedTransition = 30'000;
+  Work planning = large->plan.copies ? workOfCopies(system, options.passes) : 0;
+  for (const Program &component : system.components)
+    planning += WorkOfPlannedTransition * component.transitions.size();
+  budget.spend(planning);
   if (options.shared)
     large->seen = options.shared(system, options.passes, searchOptions(true), budget);
 }

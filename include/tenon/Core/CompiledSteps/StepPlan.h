@@ -10,7 +10,7 @@
 // Reduction", 1998).
 //
 // The passes up to mergePrivate only let safe steps go first. So they also preserve terminal sets and stutter-invariant
-// formulas over what the monitor sees. The last two do not: a persistent set may postpone a step that the monitor sees,
+// formulas over what the monitor sees. The next two do not: a persistent set may postpone a step that the monitor sees,
 // and a cycle of representatives need not be one of the system.
 //
 //===----------------------------------------------------------------------===//
@@ -18,6 +18,7 @@
 #ifndef TENON_CORE_COMPILEDSTEPS_STEPPLAN_H
 #define TENON_CORE_COMPILEDSTEPS_STEPPLAN_H
 
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Support/Budget.h"
 
@@ -36,10 +37,12 @@ struct StepPasses {
   bool persistentSets = false;
   /// States that differ by a permutation of equal threads count as one. Each permutation is proved on the steps.
   bool symmetry = false;
+  /// A number gets only the bits for the values that it can reach. This changes no state and no step.
+  bool narrowFields = false;
 
   /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
   static StepPasses all(bool partialOrder = true, bool symmetry = true) {
-    return {true, true, partialOrder, partialOrder, partialOrder, partialOrder, symmetry};
+    return {true, true, partialOrder, partialOrder, partialOrder, partialOrder, symmetry, true};
   }
 };
 
@@ -57,9 +60,12 @@ struct StepPlan {
   std::vector<std::vector<AtLocation>> components;
   /// For each buffer, these are the components that it can make eager.
   std::vector<llvm::SmallVector<uint32_t, 2>> ends;
+  /// The values that narrowFields has left to each slot (StepAccess.h). It is empty if all have those of their types.
+  std::vector<SmallDomain> domains;
   /// What persistentSets and symmetry have found, if anything.
   std::shared_ptr<const StepReductions> reductions;
-  /// Whether a pass other than resetDead and persistentSets has had an effect. See also CompiledSteps::reduces().
+  /// Whether a pass other than resetDead, persistentSets and narrowFields has had an effect. See also
+  /// CompiledSteps::reduces().
   bool reduces = false;
   /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
   bool namesSteps = false;
@@ -71,7 +77,7 @@ struct StepPlan {
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
-/// the transitions for each component and each level of nested loops. The last three passes list the steps, and do
+/// the transitions for each component and each level of nested loops. The last four passes list the steps, and do
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
 
@@ -83,7 +89,7 @@ StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Bu
 Work workOfCopies(const ProgramSystem &system, StepPasses passes);
 
 /// A line for each location, with the variables that are kept and the condition under which the component is eager.
-/// Then come the steps that no persistent set may consist of, and the symmetries.
+/// Then come the steps that no persistent set may consist of, the symmetries, and the narrowed variables.
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 

@@ -36,6 +36,10 @@ public:
   Term simplified(Term term);
   /// boundsOf(), with the same memory.
   TermBounds bounds(Term term);
+  /// Lets later results rely on these bounds of a number, or on the comparisons in a conjunction. They return false if
+  /// that leaves no value.
+  bool assume(Term number, const TermBounds &limits);
+  bool assume(Term condition);
 
 private:
   TermContext &terms;

@@ -50,6 +50,8 @@ struct MemoryUse {
   size_t addressSpace = 0, resident = 0, data = 0;
 };
 MemoryUse memoryUse();
+/// Gives the system the pages that the allocator keeps for later, and says whether there were any.
+bool releaseSpareMemory();
 /// The most resident memory that the process has had so far.
 size_t peakMemoryUse();
 /// The memory of the machine, or SystemLimits::None if that is not known.

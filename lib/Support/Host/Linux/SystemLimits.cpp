@@ -9,6 +9,7 @@
 
 #include <cstdio>
 
+#include <malloc.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -53,6 +54,14 @@ MemoryUse memoryUse() {
   int fields = std::fscanf(statm, "%zu %zu %*u %*u %*u %zu", &total, &resident, &data);
   std::fclose(statm);
   return fields == 3 ? MemoryUse{total * page, resident * page, data * page} : MemoryUse();
+}
+
+bool releaseSpareMemory() {
+#ifdef __GLIBC__
+  return malloc_trim(0) != 0;
+#else
+  return false;
+#endif
 }
 
 size_t peakMemoryUse() {

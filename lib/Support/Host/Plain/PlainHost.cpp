@@ -55,6 +55,7 @@ void runSupervised(const Supervision &run) {
 
 // clang-format off
 MemoryUse memoryUse() { return {pageBytes, pageBytes, pageBytes}; }
+bool releaseSpareMemory() { return false; }
 size_t peakMemoryUse() { return peakPageBytes; }
 size_t physicalMemory() { return SystemLimits::None; }
 void limitData(size_t) {}

@@ -90,6 +90,9 @@ void compareAllPasses(const ProgramSystem &system, bool wantsDeadlock, uint64_t 
     EXPECT_EQ(plain.counts.states, slow->states + 1);
     EXPECT_EQ(plain.counts.transitions, slow->transitions);
   }
+  Outcome narrow = search(system, wantsDeadlock, {.narrowFields = true}, 1, seed % 3 == 2);
+  EXPECT_EQ(narrow.isFound, plain.isFound);
+  EXPECT_EQ(narrow.counts.states, plain.counts.states);
   for (StepPasses passes : {StepPasses{true, true},
                             {true, false, true},
                             {true, false, false, true},
@@ -172,6 +175,35 @@ TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfEqualThreads) {
   Tally tally = compareReductionsOn(randomEqualThreads, runs);
   EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric, tally.calls}),
             runs / 10);
+}
+
+/// Identities in types that are too wide for a case for each value. `@` is the thread's own, and 255 is nobody's.
+const TextGrammar WideIdentities = {
+    {'W', {"0..255", "0..255", "-1..255"}},
+    {'i', {"@", "@", "@", "x", "x", "last", "owner[n]", "255", "$I"}},
+    {'I', {"@", "x", "1", "0", "(x + 1) % 3", "owner[x]"}},
+    {'b', {"$i == $i", "$i != $i", "last == @", "x < 3", "n < 2", "x < 3 && flag[x] == 0", "3 <= last", "$B"}},
+    {'B', {"x < 2", "last <= 2", "1 < x", "x <= 1", "flag[last] == 1", "n + flag[@] != 2"}},
+    {'a',
+     {"x = $i;", "last = $i;", "last = @;", "owner[n] = $i;", "flag[@] = 1 - flag[@];", "n = 1 - n;",
+      "if (x < 3) flag[x] = 0;", "$A"}},
+    {'A', {"assert($b);", "n++;", "assume(n != 0); n--;", "flag[x] = 1;"}},
+    {'s', {"atomic { $a }", "atomic { $a $a }", "atomic { assume($b); $a }", "atomic { if ($b) { $a } }"}},
+    {'T', {"$s $s $s", "while (true) { $s $s }", "$s $s atomic { assert($b); }", "while (true) select { $s or $s }"}},
+};
+
+TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfThreadsThatAreWrittenOut) {
+  auto generate = [](RandomSystems &random) {
+    std::string text =
+        derived(WideIdentities, "range W = $W\nshared W last = 0, n = 0, owner[2] = 255, flag[3] = 0;\n", random);
+    std::string thread = derived(WideIdentities, "component T@ { W x = 255; $T }\n", random);
+    for (char identity : {'0', '1', '2'})
+      std::replace_copy(thread.begin(), thread.end(), std::back_inserter(text), '@', identity);
+    return text + "||S = (T0 || T1 || T2).\nproperty P = STOP + {never}.";
+  };
+  unsigned runs = systemsToTry(200);
+  Tally tally = compareReductionsOn(generate, runs);
+  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric}), runs / 10);
 }
 
 TEST(CompiledSteps, PersistentSetsKeepTheVerdictsOfNeighbors) {
@@ -274,6 +306,33 @@ const TextGrammar Arithmetic = {
     {'b', {"$n < $n", "$n == $n", "$n <= $n", "x < y", "a == d", "!($b)", "($b && $b)", "($b || $b)"}},
     {'u', {"0", "1", "3", "6", "7"}},
 };
+
+/// Steps are compiled to one routine only after they have run for some hundred states, which FiniteStates never does.
+TEST(CompiledSteps, FusedStepsDoWhatSingleOnesDo) {
+  Tally tally;
+  unsigned runs = systemsToTry(40);
+  for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    std::string source = derived(Arithmetic, R"(component C {
+  -3..3 x, y, a[2] = {$c, 1}, d[2] = {1, 1};
+  bits[3] u;
+  while (true) select {
+    when (x < y && $b) a[($n%2+2)%2] = $n % 2;
+    or when (x >= y || $b) x = $n % 5;
+    or when (x < y) atomic { if ($b) u = $w; else y = a[x]; }
+    or when ($b) y = $n % 4;
+    or u++;
+  }
+}
+||S = C.)",
+                                 random);
+    SCOPED_TRACE(source);
+    LoweredText text(source);
+    ASSERT_TRUE(text.ok()) << text.diagnostics();
+    compareAllPasses(*lowerSystem(*text.model().findSystem("S"), *text.lowering), true, seed, tally);
+  }
+  EXPECT_GT(tally.absent, runs / 2);
+}
 
 TEST(CompiledSteps, ComputeWhatTheInterpreterDoes) {
   unsigned runs = systemsToTry(300), violated = 0;

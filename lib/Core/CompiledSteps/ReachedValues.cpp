@@ -1,0 +1,194 @@
+//===- ReachedValues.cpp - The values that each slot can take -------------===//
+//
+// People declare a byte for a flag. This analysis of intervals (Cousot and Cousot, 1977) finds out how few bits will
+// do. It ignores the order of the steps, and takes each one whose guard the present intervals leave open.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepReductions.h"
+
+#include "tenon/Core/Program/Clean.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MathExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Says whether the domain has grown.
+static bool extendDomain(SmallDomain &domain, SmallDomain more) {
+  SmallDomain before = std::exchange(domain, {std::min(domain.low, more.low), std::max(domain.high, more.high)});
+  return domain.size() != before.size();
+}
+
+static SmallDomain clampedBounds(const TermBounds &bounds, SmallDomain type) {
+  auto clamped = [&](const std::optional<Rational> &bound, int64_t otherwise) {
+    if (!bound)
+      return otherwise;
+    return static_cast<int64_t>(std::clamp(bound->numerator, DynamicAPInt(type.low), DynamicAPInt(type.high)));
+  };
+  return {clamped(bounds.low, type.low), clamped(bounds.high, type.high)};
+}
+
+/// The terms whose values or elements an update brings into its variable.
+static SmallVector<Term, 4> newValuesOf(SystemStep::Update update) {
+  SmallVector<Term, 4> values;
+  SmallDenseSet<Term, 8> seen;
+  for (SmallVector<Term, 4> pending{update.value}; !pending.empty();) {
+    Term term = pending.pop_back_val();
+    if (!seen.insert(term).second)
+      continue;
+    if (term->op() == TermOp::Store)
+      pending.append({term->operand(0), term->operand(2)});
+    else if (term->op() == TermOp::IfThenElse)
+      pending.append({term->operand(1), term->operand(2)});
+    else if (term->op() != TermOp::Variable || term->variable() != update.variable)
+      values.push_back(term);
+  }
+  return values;
+}
+
+namespace {
+
+class ValueAnalysis {
+public:
+  ValueAnalysis(const ProgramSystem &system, const StepReductions &reductions)
+      : system(system), reductions(reductions), slots(*reductions.slots), types(domainsOfSlots(system)), reached(types),
+        variables(system.variables), growths(variables.size()), changed(slots.size(), true) {}
+  std::vector<SmallDomain> run();
+
+private:
+  /// The flags of a set have to lie side by side, so truth values keep their bits.
+  bool isNarrowed(VariableId id) const {
+    const Sort &sort = variables[id].sort;
+    return (sort.kind == SortKind::Array ? sort.element : sort.kind) != SortKind::Bool;
+  }
+  void begin(VariableId id);
+  void publish(VariableId id);
+  void take(const StaticStep &step);
+  void store(VariableId id, SmallDomain values, const BitVector &written);
+  void addImages();
+
+  const ProgramSystem &system;
+  const StepReductions &reductions;
+  const StepSlots &slots;
+  const std::vector<SmallDomain> types;
+  std::vector<SmallDomain> reached;
+  std::vector<ProgramVariable> variables; ///< Their bounds cover what their slots have reached.
+  std::vector<unsigned> growths;          ///< In so many rounds, the bounds of a variable have grown.
+  BitVector changed;                      ///< The slots of the variables that have grown in this round.
+};
+
+} // namespace
+
+void ValueAnalysis::begin(VariableId id) {
+  Term initial = variables[id].initial;
+  if (!isNarrowed(id) || !initial || initial->hasVariables())
+    return;
+  unsigned slot = slots.slotOf(id);
+  for (const Rational &element : evaluate(initial, [](VariableId) { return DataValue(); }).elements) {
+    reached[slot] = clampedBounds({element, element}, types[slot]);
+    ++slot;
+  }
+  publish(id);
+}
+
+void ValueAnalysis::publish(VariableId id) {
+  unsigned first = slots.slotOf(id), end = slots.slotOf(id + 1);
+  SmallDomain all = reached[first];
+  for (unsigned slot = first; slot < end; ++slot)
+    extendDomain(all, reached[slot]);
+  Rational low = DynamicAPInt(all.low), high = DynamicAPInt(all.high);
+  if (variables[id].low == low && variables[id].high == high)
+    return;
+  variables[id].low = low;
+  variables[id].high = high;
+  growths[id] += !changed[first];
+  changed.set(first, end);
+}
+
+/// A variable that keeps growing gets all values of one more bit, and later those of its type.
+void ValueAnalysis::store(VariableId id, SmallDomain values, const BitVector &written) {
+  constexpr unsigned ExactGrowths = 2, MostGrowths = 10;
+  bool hasGrown = false;
+  for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
+    SmallDomain &domain = reached[slot], before = domain;
+    if (!written[slot] || !extendDomain(domain, values))
+      continue;
+    hasGrown = true;
+    if (growths[id] < ExactGrowths)
+      continue;
+    auto spare = static_cast<int64_t>(growths[id] < MostGrowths ? PowerOf2Ceil(domain.size()) - domain.size()
+                                                                : types[slot].size());
+    if (domain.high != before.high)
+      domain.high = std::min(domain.high + spare, types[slot].high);
+    else
+      domain.low = std::max(domain.low - spare, types[slot].low);
+  }
+  if (hasGrown)
+    publish(id);
+}
+
+void ValueAnalysis::take(const StaticStep &step) {
+  TermContext &terms = *system.terms;
+  RangeSimplifier intervals(variables, terms);
+  for (auto [id, values] : step.bounds)
+    if (!intervals.assume(terms.variable(id, variables[id].sort),
+                          {DynamicAPInt(values.low), DynamicAPInt(values.high)}))
+      return;
+  for (const StepInput &input : step.step.inputs)
+    intervals.assume(input.name, {input.low, input.high});
+  if (!intervals.assume(step.step.guard))
+    return;
+  SmallVector<std::pair<VariableId, SmallDomain>, 4> stores;
+  for (SystemStep::Update update : step.step.updates)
+    if (isNarrowed(update.variable))
+      for (Term value : newValuesOf(update))
+        stores.emplace_back(update.variable,
+                            clampedBounds(intervals.bounds(value), types[slots.slotOf(update.variable)]));
+  for (auto [id, values] : stores)
+    store(id, values, step.access.writes);
+}
+
+/// A search also stores images of reachable states. The tables of a symmetry count from the least value of the type.
+void ValueAnalysis::addImages() {
+  for (const StepSymmetry &symmetry : reductions.symmetries)
+    for (auto [slot, image] : enumerate(symmetry.images)) {
+      if (!image.values.empty())
+        reached[slot].low = types[slot].low;
+      for (const StepSymmetry::Exemption &exemption : image.exemptions)
+        reached[exemption.slot].low = types[exemption.slot].low;
+    }
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (const StepSymmetry &symmetry : reductions.symmetries)
+      for (auto [slot, image] : enumerate(symmetry.images)) {
+        SmallDomain values = reached[slot];
+        for (uint32_t renamed : ArrayRef(image.values).take_front(values.size()))
+          values.high = std::max(values.high, values.low + renamed);
+        hasGrown |= extendDomain(reached[image.slot], values);
+      }
+}
+
+std::vector<SmallDomain> ValueAnalysis::run() {
+  for (VariableId id = 0; id < variables.size(); ++id)
+    begin(id);
+  // A step also depends on the variables in its bounds, which its simplified guard may no longer mention.
+  while (changed.any()) {
+    BitVector news = std::exchange(changed, BitVector(slots.size()));
+    auto isNew = [&](const StaticStep::Bounds &bounds) { return news.test(slots.slotOf(bounds.variable)); };
+    for (const StaticStep &step : reductions.steps)
+      if (!step.fails && !step.step.updates.empty() &&
+          (step.access.reads.anyCommon(news) || any_of(step.bounds, isNew)))
+        take(step);
+  }
+  addImages();
+  return std::move(reached);
+}
+
+std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const StepReductions &reductions) {
+  return ValueAnalysis(system, reductions).run();
+}
+
+} // namespace tenon
