@@ -141,6 +141,7 @@ private:
   double weightOf(const Contestant &contestant) const;
   void logRound(Work round) const;
   void takeNews(const Contestant &contestant);
+  bool isWorthWaitingFor(const Contestant &contestant) const;
   bool playRound();
   bool mayWin(const Contestant &contestant) const;
   void dismissAll();
@@ -388,6 +389,14 @@ void Tournament::takeNews(const Contestant &contestant) {
     unconfirmed = claim->unconfirmed;
 }
 
+/// A last resort may never end, so it keeps the contest going only until it has had as much work as the host.
+bool Tournament::isWorthWaitingFor(const Contestant &contestant) const {
+  if (contestant.hasEnded() || contestant.turn.onlyRefutes)
+    return false;
+  return !isLastResort(contestant.turn) ||
+         (!awaitsHandover(contestant) && contestant.workAllowed() < std::max(hostWork, schedule.evenWork));
+}
+
 /// Returns whether there is anybody left who could prove the task.
 bool Tournament::playRound() {
   lowerParts();
@@ -425,7 +434,7 @@ bool Tournament::playRound() {
     lock.unlock();
     handOver();
     return internalError.empty() &&
-           any_of(contestants, [](const Contestant &c) { return !c.hasEnded() && !c.turn.onlyRefutes; });
+           any_of(contestants, [this](const Contestant &one) { return isWorthWaitingFor(one); });
   }
   reachable = std::max(reachable, first->progress.reachable);
   winner = std::exchange(first->finding, std::nullopt);
@@ -468,16 +477,17 @@ bool Tournament::hostMayGoOn(Work work) {
 }
 
 /// The others get all the memory that the host has given back. A limit on states is meant to keep a run short, so then
-/// they get only the work that they would have got beside it, or enough for an easy proof by a solver.
+/// they get only the work that they would have got beside it, or enough for an easy proof about data.
 void Tournament::goOnWithoutHost(Limit limit) {
-  bool lacksMemory =
-      limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0 || hasSuitedRival());
+  bool lacksMemory = limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfHost != 0 || task.programs);
   if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
     return;
   isHopeless = true;
   Work most = UINT64_MAX;
   if (lacksMemory && budget.stateLimit() != UINT64_MAX)
-    most = std::max(hostWork * schedule.greatestLead, hasSuitedRival() ? schedule.hopelessWork : 0);
+    most = std::max(hostWork * schedule.greatestLead, hasSuitedRival() ? schedule.hopelessWork
+                                                      : task.programs  ? schedule.evenWork
+                                                                       : 0);
   if (lacksMemory || isOpening) {
     dismissAll();
     log.write([] { return "the others begin again, with all the memory"; });

@@ -137,7 +137,8 @@ FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
     openPlain();
   if (present().status() == Status::Running)
     advance(large ? large : plain, inPortions || !large);
-  counts = present().statistics();
+  if (present().status() != Status::GivenUp || present().statistics().states > counts.states)
+    counts = present().statistics();
   // The passes may keep the search within a limit on states that the opening has passed.
   if (!large && plain->status() == Status::GivenUp && !isIncomplete() && counts.states >= budget.stateLimit()) {
     endOpening();

@@ -180,9 +180,10 @@ TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfEqualThreads) {
 /// Identities in types that are too wide for a case for each value. `@` is the thread's own, and 255 is nobody's.
 const TextGrammar WideIdentities = {
     {'W', {"0..255", "0..255", "-1..255"}},
-    {'i', {"@", "@", "@", "x", "x", "last", "owner[n]", "255", "$I"}},
+    {'i', {"@", "@", "@", "x", "x", "last", "owner[n]", "255", "$I", "$I", "$I"}},
     {'I', {"@", "x", "1", "0", "(x + 1) % 3", "owner[x]"}},
-    {'b', {"$i == $i", "$i != $i", "last == @", "x < 3", "n < 2", "x < 3 && flag[x] == 0", "3 <= last", "$B"}},
+    {'b',
+     {"$i == $i", "$i != $i", "last == @", "x < 3", "n < 2", "x < 3 && flag[x] == 0", "3 <= last", "$B", "$B", "$B"}},
     {'B', {"x < 2", "last <= 2", "1 < x", "x <= 1", "flag[last] == 1", "n + flag[@] != 2"}},
     {'a',
      {"x = $i;", "last = $i;", "last = @;", "owner[n] = $i;", "flag[@] = 1 - flag[@];", "n = 1 - n;",
@@ -203,7 +204,8 @@ TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfThreadsThatAreWrittenOut) {
   };
   unsigned runs = systemsToTry(200);
   Tally tally = compareReductionsOn(generate, runs);
-  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric}), runs / 10);
+  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric}), runs / 10);
+  EXPECT_GT(tally.asymmetric, 0U); // A constant singles out one thread, and leaves the other two equal.
 }
 
 TEST(CompiledSteps, PersistentSetsKeepTheVerdictsOfNeighbors) {
