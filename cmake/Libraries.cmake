@@ -85,7 +85,9 @@ function(tenon_use_libraries target scope)
   add_custom_command(OUTPUT includes.checked DEPENDS ${files} ${script} COMMENT "Checking what ${folder} includes" VERBATIM
                      COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DFOLDER=${folder} "-DUSABLE=${usable}" -P ${script}
                      COMMAND ${CMAKE_COMMAND} -E touch includes.checked)
-  target_sources(${target} PRIVATE includes.checked)
+  # As a source of the library, the check would wait until all its dependencies are compiled, and leave cores idle.
+  add_custom_target(${target}Includes DEPENDS includes.checked)
+  add_dependencies(${target} ${target}Includes)
 endfunction()
 
 # Compiles the sources of a library that are named, without .cpp, as a second unit at level 1.
