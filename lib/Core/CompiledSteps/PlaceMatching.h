@@ -44,6 +44,8 @@ public:
 
   /// The classes of components that seem to be copies of each other, with two members or more.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
+  /// Leaves out the classes whose members only have the same shape.
+  void keepCopiesOfOneText() { classes.resize(classesOfOneText); }
   /// Extends a permutation of some copies, and moves as little else as it can. There is no match if they are connected
   /// in different ways.
   std::optional<PlaceMatch> extend(llvm::ArrayRef<uint32_t> threads, llvm::ArrayRef<uint32_t> images);
@@ -70,6 +72,7 @@ private:
   llvm::ArrayRef<StaticStep> steps;
   std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
+  size_t classesOfOneText = 0;       ///< They come first.
   std::vector<KindAndValue> numbers; ///< They ascend.
   std::vector<Link> links;
   Colors plain;

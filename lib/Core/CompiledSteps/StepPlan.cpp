@@ -409,10 +409,16 @@ void Planner::findEager() {
   for (auto [component, program] : enumerate(system.components))
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       users[label].push_back(component);
+  // A single thread has no orders to save. To pass through a wide choice, it would try all branches for each successor.
+  constexpr size_t WideChoice = 8;
+  bool isAlone = count_if(system.components, [](const Program &program) { return !program.transitions.empty(); }) == 1;
   for (auto [component, program] : enumerate(system.components))
-    for (uint32_t position = 0; !program.isBuffer && position < program.transitions.size(); ++position)
+    for (uint32_t position = 0; !program.isBuffer && position < program.transitions.size(); ++position) {
+      if (isAlone && program.from(program.transitions[position].from).size() >= WideChoice)
+        continue;
       if (std::optional<SafeStep> step = asSafe(component, position))
         safe[component].push_back(std::move(*step));
+    }
   do
     excludeAcyclic();
   while (excludeMonotonic() || cutCycles());
