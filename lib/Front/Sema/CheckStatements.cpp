@@ -196,20 +196,23 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
     checked.emplace_back(condition, nested(*branch.body));
     defers = isRuledOut || alwaysGives(true, condition);
   }
-  auto isChosen = [&](const ir::Variable &variable) {
-    return any_of(values.symbols, [&](const DataSymbol &one) {
-      return one.kind == DataSymbol::Kind::Chosen && one.variable.get() == &variable;
-    });
+  // The text decides, because the IR lacks what stands under an empty quantifier.
+  auto isChosen = [&](const ast::Expr &part) {
+    const auto *name = dyn_cast<ast::NameExpr>(&part);
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    const DataSymbol *symbol = name ? values.find(name->name) : path ? values.find(path->root.name) : nullptr;
+    return symbol && symbol->kind == DataSymbol::Kind::Chosen;
   };
   Flow rest = otherwise ? nested(*otherwise) : Flow{ir::block({})};
   for (size_t i = branches.size(); i-- > 0;) {
     const auto &[condition, body] = checked[i];
     if (!condition)
       return {};
-    StmtRef test = ir::make(ir::Stmt{.kind = Kind::Test,
-                                     .range = branches[i].head,
-                                     .operands = {condition},
-                                     .takesStep = values.situation.isInChoose && mentions(*condition, isChosen)});
+    StmtRef test =
+        ir::make(ir::Stmt{.kind = Kind::Test,
+                          .range = branches[i].head,
+                          .operands = {condition},
+                          .takesStep = values.situation.isInChoose && anyPart(*branches[i].condition, isChosen)});
     rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
             (body.completes && !condition->isSurely(false)) || (rest.completes && !condition->isSurely(true))};
   }

@@ -37,7 +37,9 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
 
 void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDeclined = 0) {
   uint64_t complete = 0, partial = 0, refused = 0, declined = 0;
-  for (uint64_t seed = 0; complete < wanted; ++seed) {
+  // With this variable, several processes can share a long run.
+  const char *firstSeed = std::getenv("TENON_FIRST_SEED");
+  for (uint64_t seed = firstSeed ? std::stoull(firstSeed) : 0; complete < wanted; ++seed) {
     std::string source = write(seed);
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
