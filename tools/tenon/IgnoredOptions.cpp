@@ -40,7 +40,7 @@ static void remarkOnOutputOptions(const Session &session) {
   else if (printsVerdicts && (options.json || options.csv))
     remarkIfGiven(session, {"quiet"}, "it shortens reports in text");
 
-  if (isOneOf(options, {Lts, View, Grade, Fmt, Lsp, Help, Completion, Man}))
+  if (isOneOf(options, {View, Grade, Fmt, Lsp, Help, Completion, Man}))
     remarkIfGiven(session, {"verbose"}, "this command has no further details to print");
   else if (options.json && !isOneOf(options, {Test, Animate})) // These two have text beside or within their JSON.
     remarkIfGiven(session, {"verbose"}, "JSON always has all details");

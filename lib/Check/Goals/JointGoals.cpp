@@ -171,9 +171,7 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<st
     return finding;
   bool hasForeignStates = any_of(ArrayRef(monitors).take_front(names.size()), addsStates);
   // The search for one goal may fit into the memory if the other monitors have multiplied the states.
-  if (finding.statesInMemory != 0 && hasForeignStates)
-    fullSearches.erase({task.question->system, named});
-  else if (finding.statesInMemory != 0 && finding.verdict() == Verdict::Unknown)
+  if (finding.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown)
     return finding;
   if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds)
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)

@@ -33,9 +33,14 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   uint64_t few = options.engines->schedule().openingStates;
+  // The runs of the direct method are made of labels also where only the whole system is small.
+  auto isSmall = [&] {
+    return lowering.hasSmallParts(data, few) || (question.method.engine == &options.engines->direct() && data.isFlat &&
+                                                 lowering.graph(data, {.maxStates = few}));
+  };
   std::optional<Network> network;
   if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
-      lowering.hasSmallParts(data, few))
+      isSmall())
     network = watchedNetwork(question, definition);
   if (network) {
     Task again = taskFor(question, task.aim, &*network);

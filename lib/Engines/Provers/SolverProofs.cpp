@@ -116,7 +116,8 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
     if (!found.lemmas.empty())
       invariant = invariantOf(found);
     // An invariant that is to be checked later has to pass: engines forget, and cannot write all that they know.
-    if (!options.wantInvariant || (invariant && certifyInvariant(system, options.goal, *invariant, budget) == true)) {
+    if (!options.wantInvariant ||
+        (invariant && certifyInvariant(system, options.goal, *invariant, budgetOfCertificate(task, budget)) == true)) {
       answer.verdict = Verdict::Holds;
       answer.engine = engine;
       answer.invariant = std::move(invariant);

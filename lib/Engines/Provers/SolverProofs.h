@@ -8,8 +8,14 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
+#include "tenon/Lower/Lower.h"
 
 namespace tenon {
+
+/// While the engine that has begun confirms its proof, the others get no turns.
+inline const Budget &budgetOfCertificate(const Task &task, const Budget &own) {
+  return task.lowering && !task.hasRivals ? task.lowering->theBudget() : own;
+}
 
 /// Builds the graph of places of a task's programs, and runs engines on it, each by runApart().
 class SolverProofs {

@@ -4,6 +4,7 @@
 
 #include "FiniteSearch.h"
 #include "ProverRows.h"
+#include "SolverProofs.h"
 
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
@@ -64,7 +65,8 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.run)
     result.counterexample = runOf(system, *answer.run);
   if (task.certify)
-    certify(result, system, goalOf(task), answer, budget);
+    certify(result, system, goalOf(task), answer,
+            answer.engine == ProgramEngine::States ? budget : budgetOfCertificate(task, budget));
   Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
   return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
 }

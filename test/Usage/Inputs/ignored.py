@@ -18,7 +18,7 @@ CALLS = [
     ("fmt -i given.fsp", "-o=out --quiet", ""),
     ("lsp", "--format=json --quiet --verbose -o=out", "--stdio --clientProcessId=1 --jobs=2"),
     ("animate m.fsp", "--quiet -o=out", "--format=json --verbose"),
-    ("lts m.fsp S", "--quiet --verbose", "--emit=dot --format=json"),
+    ("lts m.fsp S", "--quiet", "--emit=dot --format=json"),
     ("lts m.fsp S --format=json", "--emit=dot", "--emit=json --minimize=weak"),
     ("view m.fsp", f"--quiet --verbose {FOR_C}", FOR_MODELS),
     ("check m.fsp", FOR_C, f"--quiet --verbose {FOR_MODELS}"),
