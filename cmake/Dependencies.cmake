@@ -136,6 +136,18 @@ if(NOT TARGET tenon::utf8proc)
   tenon_lacks("utf8proc (UTF8PROC_INCLUDE_DIR, UTF8PROC_LIBRARY)" libutf8proc-dev libutf8proc)
 endif()
 
+# Tenon also works without tenon::asmjit. AsmJit has no stable interface, so only a version with these names is taken.
+# The compiler of a conda environment must not get the headers of the system.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64 AND NOT IS_DIRECTORY ${compiler_prefix}/conda-meta)
+  find_path(ASMJIT_INCLUDE_DIR asmjit/x86/x86emitter.h)
+  if(ASMJIT_INCLUDE_DIR)
+    file(READ ${ASMJIT_INCLUDE_DIR}/asmjit/x86/x86emitter.h text)
+    if(text MATCHES "CondCode.*jccFromCond")
+      tenon_find_library(asmjit asmjit/x86.h asmjit STATIC)
+    endif()
+  endif()
+endif()
+
 find_program(ESBUILD esbuild DOC "esbuild, which turns the TypeScript of the page into JavaScript")
 if(NOT ESBUILD)
   tenon_lacks("esbuild, for the scripts of the page (ESBUILD)" esbuild esbuild)

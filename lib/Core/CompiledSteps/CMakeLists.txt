@@ -2,3 +2,11 @@ tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program
   COLD CodeWriter CopiedPlans ElementLinks FusedRules PackedCode PackedLayout PackedScans PrivateCalls
        ReachedValues RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
        ShortLoops StepAccess StepPlan StepSymmetries StepTable SymmetryProof ValueMatching)
+
+tenon_add_to_host(tenonPlainHost NoMachineCode NoMachineCode tenonCompiledSteps)
+if(TARGET tenon::asmjit)
+  tenon_add_to_host(tenonFullHost X86 X86 tenonCompiledSteps)
+  target_link_libraries(tenonX86 PRIVATE tenon::asmjit)
+else()
+  target_link_libraries(tenonFullHost INTERFACE $<TARGET_OBJECTS:tenonNoMachineCode>)
+endif()

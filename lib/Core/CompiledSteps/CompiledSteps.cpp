@@ -129,7 +129,7 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   // Such a search is in vain, and the states that are left of its level may each take long.
   if (!Records && table.plan.listLength != 0 && table.isIncomplete)
     return {};
-  StepOutcomes outcomes = runner.run(memo, eager, state);
+  StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isGivenUp);
   Work done = runner.takeWork();
   work += done;
   if (Records || memo.isGivenUp)
@@ -250,7 +250,7 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
       count += outcomes.count;
       action += outcomes.actions;
       ++lookUps;
-      if (!isKnown) [[unlikely]]
+      if (!isKnown && outcomes.count != 0) [[unlikely]]
         flush();
     }
     if (mayRegroup) [[unlikely]] {

@@ -108,6 +108,12 @@ PackedCode::Root PackedCode::addAssignment(VariableId variable, Term value) {
   return {value, RoutineBuilder(*this).buildAssignment(variable, value)};
 }
 
+void PackedCode::translate() {
+  isTranslated = true;
+  translation =
+      makeMachineCode(instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout);
+}
+
 uint32_t PackedCode::addCommands(ArrayRef<Command> commands) {
   for (const Command &command : commands) {
     if (command.guard)

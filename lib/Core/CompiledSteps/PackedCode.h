@@ -11,7 +11,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDCODE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDCODE_H
 
-#include "Instruction.h"
+#include "MachineCode.h"
 #include "PackedLayout.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -49,6 +49,9 @@ public:
   /// Compiles the search for the values of an input with which a condition may hold. Only the inputs from `firstKnown`
   /// up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
   uint32_t addScan(Term condition, Term input, VariableId firstKnown);
+  /// Adds machine code for all routines, if the host has that. The code must not be changed or copied afterwards.
+  void translate();
+
   /// The domain of each number of the inputs.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }
   std::vector<DataValue> inputValues(const int64_t *numbers) const;
@@ -117,7 +120,9 @@ private:
   std::vector<SmallDomain> domains;
   std::vector<Instruction> instructions;
   std::vector<Routine> routines;
-  std::vector<Scan> scans; ///< It is empty without loops.
+  MachineCode translation;
+  bool isTranslated = false; ///< It is also set if the host has made no routines.
+  std::vector<Scan> scans;   ///< It is empty without loops.
   uint32_t registerCount = 1,
            indexCount = 0; ///< The first register stands for operands and results that do not matter.
   llvm::SmallDenseMap<Term, Usage, 16> usages;

@@ -13,7 +13,7 @@ namespace tenon {
 
 /// The loops of one step may take so many values in one state, which takes about a second. The interpreter is slower.
 static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
-static constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 6, WorkOfScan = 8, WorkOfSlowNumber = 100;
+static constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3, WorkOfScan = 8, WorkOfSlowNumber = 100;
 
 //===----------------------------------------------------------------------===//
 // Instructions
@@ -124,7 +124,7 @@ static bool isInside(int64_t position, int64_t length) {
   return static_cast<uint64_t>(position) < static_cast<uint64_t>(length);
 }
 
-/// These instructions are kept out of the loop of run(), which then has its variables in the processor's registers.
+/// These instructions are kept out of the loop of runFrom(), which then has its variables in the processor's registers.
 LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instruction) {
   int64_t a = registers[instruction.a], &result = registers[instruction.to];
   uint32_t b = instruction.b;
@@ -161,10 +161,10 @@ LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instructi
   }
 }
 
-int64_t PackedMachine::run(uint32_t routine) {
-  int64_t *r = registers.data();
-  const Instruction *next = &code->instructions[code->routines[routine].start];
-  for (Work done = WorkOfRoutine;; done += WorkOfInstruction) {
+/// It runs to the end of the routine, or else one instruction, for which it says whether a test has held.
+template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next) {
+  int64_t *r = registers;
+  for (Work done = 1;; ++done) {
     const Instruction &i = *next++;
     auto bits = [&] {
       touched.data()[i.b] |= i.x;
@@ -230,16 +230,30 @@ int64_t PackedMachine::run(uint32_t routine) {
       break;
     case Opcode::Open:
       openOutcome(i.x);
-      if (--outcomesLeft != 0)
+      if (IsSingle || --outcomesLeft != 0)
         break;
       [[fallthrough]];
     case Opcode::Return:
-      work += done;
+      // Hosts without machine code have to count the same work.
+      work += code->isTranslated && !notesBits ? done : WorkOfInstruction * done;
       return r[i.a];
     default:
       runRare(i);
     }
+    if constexpr (IsSingle)
+      return next == &i + i.yes;
   }
+}
+
+bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) {
+  return static_cast<PackedMachine *>(frame)->runFrom<true>(instruction) != 0;
+}
+
+int64_t PackedMachine::run(uint32_t routine) {
+  work += WorkOfRoutine;
+  if (!notesBits && !code->translation.routines.empty())
+    return code->translation.routines[routine](this);
+  return runFrom<false>(&code->instructions[code->routines[routine].start]);
 }
 
 //===----------------------------------------------------------------------===//
@@ -314,8 +328,9 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   inputs = sent;
   loadedAt = ++epoch;
   roundsLeft = MaxRounds;
-  if (registers.size() < source.registerCount)
-    registers.resize(source.registerCount);
+  if (registerFile.size() < source.registerCount)
+    registerFile.resize(source.registerCount);
+  registers = registerFile.data();
   if (known.size() < source.routines.size())
     known.resize(source.routines.size());
 }

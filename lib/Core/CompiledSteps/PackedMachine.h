@@ -14,9 +14,10 @@ namespace tenon {
 
 /// Runs code, and notes which bits it looks at or changes. Whatever does not fit its registers is left to evaluate(),
 /// so the results are exact. Each thread needs its own.
-class PackedMachine {
+class PackedMachine : MachineFrame {
 public:
-  explicit PackedMachine(const PackedLayout &fields) : touched(fields.words()), layout(fields) {}
+  explicit PackedMachine(const PackedLayout &fields)
+      : MachineFrame{.interpret = runOne}, touched(fields.words()), layout(fields) {}
 
   /// The arguments must stay as they are until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
@@ -51,10 +52,14 @@ public:
   llvm::SmallVector<uint64_t, 8> touched;
   /// If it is set, the machine raises it and goes on with any value where a number or a loop is too long to compute.
   std::atomic<bool> *isIncomplete = nullptr;
-  Work work = 0; ///< The machine adds what it does.
+  /// Without this, `touched` may be incomplete, and machine code runs where there is some.
+  bool notesBits = true;
+  using MachineFrame::work;
 
 private:
   int64_t run(uint32_t routine);
+  template <bool IsSingle> int64_t runFrom(const Instruction *next);
+  static bool runOne(MachineFrame *frame, const Instruction *instruction);
   int64_t demand(uint32_t routine);
   void runRare(const Instruction &instruction);
   bool advanceLoop(const Instruction &next);
@@ -74,12 +79,8 @@ private:
 
   const PackedLayout &layout;
   const PackedCode *code = nullptr;
-  const uint64_t *state = nullptr;
   const int64_t *inputs = nullptr;
-  bool isExact = true;
-  uint64_t *successor = nullptr, *nextOutcome = nullptr;
-  size_t outcomesLeft = 0;
-  std::vector<int64_t> registers;
+  std::vector<int64_t> registerFile;
   struct Known {
     uint64_t epoch = 0;
     int64_t value = 0;

@@ -57,8 +57,8 @@ public:
   size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
   /// Whether the look-ups since the last clear() have saved more than they and the entries have cost.
   bool pays() const {
-    constexpr Work WorkOfEntry = 100;
-    return (lookUps - std::min(lookUps, entries)) * workOfRun() >
+    constexpr Work WorkOfEntry = 100, SpeedOfMachineCode = 2;
+    return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
            lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
   }
   /// Whether more than one in so many look-ups has made an entry.

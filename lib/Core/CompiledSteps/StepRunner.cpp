@@ -5,6 +5,7 @@
 #include "tenon/Core/Search/NextState.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -224,7 +225,8 @@ StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station 
   return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
 }
 
-inline uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into) {
+LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action,
+                                                          const uint64_t *state, Found &into) {
   if (into.steps.size() >= into.enough)
     return action;
   if (!part.code)
@@ -244,8 +246,8 @@ inline uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action
 }
 
 /// There are none until the group has run for about as long as it takes to compile them.
-inline ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
-  constexpr unsigned RunsBeforeFusing = 200;
+LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
+  constexpr unsigned RunsBeforeFusing = 200, RunsBeforeMachineCode = 1000;
   if (group.versions.empty())
     group.isWatched = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
   size_t number = group.isWatched ? machine.read(table.layout.locations.back(), state) + 1 : 0;
@@ -254,6 +256,10 @@ inline ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uin
   RuleGroup::Version &version = group.versions[number];
   if (version.parts.empty() && ++version.runs == RunsBeforeFusing)
     version.parts = fuse(group.rules, state);
+  if (!machine.notesBits && ++version.runsWithoutFootprint == RunsBeforeMachineCode) [[unlikely]]
+    for (RuleGroup::Part &part : version.parts)
+      if (part.code)
+        part.code->translate();
   return version.parts;
 }
 
@@ -265,8 +271,11 @@ uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &int
   return action;
 }
 
-StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state) {
-  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state,
+                             bool needsFootprint) {
+  SaveAndRestore notes(machine.notesBits, needsFootprint);
+  if (needsFootprint)
+    std::fill(machine.touched.begin(), machine.touched.end(), 0);
   return finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
 }
 

@@ -28,7 +28,7 @@ inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words,
 }
 
 /// Rules of one station that run together. Once they have done so often, a StepRunner compiles neighbors to one
-/// routine.
+/// routine, and later to machine code if nobody needs their footprint.
 class RuleGroup {
 public:
   explicit RuleGroup(llvm::ArrayRef<uint32_t> members) : rules(members) {}
@@ -44,7 +44,7 @@ private:
     uint32_t routine = 0;
   };
   struct Version {
-    unsigned runs = 0;
+    uint64_t runs = 0, runsWithoutFootprint = 0;
     std::vector<Part> parts;
   };
   std::vector<Version> versions; ///< By the location of the monitor, if that matters.
@@ -67,7 +67,7 @@ public:
   /// The outcomes of the rules, with the local eager steps that follow. With a station, there are none unless it is
   /// eager. They are good until the next call.
   StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
-  StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state);
+  StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state, bool needsFootprint);
   /// The same for the step from the zero vector.
   StepOutcomes start(const uint64_t *zero);
   /// Any state that has these bits as in the last run() has the same outcomes.

@@ -24,6 +24,7 @@ target_link_libraries(tenonApi PRIVATE -Wl,--pop-state)
 # Its host is GuestHost.cpp with these two parts of the full host. The part that forks and takes signals is left out.
 tenon_use_libraries(tenonApi PRIVATE Support Edits Workspace Logs)
 target_link_libraries(tenonApi PRIVATE tenonLinux tenonZ3)
+target_link_libraries(tenonApi PRIVATE tenonNoMachineCode) # A guest does not make executable memory.
 target_link_options(tenonApi PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/Exports.map
                     LINKER:--gc-sections LINKER:--wrap=exit)
 if(NOT TENON_SANITIZE AND NOT TENON_FUZZ)

@@ -1,7 +1,7 @@
 # The language server as WebAssembly: bin/tenon-module.wasm, and tenon-module.js, which loads it. Its host is the plain
 # one with workers of its own. ../src/server runs it.
 add_executable(tenon-module Module.cpp ${PROJECT_SOURCE_DIR}/lib/Support/Host/Plain/PlainHost.cpp)
-target_link_libraries(tenon-module PRIVATE tenonLsp tenonNoSolver nodefs.js)
+target_link_libraries(tenon-module PRIVATE tenonLsp tenonNoSolver tenonNoMachineCode nodefs.js)
 tenon_compile_at(tenon-module 1)
 target_link_options(tenon-module PRIVATE
   # At higher levels Binaryen would take minutes for a few per cent.

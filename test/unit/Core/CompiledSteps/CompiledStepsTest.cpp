@@ -2,6 +2,7 @@
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 
+#include "../../../../lib/Core/CompiledSteps/StepRunner.h"
 #include "Lower/LoweredText.h"
 #include "RandomPrograms.h"
 #include "RandomThreads.h"
@@ -12,6 +13,8 @@
 #include "tenon/Lower/ProgramLowering.h"
 
 #include <gtest/gtest.h>
+
+#include <random>
 
 using namespace tenon;
 using namespace tenon::test;
@@ -334,6 +337,44 @@ TEST(CompiledSteps, FusedStepsDoWhatSingleOnesDo) {
     compareAllPasses(*lowerSystem(*text.model().findSystem("S"), *text.lowering), true, seed, tally);
   }
   EXPECT_GT(tally.absent, runs / 2);
+}
+
+/// A group gets machine code after a thousand runs without a footprint.
+TEST(CompiledSteps, MachineCodeDoesWhatFlatCodeDoes) {
+  for (uint64_t seed = 0; seed < systemsToTry(60) && !HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    std::string source = "const Pad = " + std::to_string(seed % 4 == 0 ? 400 : 1 + seed % 50) +
+                         derived(Arithmetic, R"(
+component C {
+  -3..3 x, pad[Pad], y, a[2], d[2];
+  bits[3] u;
+  while (true) select {
+    when ($b) a[x + $n] = $n;
+    or when ($b || x >= y) x = $n % 5;
+    or atomic { if ($b) u = $w; else y = a[x]; }
+    or when (exists [i:0..Pad-1] (pad[i] == x + i)) pad[(y + 3) % Pad] = $n % 4;
+    or when (x < y) atomic { d = a; a[1] = 2; }
+  }
+}
+||S = C.)",
+                                 random);
+    SCOPED_TRACE(source);
+    LoweredText text(source);
+    ASSERT_TRUE(text.ok()) << text.diagnostics();
+    ProgramSystem system = *lowerSystem(*text.model().findSystem("S"), *text.lowering);
+    StepTable table(system, planSteps(system, {.resetDead = false}), /*stopsAtViolation=*/true);
+    StepRunner flat(table, false), native(table, false);
+    std::vector<uint64_t> state(table.layout.words());
+    RuleGroup group(table.stations[table.stationOf(0, state.data())].rules);
+    auto wordsOf = [&](StepOutcomes all) { return std::vector(all.data, all.data + all.count * (state.size() + 1)); };
+    std::mt19937_64 numbers(seed);
+    for (unsigned run = 0; run < 1500; ++run) {
+      for (const BitField &field : table.layout.cells)
+        field.set(state.data(), field.domain.low + static_cast<int64_t>(numbers() % field.domain.size()));
+      ASSERT_EQ(wordsOf(native.run(group, nullptr, state.data(), /*needsFootprint=*/false)),
+                wordsOf(flat.run(group.rules, nullptr, state.data())));
+    }
+  }
 }
 
 TEST(CompiledSteps, ComputeWhatTheInterpreterDoes) {

@@ -1,0 +1,43 @@
+//===- MachineCode.h - Flat code as instructions of the processor ---------===//
+//
+// The host supplies this: X86/ with AsmJit, or else NoMachineCode/.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_MACHINECODE_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_MACHINECODE_H
+
+#include "Instruction.h"
+#include "PackedLayout.h"
+
+#include "tenon/Support/Budget.h"
+
+namespace tenon {
+
+/// The part of a PackedMachine that machine code works on.
+struct MachineFrame {
+  int64_t *registers = nullptr;
+  const uint64_t *state = nullptr;
+  uint64_t *successor = nullptr, *nextOutcome = nullptr;
+  size_t outcomesLeft = 0;
+  Work work = 0; ///< The machine adds what it does.
+  bool isExact = true;
+  /// Runs an instruction that has no machine code. It returns the outcome of a test.
+  bool (*interpret)(MachineFrame *, const Instruction *) = nullptr;
+};
+
+/// Each routine does what the machine would, but does not note the bits that it uses. It adds a unit of work for each
+/// instruction.
+struct MachineCode {
+  std::vector<int64_t (*)(MachineFrame *)> routines;
+  std::shared_ptr<void> memory;
+};
+
+/// Translates the routines that begin at these positions, in linear time. The instructions and the layout must outlive
+/// the result. It has no routines if the host has no machine code, or the system gives no executable memory.
+MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
+                            const PackedLayout &layout);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_MACHINECODE_H

@@ -1,0 +1,11 @@
+//===- NoMachineCode.cpp - A host that only interprets flat code ----------===//
+
+#include "../MachineCode.h"
+
+namespace tenon {
+
+MachineCode makeMachineCode(llvm::ArrayRef<Instruction>, llvm::ArrayRef<uint32_t>, const PackedLayout &) {
+  return {};
+}
+
+} // namespace tenon

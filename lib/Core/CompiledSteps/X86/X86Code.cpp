@@ -1,0 +1,310 @@
+//===- X86Code.cpp - Flat code for x86-64 ---------------------------------===//
+//
+// Each instruction is translated by itself, and the machine's registers stay in memory. The gain comes from having no
+// dispatch, and a branch of the processor for each test. Routines follow the calling convention of System V.
+//
+//===----------------------------------------------------------------------===//
+
+#include "../MachineCode.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MathExtras.h"
+
+#include <asmjit/x86.h>
+
+namespace tenon {
+namespace {
+
+namespace x86 = asmjit::x86;
+using x86::CondCode, x86::Inst::Id, x86::qword_ptr, x86::rax, x86::rcx, x86::rdi, x86::rdx, x86::rsi;
+
+constexpr x86::Gp FramePointer = x86::rbx, Registers = x86::r12, Before = x86::r13, After = x86::r14, Count = x86::r15;
+/// Their number is odd, which aligns the stack for calls.
+constexpr std::array SavedRegisters{FramePointer, Registers, Before, After, Count};
+
+class X86Writer : asmjit::ErrorHandler {
+public:
+  X86Writer(asmjit::CodeHolder &holder, llvm::ArrayRef<Instruction> instructions, const PackedLayout &layout)
+      : out(&holder), instructions(instructions), layout(layout) {
+    out.setErrorHandler(this);
+    labels.resize(instructions.size() + 1);
+    for (asmjit::Label &label : labels)
+      label = out.newLabel();
+  }
+  /// Returns the offsets of the routines, or none after an error.
+  std::vector<size_t> run(llvm::ArrayRef<uint32_t> starts);
+
+private:
+  void handleError(asmjit::Error, const char *, asmjit::BaseEmitter *) override { hasFailed = true; }
+  static x86::Mem wordAt(const x86::Gp &base, size_t number) {
+    return qword_ptr(base, static_cast<int32_t>(8 * number));
+  }
+  static x86::Mem valueOf(uint32_t number) { return wordAt(Registers, number); }
+  static x86::Mem member(int32_t offset) { return qword_ptr(FramePointer, offset); }
+  asmjit::Label labelAt(int32_t distance) const { return labels[position + distance]; }
+
+  void enter();
+  void leave(const Instruction &i);
+  void withConstant(Id operation, const x86::Gp &target, int64_t constant);
+  void branch(const Instruction &i, CondCode condition);
+  asmjit::Label slowWay();
+  void interpret(const Instruction &i);
+  void loadBits(const Instruction &i);
+  void findCell(uint32_t index, size_t first, int64_t count);
+  void readElement(const Instruction &i);
+  void writeCell(const Instruction &i);
+  void writeElement(const Instruction &i);
+  void scale(const Instruction &i);
+  void open(const Instruction &i);
+  void write(const Instruction &i);
+
+  x86::Assembler out;
+  llvm::ArrayRef<Instruction> instructions;
+  const PackedLayout &layout;
+  std::vector<asmjit::Label> labels;
+  std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< By the position of their instruction.
+  size_t position = 0;
+  bool hasFailed = false;
+};
+
+} // namespace
+
+void X86Writer::enter() {
+  for (const x86::Gp &saved : SavedRegisters)
+    out.push(saved);
+  out.mov(FramePointer, rdi);
+  out.mov(Registers, member(offsetof(MachineFrame, registers)));
+  out.mov(Before, member(offsetof(MachineFrame, state)));
+  out.mov(After, member(offsetof(MachineFrame, successor)));
+  out.xor_(Count, Count);
+}
+
+void X86Writer::leave(const Instruction &i) {
+  out.mov(rax, valueOf(i.a));
+  out.add(member(offsetof(MachineFrame, work)), Count);
+  for (const x86::Gp &saved : llvm::reverse(SavedRegisters))
+    out.pop(saved);
+  out.ret();
+}
+
+/// A long constant goes through rcx.
+void X86Writer::withConstant(Id operation, const x86::Gp &target, int64_t constant) {
+  if (llvm::isInt<32>(constant)) {
+    out.emit(operation, target, constant);
+  } else {
+    out.mov(rcx, constant);
+    out.emit(operation, target, rcx);
+  }
+}
+
+void X86Writer::branch(const Instruction &i, CondCode condition) {
+  if (i.yes == 1) {
+    out.j(x86::negateCond(condition), labelAt(i.no));
+    return;
+  }
+  out.j(condition, labelAt(i.yes));
+  if (i.no != 1)
+    out.jmp(labelAt(i.no));
+}
+
+/// The machine runs the present instruction there, for an overflow or a value out of range. Nothing may be stored yet.
+asmjit::Label X86Writer::slowWay() {
+  if (slowWays.empty() || slowWays.back().first != position)
+    slowWays.emplace_back(position, out.newLabel());
+  return slowWays.back().second;
+}
+
+void X86Writer::interpret(const Instruction &i) {
+  out.mov(rdi, FramePointer);
+  out.mov(rsi, asmjit::imm(&i));
+  out.call(member(offsetof(MachineFrame, interpret)));
+}
+
+void X86Writer::loadBits(const Instruction &i) {
+  out.mov(rax, i.x);
+  out.and_(rax, wordAt(Before, i.b));
+}
+
+/// Points rdx to the BitField of an element, and loads its word into rsi and its shift into rcx.
+void X86Writer::findCell(uint32_t index, size_t first, int64_t count) {
+  out.mov(rdx, valueOf(index));
+  withConstant(Id::kIdCmp, rdx, count);
+  out.jae(slowWay());
+  static_assert(llvm::isPowerOf2_64(sizeof(BitField)));
+  out.shl(rdx, llvm::Log2_64(sizeof(BitField)));
+  withConstant(Id::kIdAdd, rdx, reinterpret_cast<intptr_t>(&layout.cells[first]));
+  out.mov(x86::esi, x86::dword_ptr(rdx, offsetof(BitField, word)));
+  out.mov(x86::ecx, x86::dword_ptr(rdx, offsetof(BitField, shift)));
+}
+
+void X86Writer::readElement(const Instruction &i) {
+  findCell(i.a, i.b, i.x);
+  out.mov(rax, qword_ptr(Before, rsi, 3));
+  out.and_(rax, qword_ptr(rdx, offsetof(BitField, mask)));
+  out.shr(rax, x86::cl);
+  out.add(rax, qword_ptr(rdx, offsetof(BitField, domain.low)));
+  out.mov(valueOf(i.to), rax);
+}
+
+void X86Writer::writeCell(const Instruction &i) {
+  const BitField &field = layout.cells[i.b];
+  out.mov(rax, valueOf(i.a));
+  withConstant(Id::kIdSub, rax, field.domain.low);
+  withConstant(Id::kIdCmp, rax, field.domain.high - field.domain.low);
+  out.ja(slowWay());
+  out.shl(rax, field.shift);
+  out.mov(rdx, ~field.mask);
+  out.and_(rdx, wordAt(After, field.word));
+  out.or_(rax, rdx);
+  out.mov(wordAt(After, field.word), rax);
+}
+
+void X86Writer::writeElement(const Instruction &i) {
+  findCell(i.b, i.y, i.x);
+  out.mov(rax, valueOf(i.a));
+  out.cmp(rax, qword_ptr(rdx, offsetof(BitField, domain.high)));
+  out.jg(slowWay());
+  out.sub(rax, qword_ptr(rdx, offsetof(BitField, domain.low)));
+  out.jl(slowWay());
+  out.shl(rax, x86::cl);
+  out.mov(rdx, qword_ptr(rdx, offsetof(BitField, mask)));
+  out.not_(rdx);
+  out.and_(rdx, qword_ptr(After, rsi, 3));
+  out.or_(rax, rdx);
+  out.mov(qword_ptr(After, rsi, 3), rax);
+}
+
+void X86Writer::scale(const Instruction &i) {
+  out.mov(rax, valueOf(i.a));
+  if (i.x != 1) {
+    out.mov(rcx, i.x);
+    out.imul(rax, rcx);
+    out.jo(slowWay());
+  }
+  if (i.y != 0) {
+    withConstant(Id::kIdAdd, rax, i.y);
+    out.jo(slowWay());
+  }
+  if (i.code == Opcode::ScaleAndAdd) {
+    out.add(rax, valueOf(i.b));
+    out.jo(slowWay());
+  }
+  out.mov(valueOf(i.to), rax);
+}
+
+void X86Writer::open(const Instruction &i) {
+  constexpr size_t ShortState = 16;
+  if (size_t words = layout.words(); words > ShortState) {
+    interpret(i);
+    out.mov(After, member(offsetof(MachineFrame, successor)));
+  } else {
+    out.mov(rdx, member(offsetof(MachineFrame, nextOutcome)));
+    out.mov(rax, i.x);
+    out.mov(qword_ptr(rdx), rax);
+    out.lea(After, wordAt(rdx, 1));
+    for (size_t word = 0; word < words; ++word) {
+      out.mov(rax, wordAt(Before, word));
+      out.mov(wordAt(After, word), rax);
+    }
+    out.mov(member(offsetof(MachineFrame, successor)), After);
+    out.add(member(offsetof(MachineFrame, nextOutcome)), 8 * (words + 1));
+  }
+  out.dec(member(offsetof(MachineFrame, outcomesLeft)));
+  out.jnz(labelAt(1));
+  leave(i);
+}
+
+void X86Writer::write(const Instruction &i) {
+  switch (i.code) {
+  case Opcode::Constant:
+    out.mov(rax, i.x);
+    out.mov(valueOf(i.to), rax);
+    return;
+  case Opcode::Cell:
+    loadBits(i);
+    out.shr(rax, i.bits);
+    withConstant(Id::kIdAdd, rax, i.y);
+    out.mov(valueOf(i.to), rax);
+    return;
+  case Opcode::Element:
+    return readElement(i);
+  case Opcode::Scale:
+  case Opcode::ScaleAndAdd:
+    return scale(i);
+  case Opcode::Jump:
+    out.jmp(labelAt(i.yes));
+    return;
+  case Opcode::IfBitsEqual:
+  case Opcode::IfBitsLess:
+    loadBits(i);
+    withConstant(Id::kIdCmp, rax, i.y);
+    return branch(i, i.code == Opcode::IfBitsEqual ? CondCode::kEqual : CondCode::kUnsignedLT);
+  case Opcode::IfEqualTo:
+  case Opcode::IfLessThan:
+    out.mov(rax, valueOf(i.a));
+    withConstant(Id::kIdCmp, rax, i.x);
+    return branch(i, i.code == Opcode::IfEqualTo ? CondCode::kEqual : CondCode::kSignedLT);
+  case Opcode::IfEqual:
+  case Opcode::IfLess:
+    out.mov(rax, valueOf(i.a));
+    out.cmp(rax, valueOf(i.b));
+    return branch(i, i.code == Opcode::IfEqual ? CondCode::kEqual : CondCode::kSignedLT);
+  case Opcode::IfNext:
+    interpret(i);
+    out.test(x86::al, x86::al);
+    return branch(i, CondCode::kNotEqual);
+  case Opcode::Open:
+    return open(i);
+  case Opcode::WriteBits:
+    out.mov(rax, ~i.x);
+    out.and_(rax, wordAt(After, i.b));
+    withConstant(Id::kIdOr, rax, i.y);
+    out.mov(wordAt(After, i.b), rax);
+    return;
+  case Opcode::WriteCell:
+    return writeCell(i);
+  case Opcode::WriteElement:
+    return writeElement(i);
+  case Opcode::Return:
+    return leave(i);
+  default:
+    return interpret(i);
+  }
+}
+
+std::vector<size_t> X86Writer::run(llvm::ArrayRef<uint32_t> starts) {
+  std::vector<size_t> offsets;
+  for (; position < instructions.size(); ++position) {
+    if (offsets.size() < starts.size() && starts[offsets.size()] == position) {
+      offsets.push_back(out.offset());
+      enter();
+    }
+    out.bind(labels[position]);
+    out.inc(Count);
+    write(instructions[position]);
+  }
+  for (const auto &[at, label] : slowWays) {
+    out.bind(label);
+    interpret(instructions[at]);
+    out.jmp(labels[at + 1]);
+  }
+  return hasFailed ? std::vector<size_t>() : offsets;
+}
+
+MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
+                            const PackedLayout &layout) {
+  auto runtime = std::make_shared<asmjit::JitRuntime>();
+  asmjit::CodeHolder holder;
+  if (holder.init(runtime->environment()) != asmjit::kErrorOk)
+    return {};
+  std::vector<size_t> offsets = X86Writer(holder, instructions, layout).run(starts);
+  char *base = nullptr;
+  if (offsets.empty() || runtime->add(&base, &holder) != asmjit::kErrorOk)
+    return {};
+  MachineCode code{{}, runtime};
+  for (size_t offset : offsets)
+    code.routines.push_back(reinterpret_cast<int64_t (*)(MachineFrame *)>(base + offset));
+  return code;
+}
+
+} // namespace tenon
