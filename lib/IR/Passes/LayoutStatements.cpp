@@ -85,8 +85,10 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, bool areValue
       own.front() = layout.checked(part, own.front());
     append_range(row, own);
   }
-  return tupleOf(std::move(row),
-                 parts.empty() ? SMRange() : SMRange(parts.front()->range.Start, parts.back()->range.End));
+  // A value that a pass has made may have no text, or that of a function.
+  bool isWritten = !parts.empty() && parts.front()->range.isValid() &&
+                   parts.front()->range.Start.getPointer() <= parts.back()->range.Start.getPointer();
+  return tupleOf(std::move(row), isWritten ? SMRange(parts.front()->range.Start, parts.back()->range.End) : SMRange());
 }
 
 static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {

@@ -251,8 +251,12 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
     SaveAndRestore immediate(isSplit, false);
     result.operands.push_back(evaluate(argument));
   }
-  if (call.name)
+  if (call.name) {
+    // A trace shows the arguments as they are written, whatever has become of them.
+    for (auto [value, argument] : zip(result.operands, call.operands))
+      value = placed(value, argument->range);
     return result;
+  }
   Surroundings inside = around;
   inside.isWithinStep |= call.function->form() == Function::Form::Computes;
   inside.followsAccess = result.onlyComputes = call.function->form() == Function::Form::Reads;

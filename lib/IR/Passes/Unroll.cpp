@@ -174,7 +174,7 @@ private:
     ExprRef whole = joinInstances(e->op, instances, e->range);
     for (const auto &[variable, value] : reverse(kept))
       whole = let(variable, value, whole);
-    return whole;
+    return placed(whole, e->range);
   }
 
   std::vector<ExprRef> instancesOf(const Expr &e, const ExprRef &domain) {
