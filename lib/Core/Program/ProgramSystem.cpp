@@ -445,7 +445,7 @@ private:
   bool needsOrder(LabelId label, const SystemStep &step) const {
     auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
     for (uint32_t i = 0; i < system.components.size(); ++i)
-      if (has(system.components[i].events, label) && llvm::any_of(system.components[i].from(place[i]), hasHalves))
+      if (follows(i, label, step) && llvm::any_of(system.components[i].from(place[i]), hasHalves))
         return true;
     return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
   }
