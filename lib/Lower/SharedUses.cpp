@@ -1,6 +1,7 @@
 //===- SharedUses.cpp - Whether code uses shared variables ----------------===//
 
 #include "SharedUses.h"
+
 #include "ControlGraph.h"
 
 #include "tenon/IR/Code/Walk.h"

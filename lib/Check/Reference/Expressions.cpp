@@ -147,22 +147,23 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
 void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
-  if (!hasIndices(frame, e.steps, 1))
-    return;
+  // An index that is outside fails before the next one is evaluated.
   Datum value = frame.values.front();
   size_t next = 1;
   for (const ast::PathStep &step : e.steps) {
-    if (value.kind == Datum::Kind::Undefined)
+    if (value.kind == Datum::Kind::Undefined || (step.index && next == frame.values.size()))
       break;
     ArrayRef<StringRef> members = value.type->members;
     Datum position = step.index ? numbered(frame.values[next++], step.range.Start)
                                 : Datum::ofInt(llvm::find(members, step.name.name) - members.begin());
     const Integer &number = position.number.numerator;
     if (number < 0 || number >= std::ssize(value.parts))
-      return yield(fail());
-    value = position.kind == Datum::Kind::Undefined ? Datum() : Datum(value.parts[static_cast<int64_t>(number)]);
+      value = frame.values.front() = fail();
+    else
+      value = position.kind == Datum::Kind::Undefined ? Datum() : Datum(value.parts[static_cast<int64_t>(number)]);
   }
-  yield(std::move(value));
+  if (hasIndices(frame, e.steps, 1))
+    yield(std::move(value));
 }
 
 /// "An integer literal takes the numeric type that it is used with, also after `~` and before `<<`." So does an index,

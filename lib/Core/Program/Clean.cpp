@@ -387,7 +387,7 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
     if (isClosed && !action.general().defined)
       continue;
     // A step that can only fail must not keep its target, or the END behind it, in the program.
-    if (isClosed && transition.to != ErrorLocation)
+    if ((isClosed || action.general().guardAfter == terms.boolean(false)) && transition.to != ErrorLocation)
       transition.to = transition.from;
     llvm::SmallVector<size_t, 1> &earlier = alike[{transition.from, action.label, action.guard}];
     if (llvm::any_of(earlier, [&](size_t position) { return isSame(kept[position], transition); }))

@@ -1,6 +1,7 @@
 //===- UnitChecker.cpp - The functions of one unit ------------------------===//
 
 #include "UnitChecker.h"
+
 #include "StatementChecker.h"
 
 #include "tenon/Support/NameSuggestion.h"

@@ -1,6 +1,7 @@
 //===- Rewriter.cpp - Making new code from old ----------------------------===//
 
 #include "tenon/IR/Code/Rewriter.h"
+
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Unit.h"
 

@@ -1,6 +1,7 @@
 //===- Walk.cpp - Reading all nodes ---------------------------------------===//
 
 #include "tenon/IR/Code/Walk.h"
+
 #include "tenon/IR/Code/Unit.h"
 
 #include "llvm/ADT/SmallPtrSet.h"

@@ -1,6 +1,7 @@
 //===- VerifierTest.cpp - Each invariant refuses a broken unit ------------===//
 
 #include "tenon/IR/Code/Verifier.h"
+
 #include "tenon/IR/Code/Build.h"
 
 #include <gtest/gtest.h>

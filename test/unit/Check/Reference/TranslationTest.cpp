@@ -60,6 +60,19 @@ TEST(Translation, HasTheRunsOfTheInterpreter) {
   compareRuns(randomSource, systemsToTry(400));
 }
 
+/// Only long runs come to such models.
+TEST(Translation, HasTheRunsOfRareCombinations) {
+  for (std::string components : {
+           "component A { choose [k:0..1] if (forall [q:1..0] (k == q)) a; } component B { b; }",
+           "component A { 0..2 i = 2, m[2][2] = 0; i = (g == 0 ? m : m)[i][g]; } component B { g = 1; }",
+           "component A { 0..1 x = 0; atomic { c?x; assume(x == 0); assume(false); } } component B { c!0; } or crash;",
+       }) {
+    LoweredText text("shared 0..1 g = 0;\nchannel c : 0..1;\n" + components + "\n||S = (A || B).");
+    std::optional<BehaviorComparison> comparison = compareAll(text);
+    EXPECT_EQ(comparison ? comparison->difference : text.diagnostics(), "") << components;
+  }
+}
+
 TEST(Translation, HasTheRunsOfProtocols) {
   compareRuns(randomProtocol, systemsToTry(200));
 }
