@@ -101,9 +101,30 @@ private:
       visitCall(*callee, /*usesResult=*/true);
     if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width) // No run computes the width.
       visit(*call->arguments.front());
-    else
+    else if (!hasNoValues(e))
       visitChildren(&e);
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
+  }
+
+  /// Whether it is a quantifier whose range is empty by numbers and constants alone.
+  bool hasNoValues(const ast::Expr &e) const {
+    const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
+    if (!quantifier || !quantifier->indices.front().high)
+      return false;
+    auto valueOf = [&](const ast::Expr &bound) -> std::optional<Datum> {
+      bool hasVariable = false;
+      ast::walk(&bound, [&](ast::Node node) {
+        const auto *name = node.as<ast::NameExpr>();
+        hasVariable |= (name && !isUpper(name->name.front())) || node.is<ast::PathExpr, ast::CallExpr>();
+        return !hasVariable;
+      });
+      if (hasVariable)
+        return std::nullopt;
+      return sight == Frame::Sight::All ? machine.constant(bound) : machine.atHeadOf(*callers.back()).constant(bound);
+    };
+    std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
+                         high = valueOf(*quantifier->indices.front().high);
+    return low && high && high->number < low->number;
   }
 
   bool isAtTop(StringRef name) const {

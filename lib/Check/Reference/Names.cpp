@@ -207,7 +207,7 @@ std::optional<Datum> Machine::load(const Place &place) {
 /// "A component goes to ERROR when it stores a value out of range."
 void Machine::store(const Place &place, const Datum &value) {
   Datum stored = fitted(value, *place.type);
-  if (!place.exists || isBlind)
+  if (!place.variable || isBlind)
     return;
   Variable *variable = place.variable;
   if (place.cell.leaf == Cell::Shared) {
@@ -216,7 +216,11 @@ void Machine::store(const Place &place, const Datum &value) {
     variable = &(*shared)[number];
     hasWrittenShared = found->usesShared = true;
   }
-  partAt(variable->value, place.cell.path) = std::move(stored);
+  // The step has failed by now if the place does not exist, and nobody can tell what it has overwritten.
+  if (place.exists)
+    partAt(variable->value, place.cell.path) = std::move(stored);
+  else
+    variable->value = Datum::filled(*variable->value.type, Datum::Kind::Undefined);
 }
 
 Datum Machine::fitted(const Datum &value, const Type &type) {
