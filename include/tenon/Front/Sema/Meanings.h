@@ -6,8 +6,8 @@
 // 1. The constructor lists the declarations with their scopes, and looks each name up there. That evaluates nothing and
 //    takes nearly linear time, so an editor can afford it after each key.
 // 2. check() analyzes the model. The checkers add the types, and have the last word on each name of data that they
-// reach.
-//    For example, only the expected type tells whether `busy` is a member of an enumeration or a shared variable.
+//    reach. For example, only the expected type tells whether `busy` is a member of an enumeration or a shared
+//    variable.
 //
 //===----------------------------------------------------------------------===//
 
