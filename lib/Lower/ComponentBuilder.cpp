@@ -20,8 +20,9 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
-    if (declared.declared && declared.declared->named && declared.declared->named->isQueue)
-      variable.queues = std::make_shared<const DataType>(*declared.declared);
+    variable.item = declared.item;
+    if (declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
+      variable.queues = declared.declared;
     if (!declared.written.root.empty())
       variable.written = std::make_shared<const WrittenVariable>(declared.written);
     variable.isScratch = declared.isScratch;
@@ -44,10 +45,10 @@ namespace {
 class ComponentBuilder {
 public:
   ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &terms,
-                   std::optional<Diagnostic> &problem)
-      : component(source), model(model), problem(problem), program(declare(source, model, terms)),
+                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn)
+      : component(source), model(model), problem(problem), mayGoOn(mayGoOn), program(declare(source, model, terms)),
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
-        finder(graph, [this](const DataAction &action) { return transitions.waysOut(action); }) {}
+        finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
   Program build();
 
@@ -68,6 +69,10 @@ private:
   const ComponentModel &component;
   const Model &model;
   std::optional<Diagnostic> &problem;
+  llvm::function_ref<bool(llvm::SMRange)> mayGoOn;
+  size_t unpolledPieces = 0;
+  bool isStopped = false;
+  llvm::SMRange latestPlace;
   Program program;
   ControlGraph graph;
   StepTransitions transitions;
@@ -77,20 +82,32 @@ private:
 } // namespace
 
 ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
-  std::optional<RestPlace> place = finder.stepsFrom(point);
+  constexpr size_t PiecesBetweenPolls = 4096;
+  std::optional<RestPlace> place = isStopped ? std::nullopt : finder.stepsFrom(point);
   if (!place) {
-    if (!problem)
-      problem.emplace(Diagnostic{Severity::Error, component.range, "'" + component.name + "' has too many steps", {}})
+    if (!problem && !isStopped)
+      problem
+          .emplace(Diagnostic{Severity::Error,
+                              latestPlace.isValid() ? latestPlace : component.range,
+                              "'" + component.name + "' has too many steps",
+                              {}})
           .note("a step goes on past the accesses that `&&`, `||` or a quantifier leaves out, so n of these make n*n/2 "
-                "steps; a loop takes one step for each");
+                "steps; a loop takes one step for each, and `when` or `atomic` one in all");
     return {point, {}};
   }
+  latestPlace = place->range;
   Draft draft{point, {place->name, place->isAccepting, place->isEnd, place->range, place->isIdle}};
   auto orderOf = [](const StepPath &path) {
     return path.pieces.empty() ? ~uint32_t(0) : path.pieces.back().edge->order;
   };
   llvm::stable_sort(place->paths, [&](const StepPath &a, const StepPath &b) { return orderOf(a) < orderOf(b); });
   for (const StepPath &path : place->paths) {
+    if ((unpolledPieces += path.pieces.size()) > PiecesBetweenPolls) {
+      unpolledPieces = 0;
+      isStopped = !mayGoOn(place->range);
+    }
+    if (isStopped)
+      break;
     draft.firstWork = std::min(draft.firstWork, orderOf(path));
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
@@ -147,19 +164,19 @@ Program ComponentBuilder::build() {
 /// component waits.
 void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
-  for (const DataAction &operation : component.operations) {
-    ControlEdge edge{ControlEdge::Kind::Work, 0, &operation};
+  for (const ir::StmtRef &operation : component.code->operations) {
+    ControlEdge edge{ControlEdge::Kind::Work, 0, operation.get()};
     llvm::append_range(offers, transitions.of({{{&edge}}, std::nullopt}));
   }
   if (component.restart) {
-    ControlEdge edge{ControlEdge::Kind::Work, 0, &*component.restart};
+    ControlEdge edge{ControlEdge::Kind::Work, 0, component.code->restart.get()};
     restarts = transitions.of({{{&edge}}, std::nullopt});
   }
   bool crashes = component.crash && !component.restart;
   auto crashed = static_cast<Location>(program.locations.size());
   for (Location at = 0; at < crashed; ++at) {
     ProgramLocation &location = program.locations[at];
-    const ComponentState *state = graph.points[all[at].point].state;
+    const ir::State *state = graph.points[all[at].point].state;
     bool isOver = component.operations.empty() && (location.end ? !component.restart : state && state->isStop);
     if (location.end && !isOver)
       location = {"Idle", location.accepting, /*end=*/false, location.range, /*idle=*/true};
@@ -238,6 +255,6 @@ void ComponentBuilder::nameLocations() {
 }
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem) {
-  return ComponentBuilder(component, model, terms, problem).build();
+                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn) {
+  return ComponentBuilder(component, model, terms, problem, mayGoOn).build();
 }

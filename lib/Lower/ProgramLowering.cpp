@@ -6,14 +6,18 @@
 #include "ConditionReasons.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/VariableTypes.h"
+#include "tenon/Lower/WrittenOut.h"
 
 #include "SystemChannels.h"
+#include "SystemMemory.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -22,24 +26,43 @@ using namespace tenon;
 // Components
 //===----------------------------------------------------------------------===//
 
-Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
-                              const ProgramOptions &options) {
-  std::optional<Diagnostic> unheard;
-  Program program = lowerBody(component, model, terms, options.problem ? *options.problem : unheard);
+static Program cleanedIfWanted(Program program, TermContext &terms, const ProgramOptions &options) {
   if (!options.clean)
     return program;
   std::vector<ProgramVariable> variables = program.variables;
   return cleaned(std::move(program), variables, terms);
 }
 
-std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
+Program tenon::lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
+                              const ProgramOptions &options) {
+  std::optional<Diagnostic> unheard;
+  return cleanedIfWanted(lowerBody(component, model, terms, options.problem ? *options.problem : unheard,
+                                   [](llvm::SMRange) { return true; }),
+                         terms, options);
+}
+
+static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
+                                            const ProgramOptions &options) {
   std::optional<Diagnostic> problem;
-  how.problem = &problem;
-  Program lowered = lowerComponent(component, model, terms, how);
-  if (!problem)
-    return lowered;
-  diagnostics.error(problem->range, problem->message).notes = problem->notes;
-  return std::nullopt;
+  const Budget &budget = lowering.theBudget();
+  ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange statement) {
+    stop.range = statement;
+    stop.limit = budget.exceeded();
+    return stop.limit == Budget::Limit::None;
+  });
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  if (problem) {
+    diagnostics.error(problem->range, problem->message).notes = problem->notes;
+    return std::nullopt;
+  }
+  if (stop.limit != Budget::Limit::None)
+    return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
+  return cleanedIfWanted(std::move(lowered), terms, options);
+}
+
+std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
+  return programWithinBudget(component, *this, terms, how);
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -72,15 +95,15 @@ Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowe
   SystemParts result{std::make_shared<TermContext>(), {}};
   ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
-    std::optional<Program> program;
+    Lowered<Program> program = std::nullopt;
     if (leaf.component)
-      program = lowering.program(*leaf.component, *result.terms, options);
+      program = programWithinBudget(*leaf.component, lowering, *result.terms, options);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
       return lts.failure();
     if (!program)
-      return std::nullopt;
+      return program.failure();
     if (Budget::Limit limit = lowering.pollBudget(result.programs.size()); limit != Budget::Limit::None)
       return LoweringFailure::at(limit, lowering.theBudget());
     result.programs.push_back(std::move(*program));
@@ -112,7 +135,7 @@ bool tenon::isLeafNamed(const SystemLeaf &leaf, llvm::StringRef name, const Mode
 
 /// The call that a step is, like `m[1].lock()`, if it takes or releases a fixed mutex.
 static std::optional<std::string> mutexCallOf(const ProgramAction &action, const Program &part) {
-  if (action.stores.size() != 1)
+  if (action.stores.size() != 1 || action.label != LabelTable::Tau)
     return std::nullopt;
   const ProgramVariable &mutex = part.variables[action.stores.front().variable];
   if (!mutex.written || !mutex.written->isMutex)
@@ -164,22 +187,13 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
       return std::nullopt;
     channels.followValues(program, *result->terms);
   }
+  if (!keepNeededHalves(*result, lowering.theDiagnostics()))
+    return std::nullopt;
   gatherVariables(*result);
+  if (!options.keepsChoices && hasChoices(*result))
+    if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
+      return copied.failure();
   return result;
-}
-
-void tenon::gatherVariables(ProgramSystem &system) {
-  for (auto [number, program] : llvm::enumerate(system.components)) {
-    if (auto offset = static_cast<VariableId>(system.variables.size()); offset != 0 && !program.variables.empty())
-      for (ProgramTransition &transition : program.transitions)
-        transition.action.renumber(*system.terms, [&](VariableId id) { return id + offset; });
-    for (ProgramVariable &variable : std::exchange(program.variables, {})) {
-      if (!program.isShared)
-        variable.name = program.name + "." + variable.name;
-      variable.component = static_cast<uint32_t>(number);
-      system.variables.push_back(std::move(variable));
-    }
-  }
 }
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
@@ -212,8 +226,7 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
   std::vector<const VariableModel *> all;
   llvm::append_range(all, llvm::make_pointer_range(component.shared));
   llvm::append_range(all, llvm::make_pointer_range(component.variables));
-  for (uint32_t number : component.received)
-    all.push_back(&component.variable(number));
+  llvm::append_range(all, llvm::make_pointer_range(component.received));
   auto found = llvm::find_if(
       all, [](const VariableModel *variable) { return findInfiniteVariable(variableOf({}, variable->type)); });
   return found == all.end() ? nullptr : *found;
@@ -226,7 +239,7 @@ bool Lowering::checkFinite(const ComponentModel &component) {
         .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
                                     "' has no transition system: its data has too many values")
         .note(variable->range, (variable->isScratch ? "this" : "'" + variable->name + "'") + " is of type " +
-                                   toString(variable->type.element()) + "; at most 65536 values can be enumerated")
+                                   toString(variable->type.innermost()) + "; at most 65536 values can be enumerated")
         .note(
             "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
   return !variable;
@@ -241,7 +254,7 @@ static std::string shownName(const VariableModel &variable, const SystemLeaf &le
 std::string tenon::whyInfinite(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves)
     if (const VariableModel *variable = leaf.component ? findInfinite(*leaf.component) : nullptr)
-      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.element()) +
+      return "'" + shownName(*variable, leaf) + "' has too many values (" + toString(variable->type.innermost()) +
              "); it takes a range or a few bits, with up to 65,536 values";
   return {};
 }
@@ -252,8 +265,7 @@ std::string tenon::whyNotExplicit(const SystemModel &system) {
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       continue;
-    bool rejects = leaf.component->hasAccept ||
-                   llvm::any_of(leaf.component->states, [](const ComponentState &state) { return !state.accepting; });
+    bool rejects = leaf.component->rejects;
     if (rejects)
       return "'" + leaf.name + "' does not accept everywhere";
   }
@@ -271,14 +283,14 @@ std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId la
 // Monitors
 //===----------------------------------------------------------------------===//
 
-std::function<VariableId(const VariableRef &)> tenon::variablesOfLeaves(const SystemModel &system) {
+VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
   for (const SystemLeaf &leaf : system.leaves) {
     offsets.push_back(offset);
     offset += leaf.component ? static_cast<VariableId>(leaf.component->variables.size()) : 0;
   }
-  return [offsets](const VariableRef &variable) { return offsets[variable.component] + variable.variable; };
+  return [offsets](const ir::Variable &variable) { return offsets[variable.leaf] + variable.number; };
 }
 
 Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &system, const ProgramSystem &lowered) {
@@ -345,6 +357,11 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     if (!bound)
       return std::nullopt;
   }
+  for (const ObserverState &state : bound ? llvm::ArrayRef(bound->states) : llvm::ArrayRef<ObserverState>())
+    for (const ObserverTransition &step : state.transitions)
+      if (ir::ExprRef test = step.constraint ? step.constraint : step.guard;
+          test && !checkLoopsOf(*test, lowering.theDiagnostics()))
+        return std::nullopt;
   SystemChannels channels(system, model);
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);

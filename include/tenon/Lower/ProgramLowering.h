@@ -21,6 +21,10 @@ struct ProgramOptions {
   bool isOpen = false; ///< The environment calls the operations that nobody else does, as it does for one component.
   /// Receives the error of an invalid `atomic` block, which then has no transitions. Lowering::program() reports it.
   std::optional<Diagnostic> *problem = nullptr;
+  /// The caller knows of ProgramAction::choices. Otherwise a system gets their copies, and keeps only the binders
+  /// within
+  /// terms. A component by itself always has both as loops (WrittenOut.h).
+  bool keepsChoices = false;
 };
 
 /// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the
@@ -29,7 +33,8 @@ Program lowerComponent(const ComponentModel &component, const Model &model, Term
                        const ProgramOptions &options = {});
 
 /// Makes each step of a lowered component that uses shared variables a call of the environment, which may return any
-/// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system.
+/// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system
+/// in which no partner changes these variables in the middle of a step.
 Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms);
 
 /// Lowers a composite, or a component by itself, with the labels and variables that the system knows them by. Hidden

@@ -15,6 +15,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -179,7 +180,8 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
     return reason;
   // The method of a goal overrides the option.
   bool isNamedByGoal = question.goal && question.method.isBinding;
-  return reason + (isNamedByGoal ? ", the goal may need less without `using`" : ", --method=auto may need less");
+  return reason +
+         (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
 }
 
 void Checker::credit(Answer &result, const Finding &finding) const {
@@ -353,6 +355,7 @@ void Checker::diagnose() {
 std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   const Model &model = lowering.theModel();
   std::vector<Answer> all;
+  fullSearches.clear();
   bool useGoals = !model.goals.empty() && system.empty() && !options.each;
   std::vector<std::optional<DefinitionRef>> chosen;
   if (!useGoals)
@@ -391,6 +394,8 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
 }
 
 std::vector<Answer> Checker::ask(const Question &question) {
+  if (upcoming.empty())
+    fullSearches.clear();
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
@@ -574,7 +579,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     return;
   Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
   if (question.method.mayDivide && !isDeadlock && network && !network->priority && network->components.size() > 2) {
-    result.method = "auto";
+    result.method = AutoMethod;
     result.engine = finding.engine->name;
   }
   add(question, std::move(result));

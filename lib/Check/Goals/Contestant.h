@@ -5,6 +5,7 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Stopwatch.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -16,6 +17,7 @@ struct Venue {
   std::mutex mutex;
   std::condition_variable change;
   std::function<void()> onProgress; ///< It is called under the mutex, in any thread.
+  unsigned working = 0;             ///< So many contestants are in their engines, and do not wait.
 };
 
 /// One run of an engine, in turns. Between them it waits inside Budget::spend(), so it keeps all that it has. Where no
@@ -37,6 +39,7 @@ public:
   bool isRunning() const { return state == State::Running; }
   bool hasEnded() const { return state == State::Ended; }
   Work workSpent() const { return spent; }
+  Work workAllowed() const { return allowance; }
 
   const Turn turn;
   const Task task;
@@ -44,6 +47,7 @@ public:
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
   SearchProgress progress;
+  double seconds = 0;             ///< Its turns have taken so long. Only the log reads this.
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.
   std::string obstacle;           ///< The clause, if the engine has met one.
   std::string internalError;      ///< The message, if the engine has ended with one.
@@ -53,8 +57,10 @@ private:
 
   void run(bool canWait);
   bool spend(Work work, bool canWait);
+  std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
   Budget outer; ///< It is cancelled at the end, which also stops a solver that does not call spend().
+  Stopwatch sinceResumed;
   double memoryShare;
   Venue &venue;
   State state = State::Waiting;

@@ -16,8 +16,10 @@ namespace tenon {
 static bool speaksInLabels(const Question &question, const SystemModel &data, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const Engine *named = question.method.engine;
-  if ((named && !named->alsoReadsPrograms()) || model.findObserver(question.property) || !whyNotExplicit(data).empty())
+  if (model.findObserver(question.property) || !whyNotExplicit(data).empty())
     return false;
+  if (named && !named->alsoReadsPrograms())
+    return named->input == Engine::Input::Network && !named->needsParts();
   if (question.method.mayDivide && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
     return true;
   LtsRef watcher;
@@ -31,9 +33,14 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   uint64_t few = options.engines->schedule().openingStates;
+  // The runs of the direct method are made of labels also where only the whole system is small.
+  auto isSmall = [&] {
+    return lowering.hasSmallParts(data, few) || (question.method.engine == &options.engines->direct() && data.isFlat &&
+                                                 lowering.graph(data, {.maxStates = few}));
+  };
   std::optional<Network> network;
   if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
-      lowering.hasSmallParts(data, few))
+      isSmall())
     network = watchedNetwork(question, definition);
   if (network) {
     Task again = taskFor(question, task.aim, &*network);

@@ -65,8 +65,8 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
   for (const ProgramTransition &transition : program.transitions)
-    for (const ProgramAction::Store &store : transition.action.stores)
-      if (const ProgramVariable &variable = program.variables[store.variable]; variable.isShared)
+    for (VariableId id : transition.action.variablesWritten())
+      if (const ProgramVariable &variable = program.variables[id]; variable.isShared)
         uses[variable.name].isWritten = true;
 }
 
@@ -248,7 +248,7 @@ static std::string describeOutsideStep(const OutsideStep &step) {
     return join(map_range(values,
                           [](const auto &entry) {
                             const VariableModel &variable = *entry.first->model;
-                            return variable.name + " = " + printValue(entry.second, variable.type.named.get());
+                            return variable.name + " = " + printValue(entry.second, variable.item);
                           }),
                 ", ");
   };

@@ -26,12 +26,16 @@ struct OutgrownParts {
 /// grow, until one of the two is done.
 static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
-  if (data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions))
+  bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions);
+  if (!lowering.whyIndivisible(data.name).empty())
+    return true;
+  if (areSmall)
     return false;
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering);
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return false;
-  CompiledSteps steps(*system, planSteps(*system, StepPasses::all()), /*stopsAtViolation=*/false);
+  CompiledSteps steps(*system, planWithCopies(*system, StepPasses::all(), lowering.theBudget()),
+                      /*stopsAtViolation=*/false);
   StateSearch whole(steps, {.wantError = false, .wantDeadlock = false}, lowering.theBudget());
   for (uint64_t most = FirstTransitions; whole.advance(SpeedOfSearch * most) == StateSearch::Status::Paused;)
     if (lowering.hasSmallParts(data, most *= Growth))
@@ -46,9 +50,8 @@ bool hasOutgrownParts(StringRef system, Lowering &lowering) {
 static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
   if (engine.input != Engine::Input::Network || !whyNotExplicit(data).empty())
     return false;
-  // For buffers and providers, the lowering itself takes the whole system if that is smaller.
-  if (!engine.needsParts() && data.isFlat)
-    return true;
+  if (!engine.needsParts())
+    return lowering.hasQuickParts(data, WorkOfQuickParts);
   auto [known, isNew] = lowering.memo<OutgrownParts>().bySystem.try_emplace(data.name);
   if (isNew)
     known->second = partsOutgrowWhole(data, lowering);
@@ -75,7 +78,7 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
 
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
-  Lowered<ProgramSystem> system = lowerSystem(data, lowering);
+  Lowered<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return system;
   system->reading = question.meaning.reading;
@@ -83,6 +86,10 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
     if (LoweredInPlace watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
       return watched.failure();
   return system;
+}
+
+const SourceMgr *sourcesOf(const Task &task) {
+  return task.lowering && !task.hasRivals ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
 }
 
 } // namespace tenon

@@ -275,6 +275,8 @@ std::string whyNoNetwork(const Task &task) {
   std::string why = data ? whyNotExplicit(*data) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
+  if (why.empty() && data)
+    why = task.lowering->whyIndivisible(data->name);
   if (why.empty() && data && hasOutgrownParts(data->name, *task.lowering))
     return "a component by itself is larger than the whole system";
   return why.empty() ? "the question is not about transition systems" : why;
@@ -410,7 +412,7 @@ private:
 } // namespace
 
 std::unique_ptr<Engine> directEngine(SearchOptions options) {
-  return std::make_unique<SearchEngine>("direct",
+  return std::make_unique<SearchEngine>(DirectMethod,
                                         "visit all reachable states; traces to a deadlock or ERROR are shortest",
                                         SearchEngine::Technique::Direct, std::move(options));
 }

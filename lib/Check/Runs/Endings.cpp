@@ -1,8 +1,10 @@
 //===- Endings.cpp - Why a run goes no further ----------------------------===//
 
+#include "QueueTexts.h"
 #include "Recorder.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -60,7 +62,7 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
     const ProgramVariable &lengths = system.variables[id];
     if (!lengths.queues)
       continue;
-    std::string name = StringRef(valuationOf(system, id, state.values[id]).shownName(element)).rsplit('.').first.str();
+    std::string name = queueName(lengths, element);
     Rational &tried = state.values[id].elements[element];
     Rational length = std::exchange(tried, {});
     if (holdsIn(state, part) == wanted)
@@ -73,32 +75,29 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
   return {};
 }
 
-/// What the provider of shared variables holds a step back for, unless that is the condition of the step.
-static std::optional<std::string> obstacleInShared(const ProgramAction &action, const ProgramSystem &system,
-                                                   const ConcreteState &state) {
-  for (const ProgramVariable &variable : system.variables) {
-    if (!variable.queues)
-      continue;
-    for (const ProgramTransition &half : system.components[variable.component].transitions) {
-      if (half.action.label != action.label)
-        continue;
-      Term guard =
-          action.isAccess() ? withInputs(*system.terms, half.action.guardAfter, action.sent) : half.action.guard;
-      for (auto [part, wanted] : unmetPartsOf(guard, state))
-        if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
-          return lack;
-    }
-  }
-  return std::nullopt;
+/// Whether the variables of its own component let an action begin.
+static bool isWilling(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
+  return holdsIn(state, divideCondition(action.guard, system.variables, *system.terms).own);
 }
 
+namespace {
+/// The text is empty if the partners say it all.
+struct WaitReason {
+  std::string text;
+  std::vector<std::string> partners = {};
+};
+} // namespace
+
 /// What keeps a transition of a program from happening, unless that is its own condition.
-static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
-                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
+                                            const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
+  if (!isWilling(action, system, state))
+    return std::nullopt;
+  for (auto [part, wanted] : unmetPartsOf(action.guard, state))
+    if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
+      return WaitReason{lack};
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
     return std::nullopt;
-  if (action.isAccess())
-    return obstacleInShared(action, system, state);
   std::vector<std::string> late, ready;
   for (uint32_t i = 0; i < system.components.size(); ++i) {
     const Program &other = system.components[i];
@@ -110,23 +109,23 @@ static std::optional<std::string> obstacleTo(const ProgramAction &action, uint32
       continue;
     bool isReady = any_of(other.from(state.place[i]),
                           [&](const ProgramTransition &t) { return fits(t) && holdsIn(state, t.action.guard); });
-    if (other.isShared && !isReady)
-      return obstacleInShared(action, system, state);
-    if (other.isShared)
-      continue;
     if (other.isBuffer && action.communicates() && !isReady)
-      return action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
-                                              : "a message in " + other.name + ", which is empty";
+      return WaitReason{action.kind == ActionKind::Write ? "room in " + other.name + ", which is full"
+                                                         : "a message in " + other.name + ", which is empty"};
     (isReady ? ready : late)
         .push_back(other.shownName.empty() || nameOf(i) != other.name ? nameOf(i) : other.shownName);
   }
+  if (late.empty() && ready.empty())
+    return WaitReason{"a partner, but it has none"};
   // Where all are ready, one of them refuses the values.
-  return !late.empty() ? join(late, ", ") : !ready.empty() ? join(ready, ", ") : "a partner, but it has none";
+  return WaitReason{{}, late.empty() ? ready : late};
 }
 
-static void setObstacle(Run::Leaf &leaf, const std::optional<std::string> &obstacle) {
+static void setObstacle(Run::Leaf &leaf, const std::optional<WaitReason> &obstacle) {
   leaf.waitsForCondition = !obstacle;
-  leaf.obstacle = obstacle.value_or("its condition");
+  WaitReason reason = obstacle.value_or(WaitReason{"its condition"});
+  leaf.obstacle = reason.text + join(reason.partners, ", ");
+  leaf.partners = std::move(reason.partners);
 }
 
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
@@ -161,14 +160,15 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
       // Of the ways through one statement, the one whose condition holds tells most.
-      if (!isNew && (!holdsIn(state, t.action.guard) || (t.action.isAccess() && !same->waitsForCondition)))
+      if (!isNew && !holdsIn(state, t.action.guard) &&
+          (!isWilling(t.action, system, state) || !same->waitsForCondition))
         continue;
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
       // Of the accesses to shared variables, only those to a mutex have a remark.
-      bool isLock = t.action.isAccess() && !t.remark.empty();
-      setObstacle(wait, isLock ? "the lock" : obstacleTo(t.action, i, system, state, nameOf));
+      bool isLock = t.isAccess() && !t.remark.empty();
+      setObstacle(wait, isLock ? WaitReason{"the lock"} : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
     // A step whose condition is constantly false has no transition, but its location is at its statement. The location
@@ -198,6 +198,7 @@ void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
   leaf.statement = first.isValid() ? quoteOf(first) : "";
   leaf.source.range = first;
   leaf.obstacle.clear();
+  leaf.partners.clear();
   leaf.waitsForCondition = false;
   leaf.offers.clear();
 }

@@ -2,6 +2,8 @@
 
 #include "Recorder.h"
 
+#include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -21,8 +23,10 @@ static void addReason(Run::Condition &condition, const ConditionReason &reason, 
   std::map<VariableId, std::vector<size_t>> elements;
   for (auto [id, element] : reason.reads)
     elements[id].push_back(element);
-  for (const auto &[id, own] : elements)
+  for (const auto &[id, own] : elements) {
     append_range(condition.reads, values[id].describeElements(own));
+    condition.readsMutex |= values[id].isMutex();
+  }
 }
 
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder) {
@@ -38,14 +42,19 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   if (std::optional<ConditionReason> reason =
           monitor.explain
               ? monitor.explain(constraint.range.Start, recorder.run().programs->variables, recorder.state().values)
-              : std::nullopt)
+              : std::nullopt) {
     addReason(condition, *reason, all);
-  else
-    condition.reads = describeValues(condition.values, /*withInner=*/true);
+    return condition;
+  }
+  condition.reads = describeValues(condition.values, /*withInner=*/true);
+  condition.readsMutex =
+      any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.changes().empty(); });
   return condition;
 }
 
 Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
+  if (hasChoices(*system))
+    return unwatchedRunOfCopies(run, std::move(system));
   std::vector<DataValue> initial;
   initial.reserve(run.initialValues.size());
   for (const Valuation &valuation : run.initialValues)
@@ -65,7 +74,7 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
         condition = conditionOf(*monitor, test, recorder);
     if (condition)
       break;
-    ConcreteMove move = step.inPrograms;
+    ConcreteMove move = *sameMoveIn(own, *run.programs, step.inPrograms);
     if (move.movers.front().first == own.components.size()) {
       const ProgramTransition &taken = transitionAt(*run.programs, move.movers.front());
       if (taken.range.isValid())

@@ -1,142 +1,132 @@
-//===- PackedCode.h - Terms over packed states ------------------*- C++ -*-===//
+//===- PackedCode.h - Terms as flat code over packed states ---------------===//
 //
-// A state is a few words with a bit field for each location and number. Terms are compiled to an array of operations on
-// 64-bit numbers, which is evaluated on demand: `&&`, `||` and `?:` skip what they do not need, an array is never
-// built, and a shared subterm is computed once. Whatever does not fit is left to evaluate(), so the result is exact.
+// Terms are compiled to routines for a machine with registers of 64 bits (PackedMachine.h). Conditions become jumps, an
+// array is never built, and an assignment writes only the fields that it changes. A large subterm that is shared, or
+// that a loop does not change, has a routine of its own, which runs when its value is first demanded. So the code is
+// linear in the terms. Binders and choices are loops, which skip the values that their conditions plainly rule out
+// (PackedScans.cpp).
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDCODE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDCODE_H
 
-#include "tenon/Core/Program/FiniteValues.h"
+#include "MachineCode.h"
+#include "PackedLayout.h"
+
+#include "llvm/ADT/DenseMap.h"
 
 namespace tenon {
 
-struct BitField {
-  uint32_t word = 0, shift = 0;
-  uint64_t mask = 0; ///< In its place.
-  SmallDomain domain;
-
-  int64_t get(const uint64_t *state) const { return domain.low + static_cast<int64_t>((state[word] & mask) >> shift); }
-  void set(uint64_t *state, int64_t value) const {
-    state[word] = (state[word] & ~mask) | static_cast<uint64_t>(value - domain.low) << shift;
-  }
-};
-
-/// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
-struct PackedLayout {
-  explicit PackedLayout(const ProgramSystem &system);
-  /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
-  explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
-
-  size_t words() const { return ends.size(); }
-  llvm::ArrayRef<BitField> cellsOf(VariableId id) const {
-    return llvm::ArrayRef(cells).slice(rows.offset(id), rows.size(id));
-  }
-  /// By the numbers of StepSlots.
-  const BitField &fieldOf(size_t slot) const {
-    return slot < locations.size() ? locations[slot] : cells[slot - locations.size()];
-  }
-  Place placeOf(const uint64_t *state) const;
-
-  llvm::ArrayRef<ProgramVariable> variables;
-  RowLayout rows;
-  BitField hasBegun;               ///< It is 0 only in the state before the initial ones.
-  std::vector<BitField> locations; ///< As in a Place.
-  std::vector<BitField> cells;     ///< As in a row.
-  std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
-};
-
-/// The terms of one step.
+/// The code of some terms. Compiling makes no terms, so threads can compile side by side.
 class PackedCode {
 public:
   /// A compiled term. The default is the condition that always holds.
   struct Root {
     Term term = nullptr;
-    uint32_t node = 0;
+    uint32_t routine = 0;
+  };
+  /// A step without inputs.
+  struct Command {
+    Term guard;    ///< It is null if it always holds.
+    uint64_t head; ///< This word stands before the successor.
+    llvm::ArrayRef<uint64_t> cleared, raised;
+    llvm::ArrayRef<std::pair<VariableId, Root>> updates; ///< Only their terms matter.
   };
 
   PackedCode(const PackedLayout &fields, llvm::ArrayRef<StepInput> inputs);
   /// Code for terms of any steps. Each input is sent as one number, so the machine cannot read one that is an array.
   explicit PackedCode(const PackedLayout &fields) : layout(fields), knowsInputs(false) {}
+
+  /// Says that a term will be added. What it shares with the terms that are added before it is then computed once.
+  void announce(Term term);
   Root add(Term term);
-  /// The domain of each number that the environment sends.
+  /// The result is for PackedMachine::assign().
+  Root addAssignment(VariableId variable, Term value);
+  /// Compiles one routine for PackedMachine::runCommands(), in which each command uses what those before have found
+  /// out.
+  uint32_t addCommands(llvm::ArrayRef<Command> commands);
+  /// Compiles the search for the values of an input with which a condition may hold. Only the inputs from `firstKnown`
+  /// up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
+  uint32_t addScan(Term condition, Term input, VariableId firstKnown);
+  /// Adds machine code for all routines, if the host has that. The code must not be changed or copied afterwards.
+  void translate();
+
+  /// The domain of each number of the inputs.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }
   std::vector<DataValue> inputValues(const int64_t *numbers) const;
+  /// The number of instructions.
+  size_t size() const { return instructions.size(); }
 
 private:
   friend class PackedMachine;
-  enum class Kind : uint8_t { Constant, Cell, Input, Operator, TooHard };
-  struct Node {
-    Kind kind = Kind::TooHard;
-    TermOp op = TermOp::Constant;
-    bool isShared = false;
-    uint8_t width = 0; ///< Of a result that wraps around.
-    uint32_t depth = 0;
-    uint32_t first = 0, count = 0; ///< In `operands`.
-    int64_t number = 0; ///< The constant, the position of the first cell or input, or the length of an array operand.
+  friend class RoutineBuilder;
+  class ScanBuilder;
+
+  /// A clock tells when a value has last changed. The inputs have the first one, and the indices share the others.
+  static constexpr unsigned Clocks = 32;
+  static constexpr uint32_t None = UINT32_MAX;
+
+  /// What the compiler knows of a term.
+  struct Usage {
+    uint32_t clocks = 0;     ///< It has a bit for the clock of each index and input that the value depends on.
+    uint32_t routine = None; ///< It computes the value, or an element of an array.
+    uint32_t argument = 0;   ///< This register has the value of an index, or the position for the routine of an array.
+    uint32_t scan = None;    ///< It finds the members of an array.
+    uint16_t depth = 0;
+    uint8_t weight = 0; ///< About so many instructions run if nothing is shared. It saturates.
+    uint8_t copies = 0; ///< A condition has been written in place so often.
+    bool isUsed = false, isShared = false;
+    bool isInvariant = false; ///< It is a part of a term that changes more often.
+    bool isTooHard = false;
   };
-  Node compile(Term term);
+  struct Routine {
+    uint32_t start, clocks;
+  };
+
+  /// What a value of an index needs at least, so that some condition holds. The first scan asks for nothing.
+  struct Scan {
+    enum class Form : uint8_t {
+      All,     ///< All of `parts`, which are scans, let it pass.
+      Some,    ///< One of them does.
+      Flag,    ///< The variable `subject` is true at the value.
+      Either,  ///< The first of `parts` lets it pass if the routine `subject` gives true, and otherwise the second.
+      Fixed,   ///< The routine `subject` gives `shift`.
+      Shifted, ///< The scan `subject` lets the sum of the value, `shift` and `parts` pass, which are routines.
+      AtLeast, ///< This sum is at least what the routine `subject` gives.
+      AtMost,
+      Exactly,
+    };
+    Form form = Form::All;
+    uint32_t subject = 0;
+    int64_t shift = 0;
+    llvm::SmallVector<uint32_t, 2> parts = {};
+  };
+
+  Usage &usageOf(Term term) { return usages.find(term)->second; }
+  Usage analyze(Term term);
+  void analyzeAll(Term term);
+  bool fitsRegisters(Term term) const;
+  uint32_t routineOf(Term term);
+  uint32_t assignmentOf(VariableId variable, Term value);
+  uint32_t scanOfLoop(Term binder);
+  uint32_t scanOfMembers(Term array);
+  uint32_t addScan(Scan scan);
 
   const PackedLayout &layout;
   bool knowsInputs = true;
   std::vector<Sort> inputSorts;
   std::vector<size_t> inputOffsets;
   std::vector<SmallDomain> domains;
-  std::vector<Node> nodes;
-  std::vector<uint32_t> operands;
-  llvm::SmallDenseMap<Term, uint32_t, 16> numbers;
-};
-
-/// Runs code, and notes which bits it looks at or changes. Each thread needs its own.
-class PackedMachine {
-public:
-  explicit PackedMachine(const PackedLayout &fields) : touched(fields.words()), layout(fields) {}
-
-  /// The arguments must stay as they are until the next call.
-  void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
-  bool holds(PackedCode::Root condition);
-  /// Sets the variable in `after`, where it must still have its old value. It is false if the new one does not fit.
-  bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
-  /// Appends bytes that are the same only for the same value.
-  void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
-  /// The value of a term that is no array, unless the machine cannot compute it with its own numbers.
-  std::optional<int64_t> quickly(PackedCode::Root value);
-  DataValue slowly(Term term);
-  int64_t read(const BitField &field, const uint64_t *from) {
-    touched[field.word] |= field.mask;
-    return field.get(from);
-  }
-
-  llvm::SmallVector<uint64_t, 8> touched;
-
-private:
-  using Node = PackedCode::Node;
-  using Kind = PackedCode::Kind;
-
-  int64_t valueOf(uint32_t number);
-  int64_t apply(const Node &node);
-  int64_t combine(const Node &node, int64_t a, int64_t b);
-  int64_t elementOf(uint32_t array, int64_t index);
-  void assignArray(llvm::ArrayRef<BitField> cells, uint32_t array, uint64_t *after);
-  void write(const BitField &field, int64_t value, uint64_t *after);
-  int64_t giveUp() {
-    isExact = false;
-    return 0;
-  }
-
-  const PackedLayout &layout;
-  const PackedCode *code = nullptr;
-  const uint64_t *state = nullptr;
-  const int64_t *inputs = nullptr;
-  bool isExact = true;
-  struct Known {
-    uint64_t epoch = 0;
-    int64_t value = 0;
-  };
-  std::vector<Known> known; ///< The values of shared nodes, if they are of this epoch.
-  uint64_t epoch = 0;
+  std::vector<Instruction> instructions;
+  std::vector<Routine> routines;
+  MachineCode translation;
+  bool isTranslated = false; ///< It is also set if the host has made no routines.
+  std::vector<Scan> scans;   ///< It is empty without loops.
+  uint32_t registerCount = 1,
+           indexCount = 0; ///< The first register stands for operands and results that do not matter.
+  llvm::SmallDenseMap<Term, Usage, 16> usages;
+  llvm::DenseMap<std::pair<VariableId, Term>, uint32_t> assignments;
 };
 
 } // namespace tenon

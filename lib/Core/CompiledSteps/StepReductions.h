@@ -30,6 +30,11 @@ struct StepSymmetry {
   std::string description;
 };
 
+/// With more steps, none are listed.
+constexpr size_t MaxListedSteps = 5000;
+/// With more, there are no persistent sets, because each state takes a pass over all steps.
+constexpr size_t MaxPersistentSteps = 1000;
+
 struct StepReductions {
   std::unique_ptr<StepSlots> slots;
   std::vector<StaticStep> steps;
@@ -42,8 +47,16 @@ struct StepReductions {
   std::vector<StepSymmetry> symmetries;
 };
 
+/// What a plan with copies means for the system with its loops. There is none if some copy is eager. Of its reductions,
+/// only the images of the symmetries apply.
+std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan);
+
 /// The values of each slot.
 std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
+
+/// For each slot, a part of these that covers the reachable states and their images under the symmetries. It looks at a
+/// step about ten times for each variable that this reads, at most.
+std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const StepReductions &reductions);
 
 /// Computes StepReductions::advances. Each loop loses the step that has the most conflicts.
 llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);

@@ -5,10 +5,13 @@
 #include "tenon/Core/Search/NextState.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+static constexpr Work WorkOfRule = 10, WorkOfStep = 10, WorkOfOutcome = 15;
 
 ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state) {
   const StepTable::Rule &rule = table.rules[number];
@@ -34,12 +37,47 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *known[node];
 }
 
-const int64_t *StepRunner::choose(const PackedStep &step, uint64_t choice) {
-  ArrayRef<SmallDomain> domains = step.code.inputDomains();
-  sent.resize(domains.size());
+/// A step is left out of a state in which it has more rows of inputs to try.
+static constexpr uint64_t MaxInputs = 3'000'000;
+
+/// The first `settled` choices have their values in `sent`. It is false if there are too many values, or too large
+/// ones.
+bool StepRunner::addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries) {
+  MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(step.choices.size());
+  if (settled == row.size()) {
+    append_range(rows.values, row);
+    ++rows.count;
+    return true;
+  }
+  auto [scan, values] = step.choices[settled];
+  for (int64_t value = machine.nextCandidate(scan, values.low, values.high); value <= values.high;
+       value = machine.nextCandidate(scan, value + 1, values.high)) {
+    row[settled] = value;
+    machine.resend(sent.data());
+    if (++tries > MaxInputs || std::abs(value) == PackedMachine::Reach || !addRows(step, settled + 1, rows, tries))
+      return false;
+  }
+  return true;
+}
+
+void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows) {
+  rows.values.clear();
+  rows.count = 0;
+  sent.resize(step.code.inputDomains().size());
+  machine.load(step.code, state, sent.data());
+  if (uint64_t tries = 0; !addRows(step, 0, rows, tries)) {
+    table.isIncomplete = true;
+    rows.count = 0;
+  }
+}
+
+const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, ArrayRef<int64_t> chosenValues) {
+  ArrayRef<SmallDomain> domains = step.code.inputDomains().drop_back(chosenValues.size());
+  sent.resize(domains.size() + chosenValues.size());
+  llvm::copy(chosenValues, sent.begin() + std::ssize(domains));
   for (size_t i = domains.size(); i-- > 0;) {
     uint64_t size = domains[i].size();
-    auto digit = static_cast<int64_t>(std::exchange(choice, choice / size) % size);
+    auto digit = static_cast<int64_t>(std::exchange(sending, sending / size) % size);
     int64_t upwards = std::max<int64_t>(domains[i].low, 0) + digit;
     sent[i] = upwards <= domains[i].high ? upwards : domains[i].high - digit;
   }
@@ -64,10 +102,6 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
   for (const BitField &field : table.layout.locations)
     machine.read(field, after);
   return isViolation(table.system, table.layout.placeOf(after)) ? Result::Failed : Result::Taken;
-}
-
-StepRunner::Result StepRunner::take(const PackedStep &step, uint64_t choice, const uint64_t *state, uint64_t *after) {
-  return takeWith(step, choose(step, choice), state, after);
 }
 
 StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
@@ -101,41 +135,52 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
   return last.holds;
 }
 
+/// The step is loaded with its inputs, and its guard holds.
+void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  machine.work += WorkOfStep;
+  size_t at = into.steps.size() * (words + 1);
+  if (into.data.size() < at + words + 1)
+    into.data.resize(2 * (at + words + 1));
+  Result result = complete(step, state, &into.data[at + 1]);
+  if (result == Result::Disabled)
+    return;
+  if (table.plan.namesSteps)
+    action = nameOf(step, state, &into.data[at + 1]);
+  into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
+  into.steps.push_back(&step);
+}
+
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
-  constexpr uint64_t MaxInputs = 3'000'000;
+  machine.work += WorkOfStep;
   machine.load(step.code, state, nullptr);
   if (!machine.holds(step.guard))
     return;
-  if (step.inputCount > MaxInputs) {
+  if (step.source.inputs.empty())
+    return addOutcome(step, action, state, into);
+  listChoices(step, state, chosen);
+  if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
     table.isIncomplete = true;
     return;
   }
-  for (uint64_t choice = 0; choice < step.inputCount; ++choice) {
-    if (!step.source.inputs.empty())
-      machine.load(step.code, state, choose(step, choice));
-    size_t at = into.steps.size() * (words + 1);
-    if (into.data.size() < at + words + 1)
-      into.data.resize(2 * (at + words + 1));
-    Result result = complete(step, state, &into.data[at + 1]);
-    if (result == Result::Disabled)
-      continue;
-    if (table.plan.namesSteps)
-      action = nameOf(step, state, &into.data[at + 1]);
-    into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
-    into.steps.push_back(&step);
-  }
+  for (uint64_t row = 0; row < chosen.count; ++row)
+    for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
+      machine.resend(inputsOf(step, sending, chosen.row(step, row)));
+      addOutcome(step, action, state, into);
+    }
 }
 
-uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state,
-                             Found &into) {
+/// It is false if the station is not eager.
+bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, Found &into) {
   into.steps.clear();
   isEager = eager != nullptr;
-  if (eager) {
-    machine.load(*eager->code, state, nullptr);
-    if (!machine.holds(eager->isEager))
-      return 0;
-  }
-  uint32_t action = 0;
+  if (!eager)
+    return true;
+  machine.load(*eager->code, state, nullptr);
+  return machine.holds(eager->isEager);
+}
+
+uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into) {
+  machine.work += WorkOfRule * rules.size();
   for (uint32_t rule : rules)
     for (const PackedStep &step : stepsOf(rule, state))
       collect(step, action++, state, into);
@@ -150,7 +195,8 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
     const StepTable::Station &station = table.stations[table.stationOf(component, state)];
     if (!station.isLocal)
       return;
-    collect(station.eager, &station, state, next);
+    if (begin(&station, state, next))
+      collect(localGroups.try_emplace(&station, station.eager).first->second, state, next);
     if (next.steps.size() != 1)
       return;
     head |= next.data.front() & ~uint64_t(SuccessorBuffer::ErrorFlag - 1);
@@ -162,20 +208,75 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
 
 StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
   trails.clear();
+  machine.work += (WorkOfOutcome + words) * (found.steps.size() + 1);
   for (auto [outcome, step] : enumerate(found.steps)) {
     if (keepsTrails)
       trails.push_back({step});
     for (uint32_t component : step->goOn)
       goOn(component, outcome);
-    for (size_t w = 0; w < words; ++w)
-      found.data[outcome * (words + 1) + 1 + w] ^= state[w];
+    uint64_t *after = &found.data[outcome * (words + 1) + 1];
+    flipBits(after, state, words, after);
   }
   return {found.data.data(), static_cast<uint32_t>(found.steps.size()), table.plan.namesSteps ? 0 : actions};
 }
 
 StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
   std::fill(machine.touched.begin(), machine.touched.end(), 0);
-  return finish(collect(rules, eager, state, found), state);
+  return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
+}
+
+LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action,
+                                                          const uint64_t *state, Found &into) {
+  if (into.steps.size() >= into.enough)
+    return action;
+  if (!part.code)
+    return collect(part.rules, action, state, into);
+  size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
+  if (into.data.size() < room)
+    into.data.resize(room);
+  machine.load(*part.code, state, nullptr);
+  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  if (!end)
+    return collect(part.rules, action, state, into);
+  for (; head != end; head += words + 1) {
+    into.steps.push_back(part.steps[*head % SuccessorBuffer::ErrorFlag]);
+    *head += action;
+  }
+  return action + part.steps.size();
+}
+
+/// There are none until the group has run for about as long as it takes to compile them.
+LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
+  constexpr unsigned RunsBeforeFusing = 200, RunsBeforeMachineCode = 1000;
+  if (group.versions.empty())
+    group.isWatched = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
+  size_t number = group.isWatched ? machine.read(table.layout.locations.back(), state) + 1 : 0;
+  if (group.versions.size() <= number)
+    group.versions.resize(number + 1);
+  RuleGroup::Version &version = group.versions[number];
+  if (version.parts.empty() && ++version.runs == RunsBeforeFusing)
+    version.parts = fuse(group.rules, state);
+  if (!machine.notesBits && ++version.runsWithoutFootprint == RunsBeforeMachineCode) [[unlikely]]
+    for (RuleGroup::Part &part : version.parts)
+      if (part.code)
+        part.code->translate();
+  return version.parts;
+}
+
+uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &into) {
+  ArrayRef<RuleGroup::Part> parts = partsOf(group, state);
+  uint32_t action = parts.empty() ? collect(group.rules, 0, state, into) : 0;
+  for (const RuleGroup::Part &part : parts)
+    action = collect(part, action, state, into);
+  return action;
+}
+
+StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state,
+                             bool needsFootprint) {
+  SaveAndRestore notes(machine.notesBits, needsFootprint);
+  if (needsFootprint)
+    std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  return finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
 }
 
 StepOutcomes StepRunner::start(const uint64_t *zero) {

@@ -2,6 +2,9 @@
 
 #include "StepTable.h"
 
+#include "ShortLoops.h"
+#include "StepReductions.h"
+#include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepParts.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -10,8 +13,24 @@ using namespace llvm;
 
 namespace tenon {
 
+/// The variables that a symmetry moves, which it does bit by bit.
+static BitVector movedVariables(const ProgramSystem &system, const StepPlan &plan) {
+  BitVector moved(system.variables.size());
+  if (!plan.reductions)
+    return moved;
+  const StepSlots &slots = *plan.reductions->slots;
+  for (const StepSymmetry &symmetry : plan.reductions->symmetries)
+    for (VariableId id = 0; id < moved.size(); ++id)
+      for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
+        if (symmetry.images[slot].slot != slot || !symmetry.images[slot].values.empty())
+          moved.set(id);
+  return moved;
+}
+
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
-    : system(source), plan(std::move(given)), layout(source), rest(source), failsAtViolation(stopsAtViolation) {
+    : system(source), plan(std::move(given)),
+      layout(source, plan.listLength, movedVariables(source, plan), plan.domains), rest(source),
+      failsAtViolation(stopsAtViolation) {
   for (const BitField &field : layout.locations) {
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());
@@ -148,21 +167,45 @@ void StepTable::addWakes(PackedStep &step, uint32_t component) const {
       step.wakes |= uint32_t(1) << end % 32;
 }
 
+void StepTable::compileGuard(PackedStep &step) const {
+  TermContext &terms = *system.terms;
+  Term guard = step.source.guard;
+  ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(choiceCountOf(system, step.source.movers));
+  SmallVector<Term, 4> early, late;
+  for (Term part : guard->op() == TermOp::And && !step.source.inputs.empty() ? guard->operands() : ArrayRef(guard))
+    (!step.source.inputs.empty() && mentionsInputs(part) ? late : early).push_back(part);
+  // A loop keeps to the bounds of its choice anyway.
+  for (const StepInput &input : chosen)
+    if (input.low)
+      for (Term bound : input.admits(terms, input.name)->operands())
+        erase(late, bound);
+  Term first = early.size() == 1 ? early.front() : terms.andOf(early), filter = terms.andOf(late);
+  step.code.announce(first);
+  step.code.announce(filter);
+  if (first != terms.boolean(true))
+    step.guard = step.code.add(first);
+  if (!late.empty())
+    step.filter = step.code.add(filter);
+  for (const StepInput &input : chosen) {
+    SmallDomain values{-PackedMachine::Reach, PackedMachine::Reach};
+    if (input.low)
+      chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
+    step.choices.push_back({step.code.addScan(filter, input.name, chosen.front().name->variable()), values});
+  }
+}
+
 /// Without a place to come from, it is the step to the initial states.
 PackedStep StepTable::compile(SystemStep source, const Place *from) const {
+  unrollShortLoops(source, system);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
-  Term guard = step.source.guard;
-  if (!step.source.inputs.empty() && mentionsInputs(guard)) {
-    SmallVector<Term, 4> parts(guard->op() == TermOp::And ? guard->operands() : ArrayRef<Term>());
-    erase_if(parts, mentionsInputs);
-    step.filter = step.code.add(std::exchange(guard, system.terms->andOf(parts)));
-  }
-  if (guard != system.terms->boolean(true))
-    step.guard = step.code.add(guard);
+  for (const SystemStep::Update &update : step.source.updates)
+    if (isLive(target, update.variable))
+      step.code.announce(update.value);
+  compileGuard(step);
   for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
     step.message.push_back(step.code.add(value));
-  step.inputCount = countValues(step.source.inputs);
+  step.inputCount = countValues(step.received());
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());
   for (auto [component, location] : enumerate(target))
@@ -179,7 +222,7 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   }
   for (const SystemStep::Update &update : step.source.updates)
     if (isLive(target, update.variable))
-      step.updates.emplace_back(update.variable, step.code.add(update.value));
+      step.updates.emplace_back(update.variable, step.code.addAssignment(update.variable, update.value));
   for (uint32_t component = 0; component < system.components.size(); ++component) {
     if (from && !is_contained(make_first_range(step.source.movers), component))
       continue;
@@ -210,7 +253,8 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_
 }
 
 uint32_t StepTable::ruleOf(const StaticStep &step) const {
-  const ProgramTransition &transition = transitionAt(system, step.step.movers.front());
+  auto leads = [&](auto mover) { return mover.first == step.parts.front().component; };
+  const ProgramTransition &transition = transitionAt(system, *find_if(step.step.movers, leads));
   return *find_if(stations[stationNumber(step.parts.front().component, transition.from)].rules, [&](uint32_t rule) {
     return rules[rule].transition == &transition && rules[rule].reader == step.reader;
   });

@@ -63,6 +63,52 @@ TermBounds division(TermOp op, const TermBounds &a, const Rational &divisor) {
   return result;
 }
 
+TermBounds hull(const TermBounds &a, const TermBounds &b) {
+  return {least(a.low, b.low), greatest(a.high, b.high)};
+}
+
+TermBounds intersection(const TermBounds &a, const TermBounds &b) {
+  return {!a.low || (b.low && *a.low < *b.low) ? b.low : a.low,
+          !a.high || (b.high && *b.high < *a.high) ? b.high : a.high};
+}
+
+TermBounds withZero(const TermBounds &a) {
+  return hull(a, {Rational(), Rational()});
+}
+
+TermBounds withNegatives(const TermBounds &a) {
+  return hull(a, {negated(a.high), negated(a.low)});
+}
+
+/// Of `a & b`, `a | b` or `a ^ b`.
+TermBounds digitwise(TermOp op, const TermBounds &a, const TermBounds &b) {
+  for (const TermBounds *mask : {&b, &a})
+    if (op == TermOp::BitAnd && isNotNegative(mask->low) && mask->high)
+      return {Rational(), mask->high};
+  Bound largest = withNegatives(hull(a, b)).high;
+  if (!largest)
+    return {};
+  Integer limit = powerOfTwo(digitCountOf(largest->numerator));
+  return {Rational(isNotNegative(a.low) && isNotNegative(b.low) ? Integer(0) : -limit), Rational(limit - 1)};
+}
+
+TermBounds shiftedRight(const TermBounds &a, const TermBounds &distance) {
+  TermBounds result = withZero(a);
+  if (result.high && isNotNegative(distance.low))
+    result.high = applyScalar(TermOp::ShiftRight, Sort::integer(), {&*result.high, &*distance.low});
+  return result;
+}
+
+/// Of `a << b` or `a ** b`.
+TermBounds growth(TermOp op, const TermBounds &a, const TermBounds &b) {
+  Rational one = Integer(1);
+  Bound base = greatest(withNegatives(a).high, one);
+  if (!base || !b.high || !isComputable(op, Sort::integer(), {&*base, &*b.high}))
+    return {};
+  TermBounds result{Rational(), applyScalar(op, Sort::integer(), {&*base, &*b.high})};
+  return isNotNegative(a.low) ? result : withNegatives(result);
+}
+
 } // namespace
 
 class tenon::TermIntervals {
@@ -76,8 +122,19 @@ public:
     TermBounds interval = compute(term);
     if (term->sort().kind == SortKind::Bits)
       interval = withinWidth(interval, term->sort().width);
+    if (auto limits = assumed.find(term); limits != assumed.end())
+      interval = intersection(interval, limits->second);
     intervals[term] = interval;
     return interval;
+  }
+
+  TermBounds assume(Term term, const TermBounds &limits) {
+    TermBounds before = of(term), after = intersection(before, limits);
+    if (before.low != after.low || before.high != after.high) {
+      assumed[term] = after;
+      intervals.clear();
+    }
+    return after;
   }
 
 private:
@@ -89,7 +146,54 @@ private:
   }
 
   TermBounds ofVariable(VariableId id) const {
+    id = declaredVariable(id);
     return id < variables.size() ? TermBounds{variables[id].low, variables[id].high} : TermBounds();
+  }
+
+  TermBounds ofSum(const BinderParts &sum) {
+    TermBounds index = of(sum.index);
+    Bound low = index.low ? index.low : of(sum.low).low, high = index.high ? index.high : of(sum.high).high;
+    return product(withZero({Rational(), plus(plus(high, negated(low)), Rational(Integer(1)))}), of(sum.body));
+  }
+
+  /// Of the elements of an array. A chain of stores may be long.
+  TermBounds ofStores(Term array) {
+    TermBounds stored = of(array->operand(2));
+    for (; array->op() == TermOp::Store && !intervals.contains(array); array = array->operand(0))
+      stored = hull(stored, of(array->operand(2)));
+    return hull(stored, of(array));
+  }
+
+  /// Of the operators whose bounds are known only for the sort Int.
+  TermBounds ofInteger(Term term) {
+    auto operand = [&](unsigned position) { return of(term->operand(position)); };
+    switch (term->op()) {
+    case TermOp::Index:
+      return {term->range().least, term->range().most};
+    case TermOp::Sum:
+      return ofSum(BinderParts(term));
+    case TermOp::Minimum:
+    case TermOp::Maximum:
+      return withZero(of(BinderParts(term).body));
+    case TermOp::First:
+      return hull(of(BinderParts(term).body), of(BinderParts(term).otherwise));
+    case TermOp::BitAnd:
+    case TermOp::BitOr:
+    case TermOp::BitXor:
+      return digitwise(term->op(), operand(0), operand(1));
+    case TermOp::BitNot:
+      return {plus(negated(operand(0).high), Rational(Integer(-1))),
+              plus(negated(operand(0).low), Rational(Integer(-1)))};
+    case TermOp::ShiftLeft:
+    case TermOp::Power:
+      return growth(term->op(), operand(0), operand(1));
+    case TermOp::Remainder:
+      return withZero(operand(0));
+    case TermOp::Divide:
+      return isNotNegative(operand(1).low) ? withZero(operand(0)) : withNegatives(operand(0));
+    default:
+      return {};
+    }
   }
 
   TermBounds compute(Term term) {
@@ -99,7 +203,12 @@ private:
     case TermOp::Variable:
       return ofVariable(term->variable());
     case TermOp::Select:
-      return term->operand(0)->op() == TermOp::Variable ? ofVariable(term->operand(0)->variable()) : TermBounds();
+    case TermOp::Fill:
+      return of(term->operand(0));
+    case TermOp::Store:
+      return ofStores(term);
+    case TermOp::Tabulate:
+      return of(term->operand(1));
     case TermOp::Add: {
       TermBounds sum{Rational(), Rational()};
       for (Term operand : term->operands()) {
@@ -118,22 +227,23 @@ private:
     case TermOp::Remainder: {
       Term divisor = term->operand(1);
       if (divisor->op() != TermOp::Constant || divisor->constant().numerator <= 0)
-        return {};
+        break;
       return division(term->op(), of(term->operand(0)), divisor->constant());
     }
-    case TermOp::IfThenElse: {
-      TermBounds a = of(term->operand(1)), b = of(term->operand(2));
-      return {least(a.low, b.low), greatest(a.high, b.high)};
-    }
+    case TermOp::ShiftRight:
+      return shiftedRight(of(term->operand(0)), of(term->operand(1)));
+    case TermOp::IfThenElse:
+      return hull(of(term->operand(1)), of(term->operand(2)));
     case TermOp::BitsToInt:
       return of(term->operand(0));
     default:
-      return {};
+      break;
     }
+    return term->sort().kind == SortKind::Int ? ofInteger(term) : TermBounds();
   }
 
   llvm::ArrayRef<ProgramVariable> variables;
-  llvm::DenseMap<Term, TermBounds> intervals;
+  llvm::DenseMap<Term, TermBounds> intervals, assumed;
 };
 
 namespace {
@@ -155,6 +265,8 @@ std::optional<bool> decide(Term term, TermIntervals &analysis) {
   if (!isComparison || !hasInterval(term->operand(0)))
     return std::nullopt;
   TermBounds a = analysis.of(term->operand(0)), b = analysis.of(term->operand(1));
+  if (term->op() == TermOp::Equal && isAtMost(a.high, b.low) && isAtMost(b.high, a.low))
+    return true;
   if (term->op() == TermOp::Equal)
     return isBelow(a.high, b.low) || isBelow(b.high, a.low) ? std::optional(false) : std::nullopt;
   bool strict = term->op() == TermOp::Less;
@@ -174,6 +286,51 @@ TermBounds tenon::boundsOf(Term term, llvm::ArrayRef<ProgramVariable> variables)
 RangeSimplifier::RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms)
     : terms(terms), analysis(std::make_unique<TermIntervals>(variables)) {}
 RangeSimplifier::~RangeSimplifier() = default;
+
+TermBounds RangeSimplifier::bounds(Term term) {
+  return analysis->of(term);
+}
+
+bool RangeSimplifier::assume(Term number, const TermBounds &limits) {
+  TermBounds left = analysis->assume(number, limits);
+  if (isBelow(left.high, left.low))
+    return false;
+  if (number->op() != TermOp::Add || number->sort().kind != SortKind::Int)
+    return true;
+  constexpr size_t FewSummands = 4;
+  for (auto [position, summand] : llvm::enumerate(number->operands().take_front(FewSummands))) {
+    TermBounds rest = left;
+    for (auto [otherPosition, other] : llvm::enumerate(number->operands()))
+      if (otherPosition != position)
+        rest = {plus(rest.low, negated(bounds(other).high)), plus(rest.high, negated(bounds(other).low))};
+    if (!isConstant(summand) && !assume(summand, rest))
+      return false;
+  }
+  return true;
+}
+
+bool RangeSimplifier::assume(Term condition) {
+  if (condition->op() == TermOp::And)
+    return llvm::all_of(condition->operands(), [this](Term part) { return assume(part); });
+  bool isNegated = condition->op() == TermOp::Not;
+  Term test = isNegated ? condition->operand(0) : condition;
+  if (!llvm::is_contained({TermOp::Less, TermOp::LessEqual, TermOp::Equal}, test->op()) ||
+      !hasInterval(test->operand(0)))
+    return true;
+  Term left = test->operand(isNegated), right = test->operand(!isNegated);
+  auto assumeOrder = [this](Term lower, Term higher, bool isStrict) {
+    Rational gap = Integer(isStrict);
+    return assume(lower, {std::nullopt, plus(bounds(higher).high, negated(gap))}) &&
+           assume(higher, {plus(bounds(lower).low, gap), std::nullopt});
+  };
+  if (test->op() != TermOp::Equal)
+    return assumeOrder(left, right, (test->op() == TermOp::Less) != isNegated);
+  if (!isNegated)
+    return assume(left, bounds(right)) && assume(right, bounds(left));
+  if (isAtMost(bounds(right).high, bounds(left).low))
+    std::swap(left, right);
+  return !isAtMost(bounds(left).high, bounds(right).low) || assumeOrder(left, right, /*isStrict=*/true);
+}
 
 Term tenon::simplifiedByRanges(Term term, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   return RangeSimplifier(variables, terms).simplified(term);
@@ -217,6 +374,7 @@ static bool isSame(const ProgramTransition &a, const ProgramTransition &b) {
 /// Simplifies conditions; drops steps that are never possible.
 static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   std::vector<ProgramTransition> kept;
+  llvm::DenseMap<std::tuple<Location, LabelId, Term>, llvm::SmallVector<size_t, 1>> alike;
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
     for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter}) {
@@ -225,16 +383,17 @@ static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables
       if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
         *condition = nullptr;
     }
-    if (action.guard == terms.boolean(false) && !action.defined)
+    bool isClosed = action.general().guard == terms.boolean(false);
+    if (isClosed && !action.general().defined)
       continue;
     // A step that can only fail must not keep its target, or the END behind it, in the program.
-    if (action.guard == terms.boolean(false) && transition.to != ErrorLocation)
+    if ((isClosed || action.general().guardAfter == terms.boolean(false)) && transition.to != ErrorLocation)
       transition.to = transition.from;
-    bool isRepeated = false;
-    for (size_t i = kept.size(); i-- > 0 && kept[i].from == transition.from && !isRepeated;)
-      isRepeated = isSame(kept[i], transition);
-    if (!isRepeated)
-      kept.push_back(std::move(transition));
+    llvm::SmallVector<size_t, 1> &earlier = alike[{transition.from, action.label, action.guard}];
+    if (llvm::any_of(earlier, [&](size_t position) { return isSame(kept[position], transition); }))
+      continue;
+    earlier.push_back(kept.size());
+    kept.push_back(std::move(transition));
   }
   program.transitions = std::move(kept);
 }

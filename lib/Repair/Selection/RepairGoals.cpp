@@ -14,6 +14,7 @@
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -89,7 +90,7 @@ public:
       endedBy = budget.exceeded();
     if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
-      if (std::string names = join(editableInIncludes(), ", "); !names.empty())
+      if (std::string names = join(editableInIncludes(), ", "); !names.empty() && readerHasCommandLine)
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
     }
     if (asWritten.verdict == Verdict::Unknown && lacksController())
@@ -154,7 +155,7 @@ private:
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
     if (error->isA(NotInFileError::classID()) && !editableInIncludes().empty())
-      return problem(error->getMessage() + "; --edit-includes lets a repair change included files");
+      return problem(error->getMessage() + optionAdvice("; --edit-includes lets a repair change included files"));
     return {std::move(error)};
   }
 
@@ -240,7 +241,8 @@ private:
       for (const FoundRepair::Change &change : best.changes)
         if (!change.condition.empty())
           attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
-                                          change.condition, formatv("{0}, line {1}", change.definition, change.line)});
+                                          change.condition,
+                                          change.definition + ", " + settings.nameOfLine(change.line, text)});
     } else if (!settings.allowsGuess && found->undecided == 0 && !found->editable.empty()) {
       attempt.outcome = Outcome::Unrepairable;
       attempt.result.reason = "no repair was found that Tenon can vouch for";
@@ -354,7 +356,7 @@ private:
       return scope.takeError();
     if (!scope->extended.empty())
       return problem("'" + scope->extended + "' has constructs that the method '" + repairMethodName(loopMethod) +
-                     "' does not know, such as guards, operations or buffers; --method=best knows them");
+                     "' does not know, such as guards, operations or buffers; " + methodAdvice("best") + " knows them");
     std::vector<RepairAttempt> attempts;
     for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
       if (Error error = loopOn(component, limits).moveInto(attempts.emplace_back()))
@@ -378,7 +380,7 @@ private:
           return;
         }
         std::string costs = join(other->repairs.front().costs, "; ");
-        advice.push_back(formatv("--method={0} repairs {1} by taking runs away{2}{3}", repairMethodName(method),
+        advice.push_back(formatv("{0} repairs {1} by taking runs away{2}{3}", methodAdvice(repairMethodName(method)),
                                  other->report.component, costs.empty() ? "" : ", but ", costs));
         return;
       }
@@ -413,10 +415,10 @@ private:
   RepairReport::Alternative describe(const FoundRepair &repair) const {
     RepairReport::Alternative result{
         repair.text, diffOfFiles(FileChange{file, text, repair.text}), {}, repair.costs, repair.difference};
-    result.kind = repairKindName(repair.kind);
+    result.kind = repair.kind;
     result.grounds = repair.grounds;
     for (const FoundRepair::Change &change : repair.changes) {
-      std::string place = change.line == 0 ? "" : formatv(" (line {0})", change.line).str();
+      std::string place = change.line == 0 ? "" : " (" + settings.nameOfLine(change.line, text) + ")";
       result.changes.push_back(formatv("in {0}, {1}{2}", change.definition, change.description, place));
       result.lines.push_back(change.line);
     }
@@ -455,7 +457,8 @@ private:
                       : attempt.repairs.front().kind == RepairKind::Guess ? "a guess"
                                                                           : "repaired";
     else if (attempt.outcome == Outcome::Trivial)
-      result.reason = "only trivial repairs were found, which give up too much (--allow-trivial takes one)";
+      result.reason =
+          "only trivial repairs were found, which give up too much" + optionAdvice(" (--allow-trivial takes one)");
 
     RepairReport &repair = result.evidence.emplace<RepairReport>(std::move(attempt.report));
     repair.outcome = attempt.outcome;
@@ -474,7 +477,7 @@ private:
       return result;
     if (!attempt.repairs.front().isCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
-    result.notes.push_back(best.kind + ": " + best.grounds.front());
+    result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.grounds.front());
     append_range(result.notes, drop_begin(best.grounds));
     for (const FoundRepair &found : attempt.repairs)
       repair.alternatives.push_back(describe(found));
@@ -507,6 +510,12 @@ private:
 };
 
 } // namespace
+
+std::string RepairSettings::nameOfLine(size_t line, StringRef version) const {
+  if (line > lastWrittenLine)
+    return "";
+  return (joined ? joined->placeOfLine(line, version) : SourcePlace{.line = line}).text();
+}
 
 Expected<Answer> repairSource(StringRef text, StringRef file, const RepairQuestion &question,
                               const RepairSettings &settings, const Budget &budget) {

@@ -106,7 +106,8 @@ public:
         regret.allowFor(aim.question);
     if (failsByStep(question))
       regret.findRace(question);
-    if (std::optional<EditWords> words = expectedToStdOptional(wordsFor(original, Mentions(original), question, {}))) {
+    if (std::optional<EditWords> words =
+            expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
       regret.lockWords = lockWordsOf(*words).all;
       regret.receiving = receivingVariablesOf(*words);
     }
@@ -116,7 +117,7 @@ public:
   Expected<RepairSearchResult> run() {
     if (Error error = prepare(options.asWritten))
       return error;
-    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {});
+    Expected<EditWords> words = wordsFor(original, Mentions(original), question, {}, settings.sema);
     if (!words)
       return words.takeError();
     RepairSearchResult result;
@@ -298,7 +299,7 @@ private:
     repair.grounds = {"there was no time to compare it with the good runs"};
     if (LoadedModel loaded(repair.text, file, settings.sema, budget);
         loaded.isGood() && budget.exceeded() == Budget::Limit::None)
-      repair.grounds = claims().doubtsAbout(repair, loaded.lowering());
+      repair.grounds = claims().doubtsAbout(repair, loaded.lowering(), settings);
   }
 
   //===--------------------------------------------------------------------===//
@@ -333,9 +334,10 @@ private:
       if (isTraceAim(aim.question)) // What is lowered here, the versions take over.
         regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
     }
-    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions));
+    std::optional<EditWords> words = expectedToStdOptional(wordsFor(loaded, known, question, questions, settings.sema));
     if (!words)
       return {};
+    words->nameOfLine = [&](size_t line) { return settings.nameOfLine(line, loaded.text()); };
     failure.reset();
     if (BadRun run; isTraceAim(question) && refute(aims.front(), loaded.lowering(), &run))
       failure = std::move(run);
@@ -403,21 +405,13 @@ private:
   // Looks
   //===--------------------------------------------------------------------===//
 
-  /// Such a step is shown as its statement, which may begin with an action that only a later step does.
-  static bool hasNoAction(const Run &run, const Run::Step &step) {
-    if (!run.programs || step.inPrograms.movers.empty())
-      return false;
-    const ProgramAction &action = transitionAt(*run.programs, step.inPrograms.movers.front()).action;
-    return action.label == LabelTable::Tau || (action.isAccess() && binary_search(run.programs->hidden, action.label));
-  }
-
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const {
     BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
     for (const Run::Step &step : run.trace) {
       LabelId label = step.name;
       if (!run.network && !run.programs) // A mere word has only the texts of its labels.
         settings.sema.labels->lookup(step.action, label);
-      if (label != LabelTable::Tau && !hasNoAction(run, step))
+      if (label != LabelTable::Tau)
         bad.steps.push_back(label);
     }
     return bad;

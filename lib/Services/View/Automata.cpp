@@ -60,12 +60,7 @@ void writeAlphabet(json::OStream &json, ArrayRef<LabelId> labels, const LabelTab
 }
 
 std::vector<LabelId> alphabetOf(const Program &program) {
-  DenseSet<LabelId> accesses;
-  for (const ProgramTransition &transition : program.transitions)
-    if (transition.action.isAccess())
-      accesses.insert(transition.action.label);
   std::vector<LabelId> all = program.channels;
-  erase_if(all, [&](LabelId label) { return accesses.contains(label); });
   append_range(all, program.events);
   return all;
 }
@@ -272,9 +267,9 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       ProgramAction action = transition.action;
       action.label = system.labels->plain(action.label);
       bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
-      std::string text = picksValue
-                             ? transition.text
-                             : asWritten(transition, describeAction(action, transition.text, *system.labels, nameOf));
+      std::string text =
+          picksValue ? transition.text
+                     : asWritten(transition, describeAction(action, transition.shownText(), *system.labels, nameOf));
       if (action.guard && action.label != LabelTable::Tau)
         text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));

@@ -12,6 +12,8 @@
 
 #include <set>
 
+#include "tenon/IR/Code/Walk.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -45,19 +47,17 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     lane["elements"] = std::move(elements);
 }
 
-static json::Value usesOf(const Program &user, const Program &provider, const ProgramSystem &system) {
+static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
-    if (!system.variables[id].isScratch)
+    if (system.variables[id].component == memory)
       names.insert(utf8(system.variables[id].name));
   };
-  for (const ProgramTransition &access : provider.transitions) {
-    if (!binary_search(user.channels, access.action.label))
-      continue;
+  for (const ProgramTransition &access : user.transitions) {
     for (VariableId id : access.action.variablesRead())
       note(id, reads);
-    for (const ProgramAction::Store &store : access.action.stores)
-      note(store.variable, writes);
+    for (VariableId id : access.action.variablesWritten())
+      note(id, writes);
   }
   for (const std::string &name : writes)
     reads.erase(name);
@@ -80,12 +80,13 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   if (program.isLibrary)
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {
+    auto isOwn = [&](LabelId channel) { return binary_search(program.channels, channel); };
+    auto isUse = [&](const ProgramTransition &step) { return is_contained(step.memories, number); };
     for (auto [other, partner] : enumerate(system.components))
-      if (other != number &&
-          any_of(partner.channels, [&](LabelId channel) { return binary_search(program.channels, channel); })) {
+      if (other != number && (any_of(partner.channels, isOwn) || any_of(partner.transitions, isUse))) {
         partners.push_back(other);
         if (program.isShared)
-          uses.push_back(usesOf(partner, program, system));
+          uses.push_back(usesOf(partner, number, system));
       }
     if (program.isShared)
       lane["uses"] = std::move(uses);
@@ -135,8 +136,8 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
     return nullptr;
   // A crash and an operation are possible everywhere, so they do not say where the component is.
   auto isEverywhere = [&](const ProgramTransition &transition) {
-    auto isThis = [&](const DataAction &action) { return action.range.Start == transition.range.Start; };
-    return any_of(component->operations, isThis) || (component->crash && isThis(*component->crash));
+    auto isThis = [&](SMRange action) { return action.Start == transition.range.Start; };
+    return any_of(component->operations, isThis) || (component->crash && isThis(component->crash->range));
   };
   StatementSpans spans(sources);
   json::Array next, done;
@@ -164,12 +165,11 @@ json::Value sourceOf(const Program &program, const ComponentModel *component, co
 // Starvation
 //===----------------------------------------------------------------------===//
 
-static void markOwners(const DataExpr &expression, std::vector<bool> &owners) {
-  if ((expression.op == DataOp::Variable || expression.op == DataOp::Element) &&
-      expression.variable.component < owners.size())
-    owners[expression.variable.component] = true;
-  for (const DataExprRef &operand : expression.operands)
-    markOwners(*operand, owners);
+static void markOwners(const ir::Expr &expression, std::vector<bool> &owners) {
+  walk(expression, {.expression = [&](const ir::Expr &e) {
+         if (e.variable && e.variable->storage == ir::Storage::Observed && e.variable->leaf < owners.size())
+           owners[e.variable->leaf] = true;
+       }});
 }
 
 /// For each name of an action, the lanes that have it. The name of a channel stands for all its values.
@@ -208,7 +208,7 @@ std::vector<std::vector<std::string>> starvedIn(const Run &run, ArrayRef<std::st
         markAction(action);
     } else if (const SystemModel *data = fluent->condition && run.programs ? model.findSystem(system) : nullptr) {
       DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-      if (DataExprRef condition = bindCondition(*fluent->condition, *data, unheard))
+      if (ir::ExprRef condition = bindCondition(*fluent->condition, *data, unheard))
         markOwners(*condition, isConcerned);
     } else {
       for (LabelId label : fluent->starting)

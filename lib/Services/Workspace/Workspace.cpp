@@ -11,6 +11,7 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -178,7 +179,7 @@ static void remarkOnGuess(const Workspace &workspace, const RepairQuestion &ques
       place = goal.range;
   workspace.diagnostics()
       .remark(Warning::GuessedRepair, place, "the change by which " + question.statement() + " is only a guess")
-      .note("write `??` where you suspect the fault, or leave guesses out with --no-guess");
+      .note("write `??` where you suspect the fault" + optionAdvice(", or leave guesses out with --no-guess"));
 }
 
 /// A repair never brings a violation about, but whoever expects one has to learn that the goal fails its check.
@@ -199,7 +200,7 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
     else if (isExpectedToFail(model(), task.question))
       result->reason += AgainstExpectation;
   }
-  if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == "guess")
+  if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == RepairKind::Guess)
     remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
   review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
   return result;

@@ -9,6 +9,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Services/Lsp/Server.h"
+#include "tenon/Support/Advice.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Worker.h"
 
@@ -76,6 +77,12 @@ void Worker::report(StringRef text) {
   sendToOriginal(text.data(), text.size(), /*isAnswer=*/false);
 }
 
+void Worker::setPaused(bool) const {}
+
+double Worker::processorSeconds() const {
+  return 0;
+}
+
 bool Worker::receive() {
   Mail mail = std::exchange(mailOfWorker[child], {});
   append_range(reports, mail.reports);
@@ -97,6 +104,7 @@ std::optional<size_t> Worker::waitForAny(ArrayRef<Worker *> workers, int) {
 extern "C" {
 
 EMSCRIPTEN_KEEPALIVE void startServer() {
+  tenon::readerHasCommandLine = false;
   tenon::lsp::ServerOptions options;
   options.maxMemory = 1.5; // The module can have 2 GiB, and the plain host counts only the tables of searches.
   server.emplace(options, [](const json::Value &message) {

@@ -5,10 +5,16 @@
 
 #include "tenon/Check/Goals/Engine.h"
 
+#include "llvm/Support/SourceMgr.h"
+
 namespace tenon {
 
 /// Whether a system uses operations, buffers or the like. Its default checks are then those that suit a protocol.
 bool isProtocol(const Model &model, llvm::StringRef system);
+
+/// The direct search takes the transition systems of the components if so much work makes them, because a run then has
+/// the labels that `tenon lts` shows. Otherwise it takes the compiled steps.
+constexpr Work WorkOfQuickParts = 40 * WorkPerMillisecond;
 
 /// Whether deadlock or safety is to be decided on programs. Transition systems are for systems without data, and
 /// for the methods that need them.
@@ -17,8 +23,11 @@ bool takesPrograms(const Question &question, Lowering &lowering);
 /// Whether takesPrograms() has found that a buffer or provider by itself is larger than the whole system.
 bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
 
-/// The system of a question as programs, with the property as their monitor.
+/// The system of a question as programs, with the property as their monitor. They keep their choices.
 Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
+
+/// Where an engine can look up lines. It is null without a model, and where other engines may run beside this one.
+const llvm::SourceMgr *sourcesOf(const Task &task);
 
 } // namespace tenon
 

@@ -34,6 +34,12 @@ public:
   RangeSimplifier(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
   ~RangeSimplifier();
   Term simplified(Term term);
+  /// boundsOf(), with the same memory.
+  TermBounds bounds(Term term);
+  /// Lets later results rely on these bounds of a number, or on the comparisons in a conjunction. They return false if
+  /// that leaves no value.
+  bool assume(Term number, const TermBounds &limits);
+  bool assume(Term condition);
 
 private:
   TermContext &terms;

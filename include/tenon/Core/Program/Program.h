@@ -14,7 +14,9 @@
 
 #include "llvm/Support/SMLoc.h"
 
-#include "tenon/IR/Types/DataType.h"
+#include "tenon/IR/Types/MessageType.h"
+#include "tenon/IR/Types/ValueText.h"
+#include "tenon/IR/Types/VariableModel.h"
 #include <functional>
 #include <optional>
 #include <string>
@@ -30,11 +32,11 @@ struct ProgramVariable {
   Term initial = nullptr;            ///< Null: arbitrary within the sort and the range.
   llvm::SMRange range;               ///< Its declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
-  std::shared_ptr<const NamedType> enumeration; ///< Its values have names, or are the flags of sets.
-  /// It is declared `shared`. A component by itself has these behind its own; in a system only their providers do.
+  DataType item = {};                ///< The type of the scalars or the sets that it holds.
+  /// It is declared `shared`. A component by itself has these behind its own; in a system a memory owns them.
   bool isShared = false;
-  bool isScratch = false; ///< It holds a value between the steps of one expression. People are not shown it.
-  std::shared_ptr<const DataType> queues; ///< The first variable of a shared channel has the type of all of them.
+  bool isScratch = false;         ///< It holds a value between the steps of one expression. People are not shown it.
+  std::optional<DataType> queues; ///< The first variable of a shared channel has the type of all of them.
   std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
 };
 
@@ -49,6 +51,15 @@ enum class ActionKind : uint8_t {
 
 /// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
 constexpr VariableId FirstInput = VariableId(1) << 29;
+/// In the second half of a step, the variable FirstResumed + v is what the partners have left in the shared variable v.
+constexpr VariableId FirstResumed = FirstInput - (VariableId(1) << 24);
+constexpr bool isResumed(VariableId id) {
+  return id >= FirstResumed && id < FirstInput;
+}
+/// The variable that is meant, in whichever half of a step.
+constexpr VariableId declaredVariable(VariableId id) {
+  return isResumed(id) ? id - FirstResumed : id;
+}
 
 /// A value that a step receives.
 struct StepInput {
@@ -75,11 +86,24 @@ struct FailureCauses {
     llvm::SMRange range;
     Term value = nullptr; ///< For OutOfRange, this is what does not fit into `low..high`.
     Rational low = {}, high = {};
-    llvm::StringRef detail = {}; ///< For Undefined, this may be a DataExpr::failure.
+    llvm::StringRef detail = {}; ///< For Undefined, this may be the text of an ir::Op::Fail.
   };
   std::vector<Cause> all;
 
   friend bool operator==(const FailureCauses &, const FailureCauses &) { return true; }
+};
+
+/// An index whose value a step chooses.
+struct StepChoice {
+  Term index = nullptr;
+  Term low = nullptr, high = nullptr; ///< They may mention variables and earlier choices, but no inputs.
+  std::string name = {};              ///< A trace does not show the choice if it is empty.
+  /// The index is the position among the values of this type. If that is `int`, the index is the number itself.
+  DataType type = {};
+
+  friend bool operator==(const StepChoice &a, const StepChoice &b) {
+    return a.index == b.index && a.low == b.low && a.high == b.high;
+  }
 };
 
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
@@ -113,6 +137,13 @@ struct ProgramAction {
   FailureCauses causes = {};
   /// A read of numbers: the input with only the bounds of the variable that gets it, and not those of the channel.
   std::optional<StepInput> storable = {};
+  /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
+  std::vector<StepChoice> choices = {};
+  /// The members above hold if no partner gets at the shared variables that the step uses. If one may, the step has two
+  /// halves. The first has the conditions and the stores to shared variables up to the communication or event. The
+  /// second is the whole action without these stores, and its later reads are from FirstResumed on. An operation has no
+  /// halves, because it runs in one piece. Each half has the choices that are made up to its end.
+  std::vector<ProgramAction> halves = {};
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -123,12 +154,16 @@ struct ProgramAction {
 
   bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
   bool isOperation() const { return message && message->isOperation; }
-  /// Whether it is one side of a step that uses shared variables.
-  bool isAccess() const { return message && message->isAccess; }
+  /// The form whose conditions, and whose stores to the component's own variables, hold beside any partner.
+  const ProgramAction &general() const { return halves.empty() ? *this : halves.back(); }
   /// All terms that are not null.
   llvm::SmallVector<Term, 4> terms() const;
   /// The variables that these mention, without the inputs.
   std::vector<VariableId> variablesRead() const;
+  /// The variables that it stores to, also if only its partners can see that.
+  std::vector<VariableId> variablesWritten() const;
+  /// Replaces each term, also in the causes, the halves and the bounds of the choices.
+  void rewrite(llvm::function_ref<Term(Term)> replacement);
   /// Makes it speak of other variables of the same sorts.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
 
@@ -155,6 +190,19 @@ struct ProgramTransition {
   bool isBystander = false;    ///< It only lets a value pass that does not concern its process.
   bool isUnfair = false;       ///< It belongs to an `unfair` statement.
   bool isRestart = false;      ///< It is the step of `or restart`.
+  /// Where choices have been written out (Expansion.h), this is the position that the transition had before.
+  std::optional<uint32_t> origin = {};
+  std::vector<int64_t> chosen = {}; ///< It is the copy for these values of the choices.
+  /// Within a system, these components own the shared variables that it uses. They are sorted.
+  llvm::SmallVector<uint32_t, 1> memories = {};
+  /// These stand in parentheses behind the text of a statement: `with i = 2`, and last the remark.
+  std::vector<std::string> asides = {};
+
+  /// Returns some words for its statement, followed by the asides.
+  std::string withAsides(std::string statement) const;
+  std::string shownText() const { return withAsides(text); }
+  /// Whether it uses shared variables, and has no communication or event.
+  bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };
 
 struct ProgramLocation {
@@ -177,7 +225,7 @@ struct Program {
   bool isLibrary = false;        ///< It is a component of the built-in library.
   bool isBuffer = false;         ///< It is the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< If it was made of an LTS, this is the name of that.
-  bool isShared = false;         ///< It provides shared variables. It has one idle location, and never moves by itself.
+  bool isShared = false;         ///< It is a memory: it has one idle location, and the others use its variables.
   std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
@@ -195,8 +243,8 @@ DataValue leastValue(const ProgramVariable &variable);
 /// A value as a term.
 Term constantOf(TermContext &terms, const DataValue &value);
 
-/// As printValue(), with the names of an enumeration or the members of a set, unless that is null.
-std::string printValue(const DataValue &value, const NamedType *enumeration);
+/// As printValue(), with the names of an enumeration or the members of a set, if the items are such.
+std::string printValue(const DataValue &value, DataType item);
 
 /// How an action prints: `ch?x`, `ch!x+1`, `x := 2*x`, `[x > 3]`, `a`. `text` stands for the terms unless it is empty
 /// (ProgramTransition::text).
@@ -210,7 +258,7 @@ struct ConditionReason {
   bool isTrue = false;
   std::vector<std::string> indices;
   std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {};                          ///< As in DataExpr.
+  llvm::StringRef failure = {};                          ///< As the detail of a cause.
 };
 
 /// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over

@@ -31,6 +31,11 @@ enum class ConstraintReading {
 /// that reads, at a time. A channel that one component has alone belongs to the environment. An event happens when all
 /// components that have it in their alphabets can do it; one named like a channel happens with every communication on
 /// that channel, and only with those. Each label thus stands for one rule of synchronization.
+///
+/// Steps read and write shared variables directly. Where partners use the same ones, all run their first halves, and
+/// then all their second halves, in the order of the movers. An operation runs whole in the place of a first half. The
+/// writer comes before the reader, and those with an event follow in any order. A partner that fails drops out, and the
+/// step then goes to ERROR unless one of the others has to wait.
 struct ProgramSystem {
   std::shared_ptr<TermContext> terms;
   std::shared_ptr<LabelTable> labels;
@@ -57,7 +62,7 @@ using Place = llvm::SmallVector<Location, 4>;
 /// One symbolic step: a guarded assignment of all at once. Its terms are over the variables before it, and the inputs.
 struct SystemStep {
   Term guard = nullptr;
-  std::vector<StepInput> inputs;      ///< What the environment sends.
+  std::vector<StepInput> inputs;      ///< What the environment sends, and then the choices of each mover.
   llvm::SmallVector<Term, 1> message; ///< What is communicated: the value, or the arguments and the result.
   Delivery delivery = Delivery::Whole;
   struct Update {

@@ -37,7 +37,9 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
 
 void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDeclined = 0) {
   uint64_t complete = 0, partial = 0, refused = 0, declined = 0;
-  for (uint64_t seed = 0; complete < wanted; ++seed) {
+  // With this variable, several processes can share a long run.
+  const char *firstSeed = std::getenv("TENON_FIRST_SEED");
+  for (uint64_t seed = firstSeed ? std::stoull(firstSeed) : 0; complete < wanted; ++seed) {
     std::string source = write(seed);
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
@@ -58,12 +60,33 @@ TEST(Translation, HasTheRunsOfTheInterpreter) {
   compareRuns(randomSource, systemsToTry(400));
 }
 
+/// Only long runs come to such models.
+TEST(Translation, HasTheRunsOfRareCombinations) {
+  for (std::string components : {
+           "component A { choose [k:0..1] if (forall [q:1..0] (k == q)) a; } component B { b; }",
+           "component A { 0..2 i = 2, m[2][2] = 0; i = (g == 0 ? m : m)[i][g]; } component B { g = 1; }",
+           "component A { 0..1 x = 0; atomic { c?x; assume(x == 0); assume(false); } } component B { c!0; } or crash;",
+       }) {
+    LoweredText text("shared 0..1 g = 0;\nchannel c : 0..1;\n" + components + "\n||S = (A || B).");
+    std::optional<BehaviorComparison> comparison = compareAll(text);
+    EXPECT_EQ(comparison ? comparison->difference : text.diagnostics(), "") << components;
+  }
+}
+
 TEST(Translation, HasTheRunsOfProtocols) {
   compareRuns(randomProtocol, systemsToTry(200));
 }
 
 TEST(Translation, HasTheRunsOfWaitingThreads) {
   compareRuns(randomWaiting, systemsToTry(200));
+}
+
+TEST(Translation, HasTheRunsOfMeetings) {
+  compareRuns(randomMeeting, systemsToTry(200));
+}
+
+TEST(Translation, HasTheRunsOfWideData) {
+  compareRuns(randomWideData, systemsToTry(400) / 8);
 }
 
 TEST(Translation, HasTheRunsOfCompositions) {
