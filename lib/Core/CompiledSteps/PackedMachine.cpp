@@ -362,7 +362,7 @@ DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
 
 DataValue PackedMachine::slowly(Term term) {
   for (Term part : subtermsOf(term))
-    work += WorkOfSlowNumber * (2 + part->sort().length / 8);
+    work += WorkOfSlowNumber * (2 + (part->op() == TermOp::Store ? 0 : part->sort().length / 8)); // It copies nothing.
   auto given = [&](VariableId id) {
     return id < FirstInput ? variableIn(id, state) : code->inputValues(inputs)[id - FirstInput];
   };
