@@ -16,6 +16,7 @@ tokens {
   ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,
   Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair, Contract, Assumes, Guarantees,
   Choose, Unfair, Restart, Durable, Count, Sum, Min, Max, SetType, SetEnd, SizeOf,
+  Enum, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
   FunctionMark, ListMark, CallMark
 }
 

@@ -32,12 +32,20 @@ definition
     | specDef=specDefinition
     | sharedDef=sharedDefinition
     | invariantDef=invariantDefinition
-    )
+    | typedConstDef=typedConstDefinition
+    | enumDef=enumDefinition
+    ) ending=Semicolon?
   ;
 
 //===-- Constants, ranges, sets -------------------------------------------===//
 
 constDefinition : Const name=(Upper | Next | Until | WeakUntil) Equal value=additive ;
+
+typedConstDefinition : TypedConst type=dataType name=Lower Equal value=expr ;
+
+enumDefinition : Enum name=Upper? LeftBrace items+=enumerator (Comma items+=enumerator)* Comma? RightBrace ;
+
+enumerator : name=Lower (Equal value=expr)? ;
 
 rangeDefinition : Range name=(Upper | Next | Until | WeakUntil) Equal low=additive DotDot high=additive ;
 
@@ -130,21 +138,23 @@ channelDefinition
 channelTrait : Buffer capacity=dataExpr | Lossy | Duplicating | Reordering ;
 
 structDefinition
-  : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace Semicolon?
-  ;
+  : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace ;
 
 sharedDefinition : Shared (declares=declaration | word=Mutex items+=declarator (Comma items+=declarator)*) Semicolon ;
 
 functionDefinition : FunctionMark Operation? (type=dataType | Void) function=functionTail ;
 
 componentDefinition
-  : Component name=(Upper | Next | Until | WeakUntil) params=parameters?
+  : Component name=(Upper | Next | Until | WeakUntil)
+    (listed=LeftParen (nothing=Void | params+=componentParameter (Comma params+=componentParameter)*)? RightParen)?
     open=LeftBrace items+=statement* close=RightBrace
     (Or crash=(Crash | Restart) Semicolon?)?
     ( Equal idle=Idle? content=body (Comma others+=localProcess)* (Plus extension=set)?
       (Or crash=(Crash | Restart) (Dot | Semicolon) | Dot (Or crash=(Crash | Restart) (Dot | Semicolon))?)
     )?
   ;
+
+componentParameter : constant=parameter | variable=formal ;
 
 dataType : base=dataBase (LeftBracket sizes+=dataExpr RightBracket)* ;
 
@@ -159,18 +169,19 @@ dataBase
 declarator : name=Lower (LeftBracket sizes+=dataExpr RightBracket)* (Equal initial=dataExpr)? ;
 
 functionTail
-  : name=Lower LeftParen (items+=formal (Comma items+=formal)*)? RightParen
+  : name=Lower LeftParen (nothing=Void | items+=formal (Comma items+=formal)*)? RightParen
     (When LeftParen guard=dataExpr RightParen)? (content=block | Semicolon)
   ;
 
-formal : type=dataType (name=Lower (LeftBracket sizes+=dataExpr RightBracket)*)? ;
+formal
+  : readOnly=ReadOnly? type=dataType byReference=ByReference? (name=Lower (LeftBracket sizes+=dataExpr RightBracket)*)? ;
 
 block : LeftBrace inner+=statement* RightBrace ;
 
 statement
   : compound=block
   | Operation? (type=dataType | Void) function=functionTail
-  | durable=Durable? declares=declaration Semicolon
+  | durable=Durable? readOnly=ReadOnly? declares=declaration Semicolon
   | If LeftParen conditions+=dataExpr RightParen inner+=statement
     (Else If LeftParen conditions+=dataExpr RightParen inner+=statement)* (Else otherwise=statement)?
   | kind=Atomic atomic=block
@@ -182,6 +193,7 @@ statement
   | kind=For LeftParen (declares=declaration | initial=simpleStatement)? Semicolon condition=dataExpr? Semicolon
     step=simpleStatement? RightParen content=statement
   | kind=Select LeftBrace branches+=selectBranch (Or branches+=selectBranch)* RightBrace
+  | kind=Switch LeftParen value=dataExpr RightParen LeftBrace cases+=switchCase* RightBrace
   | kind=(Break | Continue | Accept) Semicolon
   | kind=Return value=dataExpr? Semicolon
   | kind=(Assume | Assert) LeftParen condition=dataExpr RightParen Semicolon
@@ -193,13 +205,20 @@ declaration : type=dataType items+=declarator (Comma items+=declarator)* ;
 
 selectBranch : inner+=statement* ;
 
+switchCase : (Case value=dataExpr | Default) colon=CaseColon inner+=statement* ;
+
+spawnCall : Spawn name=Upper args=dataArguments? ;
+
 simpleStatement
-  : target=label
+  : spawned=spawnCall
+  | (op=Plus Plus | op=Minus Minus) target=label
+  | target=label
     ( op=Question place=label
     | op=(Bang | ColonEqual | Equal) value=dataExpr
     | op=(Plus | Minus | Star | Slash | Percent | Ampersand | Bar | Caret | ShiftLeft | ShiftRight) Equal value=dataExpr
     | op=Plus Plus
     | op=Minus Minus
+    | op=Postfix
     | args=dataArguments
     )?
   ;
@@ -293,7 +312,7 @@ animationPart : name=(Upper | Next | Until | WeakUntil) renaming=relabeling? ;
 importDefinition : Import name=(Upper | Next | Until | WeakUntil) Equal path=String ;
 
 includeDefinition
-  : Include (path=String | Less library=(Lower | Upper | Next | Until | WeakUntil) Greater) Semicolon?
+  : Include (path=String | Less library=(Lower | Upper | Next | Until | WeakUntil) Greater)
   ;
 
 //===-- Goals -------------------------------------------------------------===//
@@ -405,12 +424,14 @@ dataExpr
   ;
 
 dataOperand
-  : signs+=(Plus | Minus | Bang | Tilde)*
+  : signs+=(Plus | Minus | Bang | Tilde | ByReference)*
     ( integer=Integer
     | decimal=Decimal
     | list=ListMark LeftBrace (items+=dataExpr (Comma items+=dataExpr)*)? RightBrace
     | SizeOf counted=dataOperand
-    | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* (args=dataArguments parts+=pathStep*)?
+    | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* (args=dataArguments parts+=pathStep* | postfix=Postfix)?
+    | spawned=spawnCall
+    | any=Any LeftParen domain=dataType RightParen
     | quantifier=(Forall | Exists | Count | Sum | Min | Max) (LeftBracket indices+=indexSpec RightBracket)+
       quantified=dataOperand
     | LeftParen inner=dataExpr RightParen parts+=pathStep*

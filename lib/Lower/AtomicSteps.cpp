@@ -600,12 +600,15 @@ private:
     case Kind::Prelude:
     case Kind::Instance:
     case Kind::Arguments:
+    case Kind::Breakable:
     case Kind::Body: {
       SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
       Ways ways = only(std::move(way));
       for (const ir::StmtRef &child : statement.children)
         ways = advance(*child, std::move(ways));
-      return joined(std::move(ways), statement.kind == Kind::Body ? Kind::Return : Kind::Block);
+      return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
+                                     : statement.kind == Kind::Breakable ? Kind::Break
+                                                                         : Kind::Block);
     }
     case Kind::If: {
       Ways others, ways = advance(statement.child(1), branch(statement, only(std::move(way)), others));

@@ -165,6 +165,11 @@ private:
     case Kind::Select:
     case Kind::Confined:
       return lowerSelect(statement, at);
+    case Kind::Breakable: {
+      llvm::SaveAndRestore outer(breakTo, restPoint());
+      Point end = lowerBlock(statement, at);
+      return link(end, Edge::Pass, breakTo);
+    }
     case Kind::Break:
       return jump(at, breakTo);
     case Kind::Continue:
@@ -360,7 +365,8 @@ private:
 
   /// Whether a jump of this kind leads out of a statement.
   static bool isLeftBy(const ir::Stmt &statement, Kind jump) {
-    if (statement.kind == Kind::Body || (statement.isLoop() && jump != Kind::Return))
+    if (statement.kind == Kind::Body || (statement.isLoop() && jump != Kind::Return) ||
+        (statement.kind == Kind::Breakable && jump == Kind::Break))
       return false;
     return statement.kind == jump ||
            llvm::any_of(statement.children, [&](const ir::StmtRef &child) { return isLeftBy(*child, jump); });

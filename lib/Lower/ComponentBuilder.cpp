@@ -26,6 +26,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     if (!declared.written.root.empty())
       variable.written = std::make_shared<const WrittenVariable>(declared.written);
     variable.isScratch = declared.isScratch;
+    variable.linksThreads = declared.linksThreads;
     variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)
       variable.initial = constantOf(terms, {variable.sort, *declared.initial});
@@ -59,11 +60,14 @@ private:
     ProgramLocation location;
     std::vector<ProgramTransition> transitions = {};
     uint32_t firstWork = ~uint32_t(0); ///< The least ControlEdge::order of what it can do.
+    bool isAsleep = false;
   };
 
   Draft draftOf(Point point);
   std::vector<Draft> drafts();
   void addEverywhere(llvm::ArrayRef<Draft> all);
+  void addStep(Location from, const ir::Stmt &step, Location to);
+  void addStartAndFinish();
   void nameLocations();
 
   const ComponentModel &component;
@@ -109,6 +113,8 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
     if (isStopped)
       break;
     draft.firstWork = std::min(draft.firstWork, orderOf(path));
+    for (const StepPath::Piece &piece : path.pieces)
+      draft.isAsleep |= piece.edge->action && piece.edge->action->endsSleep;
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
       transition.isUnfair = path.isUnfair;
@@ -156,8 +162,38 @@ Program ComponentBuilder::build() {
   program.initial = locate(finder.restAfter(graph.initial));
   if (component.crash || !component.operations.empty())
     addEverywhere(all);
+  if (component.code->start)
+    addStartAndFinish();
   nameLocations();
   return std::move(program);
+}
+
+void ComponentBuilder::addStep(Location from, const ir::Stmt &step, Location to) {
+  ControlEdge edge{ControlEdge::Kind::Work, 0, &step};
+  for (ProgramTransition &transition : transitions.of({{{&edge}}, std::nullopt})) {
+    transition.from = from;
+    transition.to = to;
+    program.transitions.push_back(std::move(transition));
+  }
+}
+
+/// A thread does nothing before its start, and takes no call either. A crash is an end like any other.
+void ComponentBuilder::addStartAndFinish() {
+  auto add = [&](ProgramLocation location) {
+    program.locations.push_back(std::move(location));
+    return static_cast<Location>(program.locations.size() - 1);
+  };
+  for (Location at = 0, count = program.locations.size(); component.code->finish && at < count; ++at)
+    if (program.locations[at].end) {
+      addStep(at, *component.code->finish, add(program.locations[at]));
+      program.locations[at].end = false;
+      program.locations[at].name = "Finish";
+    }
+  Location unstarted = add({"Unstarted", !component.hasAccept, /*end=*/false, component.range, /*idle=*/true});
+  addStep(unstarted, *component.code->start, std::exchange(program.initial, unstarted));
+  program.isSpawned = true;
+  llvm::stable_sort(program.transitions,
+                    [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
 /// Operations and restarts are offered between any two steps and after the last. A crash can come wherever the
@@ -184,13 +220,14 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
       offer.from = offer.to = at;
       added.push_back(std::move(offer));
     }
-    for (ProgramTransition restart : isOver ? llvm::ArrayRef<ProgramTransition>() : llvm::ArrayRef(restarts)) {
+    for (ProgramTransition restart :
+         isOver || all[at].isAsleep ? llvm::ArrayRef<ProgramTransition>() : llvm::ArrayRef(restarts)) {
       restart.from = at;
       restart.to = program.initial;
       restart.isRestart = true;
       added.push_back(std::move(restart));
     }
-    if (crashes && !isOver)
+    if (crashes && !isOver && !all[at].isAsleep)
       added.emplace_back(ProgramTransition{at, {}, crashed, component.crash->range, {}}).action.label =
           component.crash->labels.front();
   }

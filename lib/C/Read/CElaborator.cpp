@@ -1090,6 +1090,7 @@ ExprId CElaborator::unary(const ast::CExpr *expr) {
   if (inner == None)
     return None;
   switch (expr->unaryOp) {
+  case ast::UnaryOperator::Address:
   case ast::UnaryOperator::Size:
     llvm_unreachable("C has no sets");
   case ast::UnaryOperator::Plus:

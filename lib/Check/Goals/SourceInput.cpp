@@ -4,6 +4,8 @@
 
 #include "tenon/Core/Formats/Formats.h"
 
+#include "tenon/IR/Code/Unit.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -101,6 +103,25 @@ static void addParameterDefaults(const Model &model, reference::Source &source) 
   }
 }
 
+static void addThreadPlans(const Model &model, reference::Source &source) {
+  auto argumentsOf = [&](const ComponentModel &component) {
+    std::vector<reference::Words> all;
+    for (const Value &value : component.arguments)
+      all.push_back(wordsOfValue(value, *model.labels));
+    return all;
+  };
+  for (const ComponentModel &parent : model.components) {
+    reference::ThreadPlan plan;
+    for (auto [thread, instance] : zip(parent.code->threads, parent.threads)) {
+      plan.threads.push_back({thread.site.Start, thread.component, argumentsOf(*instance)});
+      plan.joins = instance->code->finish != nullptr;
+    }
+    if (!plan.threads.empty())
+      source.plans[{parent.declaredName, argumentsOf(parent)}] = std::move(plan);
+  }
+  append_range(source.assignedParameters, model.source.assignedParameters);
+}
+
 reference::Source sourceOf(Lowering &lowering) {
   const Model &model = lowering.theModel();
   reference::Source source;
@@ -108,6 +129,7 @@ reference::Source sourceOf(Lowering &lowering) {
   for (const auto &[name, value] : model.source.constants)
     source.constants[name] = wordsOfValue(value, *model.labels);
   addParameterDefaults(model, source);
+  addThreadPlans(model, source);
   source.ranges = model.source.ranges;
   for (const auto &[name, set] : model.source.sets)
     for (std::vector<reference::Words> &members = source.sets[name]; LabelId member : set)

@@ -27,12 +27,16 @@ public:
   bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
+  /// How many leaves of a component there are under a prefix, and how many threads have got their numbers.
+  using Census = std::map<std::pair<Words, StringRef>, size_t>;
+  Census counted, expected, numbered;
 
 private:
   Ports body(const ast::CompositeBody *body, const PlainScope &scope);
   Ports decorated(const ast::Decoration &decoration, const PlainScope &scope,
                   function_ref<Ports(const PlainScope &)> operand);
   Ports component(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments);
+  void addThreadsOfLast(Ports &ports);
   Uses usesOf(const ast::ComponentDefinition &definition, ArrayRef<Words> arguments);
   bool hasBothEnds(const Ports &buffer) const;
 
@@ -129,6 +133,8 @@ Ports Assembler::everything() {
       for (auto [name, channel] : usesOf(*caller, {}).writes)
         called.insert(name);
   auto isPart = [&](const ast::Definition &definition) {
+    if (file.spawned.contains(definition.name.name))
+      return false;
     if (const auto *provider = dyn_cast<ast::ComponentDefinition>(&definition))
       return !file.source.library.contains(definition.name.name) ||
              any_of(usesOf(*provider, {}).reads, [&](auto offered) { return called.contains(offered.first); });
@@ -218,7 +224,36 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
       for (Port &port : MutableArrayRef(ports).take_back(3))
         port.candidate = {role, number, channel->position};
     }
+  ++counted[{prefix, definition.name.name}];
+  addThreadsOfLast(ports);
   return ports;
+}
+
+/// "Channels and operations take no prefix, so the threads meet on them. A plain action takes the thread's name."
+void Assembler::addThreadsOfLast(Ports &ports) {
+  auto parent = static_cast<uint32_t>(result.parts.size() - 1);
+  std::vector<Words> arguments;
+  append_range(arguments, make_second_range(result.parts.back().parameters));
+  auto plan = file.source.plans.find({result.parts.back().component->name.name.str(), arguments});
+  if (plan == file.source.plans.end())
+    return;
+  for (const ThreadPlan::Entry &planned : plan->second.threads) {
+    Words name{planned.component};
+    if (expected[{prefix, planned.component}] > 1)
+      name.push_back(std::to_string(numbered[{prefix, planned.component}]++));
+    size_t leaf = result.parts.size();
+    for (Port &port : component(*file.find<ast::ComponentDefinition>(planned.component), planned.arguments)) {
+      const Channel *cleared = file.channel(WordsRef(port.name).drop_back());
+      if (port.leaf == leaf && !port.channel && !(cleared && cleared->input && file.clearingOf(*cleared) == port.own))
+        port.name = followedBy(name, port.name);
+      ports.push_back(std::move(port));
+    }
+    Assembly::Part &part = result.parts[leaf];
+    append_range(part.prefix, name);
+    part.parent = parent;
+    part.planned = &planned;
+    part.isJoined = plan->second.joins;
+  }
 }
 
 //===----------------------------------------------------------------------===//
@@ -275,9 +310,15 @@ Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &
   Assembler assembler(file);
   Assembly &result = assembler.result;
   const auto *composite = dyn_cast_or_null<ast::CompositeDefinition>(definition);
-  result.ports = composite    ? assembler.composition(*composite, {})
-                 : definition ? assembler.leaf(*definition, {})
-                              : assembler.everything();
+  auto portsOf = [&](Assembler &by) {
+    return composite ? by.composition(*composite, {}) : definition ? by.leaf(*definition, {}) : by.everything();
+  };
+  if (!file.source.plans.empty()) { // The name of a thread depends on whether more of its kind will follow.
+    Assembler first(file);
+    portsOf(first);
+    assembler.expected = std::move(first.counted);
+  }
+  result.ports = portsOf(assembler);
   result.isAlone = isAlone || (!composite && result.parts.size() == 1);
   assembler.addBuffers();
   return std::move(result);

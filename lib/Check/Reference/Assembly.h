@@ -18,6 +18,10 @@ struct Assembly {
     Bindings parameters = {};
     Uses uses = {};
 
+    /// A thread has the leaf that starts it, and what that has planned for it.
+    uint32_t parent = 0;
+    const ThreadPlan::Entry *planned = nullptr;
+    bool isJoined = false;
     const Channel *buffered = nullptr;
 
     const ast::Definition *definition = nullptr;

@@ -55,8 +55,7 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   if (index.isOverBool())
     return Domain(boolType());
   if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low))
-    if (isDefinedAt(file().find<ast::RangeDefinition>(name->name), name->range.Start) ||
-        file().find<ast::StructDefinition>(name->name))
+    if (isDefinedAt(file().rangeNamed(name->name), name->range.Start) || file().find<ast::StructDefinition>(name->name))
       return Domain(namedType(name->name));
   std::vector<Datum> values;
   for (const Datum &value : valuesOf(index))

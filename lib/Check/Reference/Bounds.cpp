@@ -172,6 +172,12 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
     return boundsOf(*e.arguments.front());
   if (const Type *declared = machine.typeOf(e); declared && declared->bounds)
     return declared->bounds;
+  if (machine.builtinAt(*e.label) == Builtin::Any) {
+    Bounds low = boundsOf(*e.arguments.front()), high = boundsOf(*e.arguments.back());
+    return low && high ? Bounds({low->first, high->second}) : std::nullopt;
+  }
+  if (machine.builtinAt(*e.label) != Builtin::None)
+    return std::nullopt;
   visitCall(*e.label, e.arguments, &results);
   return hull(results);
 }

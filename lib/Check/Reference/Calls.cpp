@@ -42,7 +42,8 @@ SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
 }
 
 const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &callee) const {
-  return callsMutex(callee) ? nullptr : functionCalled(callee, callers(), *instance);
+  return callsMutex(callee) || builtinAt(callee) != Builtin::None ? nullptr
+                                                                  : functionCalled(callee, callers(), *instance);
 }
 
 /// "If a function never assigns a parameter, and the argument is a constant … that fits, an `if` or a loop takes no
@@ -55,6 +56,11 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
   Effects effects = effectsOf(function, callers());
   const Type &types = parametersOf(function);
   for (auto [i, argument] : enumerate(arguments)) {
+    if (file().isReference(function.formals[i])) {
+      isConstant[i] = all_of(lentBy(*argument).steps,
+                             [&](const ast::PathStep &step) { return !step.index || constant(*step.index); });
+      continue;
+    }
     std::optional<Datum> value = constant(*argument, &types.part(i));
     isConstant[i] = value && !types.part(i).isCompound() && convert(*value, types.part(i)) &&
                     !is_contained(effects.assigned, function.formals[i].name.name);
@@ -64,6 +70,8 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
 
 /// The frame is that of a statement or of an expression. Its values are the callee's label, the arguments, the result.
 void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  if (builtinAt(callee) != Builtin::None)
+    return callBuiltin(frame, callee, arguments);
   const ast::FunctionStatement *function = functionAt(callee);
   const ast::FunctionStatement &signature = function ? *function : *file().operation(callee.parts.back().name);
   bool isStatement = !frame.as<ast::Expr>();
@@ -81,16 +89,17 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
       push(&callee);
     return;
   }
-  if (size_t given = frame.values.size() - 1; given < arguments.size()) {
-    const Type &type = parametersOf(signature).part(given);
+  Operands operands = operandsOfCall(signature, arguments);
+  if (size_t given = frame.values.size() - 1; given < operands.size()) {
+    auto [operand, type] = operands[given];
     // A blind machine knows a constant, even if a function has computed it with variables of its own.
-    if (std::optional<Datum> value = isBlind ? constant(*arguments[given], &type) : std::nullopt)
+    if (std::optional<Datum> value = isBlind ? constant(*operand, type) : std::nullopt)
       return frame.values.push_back(std::move(*value));
-    return evaluate(*arguments[given], &type);
+    return evaluate(*operand, type);
   }
-  if (frame.values.size() == 1 + arguments.size() && function)
+  if (frame.values.size() == 1 + operands.size() && function)
     return enter(frame, *function, arguments);
-  if (frame.values.size() == 1 + arguments.size()) {
+  if (frame.values.size() == 1 + operands.size()) {
     // "A component goes to ERROR when it … passes … a value out of range."
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
     if (!hasAccessed || isAtomic())
@@ -125,7 +134,20 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   Datum prefix = frame.values.front();
   if (prefix.kind == Datum::Kind::Label)
     prefix.label.pop_back();
-  Datum values = fitted(Datum::ofParts({frame.values.begin() + 1, frame.values.end()}), parametersOf(function));
+  ArrayRef<Datum> given = ArrayRef(frame.values).drop_front();
+  Variables references;
+  for (auto [formal, argument] : zip(function.formals, arguments))
+    if (file().isReference(formal)) {
+      std::optional<Variable> reference = referenceTo(lentBy(*argument), formal.name, given);
+      if (!reference)
+        return;
+      references.push_back(std::move(*reference));
+    }
+  Datum values = Datum::filled(parametersOf(function), Datum::Kind::Number);
+  for (auto [formal, value] : zip(function.formals, values.parts))
+    if (!file().isReference(formal))
+      value = std::exchange(given, given.drop_front()).front();
+  values = fitted(values, parametersOf(function));
   SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
   bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
@@ -143,9 +165,11 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   called.isInExpression = isInExpression;
   called.onlyComputes = onlyComputes;
   called.values = {std::move(prefix)};
+  called.locals = std::move(references);
   for (auto [formal, value, isFixed] : zip(function.formals, values.parts, isConstant))
-    called.locals.push_back({&formal.name, isBlind && !isFixed ? *convert({}, *value.type) : std::move(value),
-                             isFixed ? Variable::Life::Constant : Variable::Life::Scoped});
+    if (!file().isReference(formal))
+      called.locals.push_back({&formal.name, isBlind && !isFixed ? *convert({}, *value.type) : std::move(value),
+                               isFixed ? Variable::Life::Constant : Variable::Life::Scoped});
   // An `accept` with which the function begins marks the place before the call, even if an argument is bad.
   if (hasFailed && !onlyComputes && !isWithinStep() && !isOver && !hasBranched) {
     Machine rest = *this;

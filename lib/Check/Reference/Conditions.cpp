@@ -21,7 +21,7 @@ using IndexNames = SmallVector<StringRef, 4>;
 static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Definitions &file) {
   return ast::anyPart(e, [&](const ast::Expr &part) {
     if (const auto *name = dyn_cast<ast::NameExpr>(&part))
-      return !isUpper(name->name.front()) && !is_contained(indices, name->name);
+      return !file.mayBeConstant(name->name) && !is_contained(indices, name->name);
     const auto *call = dyn_cast<ast::CallExpr>(&part);
     return isa<ast::PathExpr, ast::QuantifierExpr>(part) ||
            (call && !file.find<ast::MacroDefinition>(call->callee.name));

@@ -115,6 +115,8 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   Rational number = value.number;
   if (value.kind == Datum::Kind::Label)
     number = Integer(find(type.members, textOf(value.label)) - type.members.begin());
+  if (type.kind == Type::Kind::Bool && value.type && value.type != &type) // "An integer is true unless it is 0."
+    number = truth(isTrue(number));
   if (type.bounds && (number.numerator < type.bounds->first || number.numerator > type.bounds->second))
     return std::nullopt;
   return Datum::ofNumber(number, type);
@@ -138,6 +140,7 @@ Datum apply(ast::UnaryOperator op, const Datum &operand) {
   if (operand.has(Datum::Kind::Undefined))
     return {};
   switch (op) {
+  case ast::UnaryOperator::Address:
   case ast::UnaryOperator::Plus:
     return operand;
   case ast::UnaryOperator::Minus:

@@ -70,6 +70,47 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
     signatures[name] = {
         {name.str()}, &Machine(outside).parametersOf(*operation), Machine(outside).resultOf(*operation)};
   addSharedVariables();
+  noteCallsOfThreads();
+}
+
+const ast::Definition *Definitions::rangeNamed(StringRef name) const {
+  const ast::Definition *range = find<ast::RangeDefinition>(name);
+  return range || !source.ranges.contains(name) ? range : find<ast::SetDefinition>(name);
+}
+
+bool Definitions::mayBeConstant(StringRef name) const {
+  return isUpper(name.front()) || source.constants.contains(name);
+}
+
+bool Definitions::isReference(const ast::Formal &formal) const {
+  return formal.isReference || isBuiltin(formal.type.name.name, ast::MutexWord) ||
+         isBuiltin(formal.type.name.name, ast::CondWord);
+}
+
+const ast::Identifier &Definitions::addHidden(const Type &type) {
+  hidden.push_back({nameOf({std::to_string(hidden.size())})->front(), {}});
+  shared->push_back({&hidden.back(), Datum::filled(type, Datum::Kind::Number)});
+  return hidden.back();
+}
+
+static const Type &condsLike(const Type &mutexes, Definitions &file) {
+  return mutexes.isCompound() ? file.arrayType(condsLike(mutexes.part(0), file), mutexes.size) : file.condType();
+}
+
+/// "A mutex has one [condition variable] of its own."
+void Definitions::noteCallsOfThreads() {
+  bool mayWait = false;
+  for (const ast::Definition *definition : source.definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      const auto *label = node.as<ast::LabelElement>();
+      mayWait |= label && is_contained({"wait", "notify", "notifyAll"}, label->parts.back().name);
+      if (label && label->form == ast::CallForm::Spawn && label->parts.front().name != definition->name.name)
+        spawned.insert(label->parts.front().name);
+      return isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition);
+    });
+  for (const Variable &variable : mayWait ? *shared : Variables())
+    if (isMutex(variable.name->name))
+      condsOfMutexes[variable.name->name] = &addHidden(condsLike(*variable.value.type, *this));
 }
 
 /// "Properties see a write [to a buffer] as `c` and a read as `c.out`."
@@ -98,7 +139,8 @@ void Definitions::addSharedVariables() {
     if (const auto *declared = dyn_cast<ast::SharedDefinition>(definition))
       for (const ast::Declarator &item : declared->declaration.items) {
         Variable &variable = shared->emplace_back(Machine(outside).initially(declared->declaration.type, item));
-        if (declared->isMutex) // It "is free at first".
+        if (declared->isMutex ||
+            isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // It "is free at first".
           variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
       }
   for (const SharedChannel &channel : make_second_range(queues))

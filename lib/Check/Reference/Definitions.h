@@ -45,6 +45,8 @@ struct Effects {
   bool onlyComputes() const { return !acts && !hasSteps; }
 };
 
+enum ThreadStatus { Unstarted, Started, Ended };
+
 /// A component, a property or a condition, with values for its parameters.
 struct Instance {
   Definitions *file = nullptr;
@@ -53,6 +55,14 @@ struct Instance {
   const ast::ComponentDefinition *component = nullptr; ///< It is null for the others.
   llvm::ArrayRef<ast::LocalProcess> locals = {};       ///< Those of the automaton form, or of a property.
   llvm::StringMap<const ast::FunctionStatement *> functions = {}, operations = {};
+  /// A thread has a shared record that no text names. Its members are its ThreadStatus and its arguments.
+  struct Child {
+    const ThreadPlan::Entry *planned;
+    const ast::Identifier *record;
+  };
+  std::vector<Child> children = {};
+  const ast::Identifier *record = nullptr; ///< It is null unless a `spawn` starts this instance.
+  bool isJoined = false;
   /// By a function, and the number of the component's variables that it sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
@@ -96,6 +106,24 @@ public:
   bool isBefore(const ast::Definition *earlier, const ast::Definition &user) const {
     return earlier && positions.at(earlier) < positions.at(&user);
   }
+  /// An `enum` with numbers is a range.
+  const ast::Definition *setNamed(llvm::StringRef name) const {
+    return source.sets.contains(name) ? find<ast::SetDefinition>(name) : nullptr;
+  }
+  const ast::Definition *rangeNamed(llvm::StringRef name) const;
+  bool mayBeConstant(llvm::StringRef name) const;
+  /// Whether the name of a type is this built-in one.
+  bool isBuiltin(llvm::StringRef type, llvm::StringRef word) const {
+    return type == word && !find<ast::SetDefinition>(word) && !find<ast::StructDefinition>(word);
+  }
+  bool isReference(const ast::Formal &formal) const;
+  const Type &threadType() { return intern({Type::Kind::Int, std::nullopt, 0, {ast::ThreadWord}}); }
+  /// It counts those who sleep, and those who have been woken and have not noticed yet.
+  const Type &condType() { return intern({Type::Kind::Record, std::nullopt, 0, {"", ""}, {&intType(), &intType()}}); }
+  /// Adds a shared variable that no text can name, with the value nearest to zero.
+  const ast::Identifier &addHidden(const Type &type);
+  llvm::StringMap<const ast::Identifier *> condsOfMutexes;
+  llvm::StringSet<> spawned; ///< The components that the `spawn` of another one names.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
 
   /// The members of a named set. They are values of an enumeration if all of them are plain names.
@@ -138,6 +166,7 @@ public:
 private:
   void addChannels(const ast::ChannelDefinition &definition);
   void addSharedVariables();
+  void noteCallsOfThreads();
   const Type &enumType(std::vector<llvm::StringRef> names);
 
   struct TypeOrder {
@@ -153,6 +182,7 @@ private:
   llvm::StringMap<Channel> signatures;
   std::set<Words> labels;
   std::deque<Process> kept;
+  std::deque<ast::Identifier> hidden;
   std::string obstacle;
   size_t polls = 0;
 };

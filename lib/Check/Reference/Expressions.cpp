@@ -93,7 +93,7 @@ Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) con
   if (other.type)
     return convert(value, *other.type).value_or(value);
   for (const ast::Definition *definition : file().source.definitions) {
-    if (!isa<ast::SetDefinition>(definition) || !isDefinedAt(definition, place))
+    if (definition != file().setNamed(definition->name.name) || !isDefinedAt(definition, place))
       continue;
     ArrayRef<Words> set = file().source.sets.at(definition->name.name);
     if (!is_contained(set, value.label) || (other.kind == Datum::Kind::Label && !is_contained(set, other.label)))
@@ -102,6 +102,11 @@ Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) con
       return member;
   }
   return value;
+}
+
+/// A member of an `enum` is a constant whose value is its own name.
+static bool isEnumerator(const Words &value, const Definitions &file) {
+  return file.source.constants.lookup(value.front()) == value;
 }
 
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
@@ -121,7 +126,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
     if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
-      return yield(Datum::ofIndex(constant->second));
+      return yield(isEnumerator(constant->second, file()) ? numbered(Datum::ofIndex(constant->second), root.range.Start)
+                                                          : Datum::ofIndex(constant->second));
     if (!findShared(root.name))
       return yield(Datum::ofLabel(root.name));
   }
@@ -201,6 +207,10 @@ Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &
     file().isPartial = isRuledOut = true;
     return {};
   }
+  if (op >= ast::BinaryOperator::Add && op != ast::BinaryOperator::In &&
+      (promoted(left.type) != left.type || promoted(right.type) != right.type))
+    return combined(op, {left.kind, promoted(left.type), left.number},
+                    {right.kind, promoted(right.type), right.number});
   const Type *type = takesCount(op) ? nullptr : commonType(left.type, right.type);
   std::optional<Datum> value = apply(op, asBitsIf(type, left), asBitsIf(type, right));
   return value ? std::move(*value) : fail();

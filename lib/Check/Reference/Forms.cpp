@@ -42,7 +42,7 @@ bool Machine::namesChosen(const ast::Expr &e) const {
 bool Machine::isPlain(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name);
-    return own ? own->life == Variable::Life::Index : isUpper(name->name.front());
+    return own ? own->life == Variable::Life::Index : file().mayBeConstant(name->name);
   }
   return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr>(e) && !calleeOf(e, file()) &&
          all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
@@ -72,13 +72,22 @@ public:
       return visit(*statement);
     if (const auto *type = node.as<ast::TypeName>())
       return visit(*type);
+    if (const auto *declaration = node.as<ast::Declaration>();
+        declaration && declaration->isConst && isFixed(*declaration)) {
+      for (const ast::Declarator &item : declaration->items)
+        locals.push_back(item.name.name);
+      return;
+    }
     if (const auto *item = node.as<ast::Declarator>())
       return visit(*item);
     visitChildren(node);
     if (const auto *simple = node.as<ast::SimpleStatement>())
       note(*simple);
-    if (const auto *formal = node.as<ast::Formal>())
+    if (const auto *formal = node.as<ast::Formal>()) {
       locals.push_back(formal->name.name);
+      if (machine.file().isReference(*formal))
+        found.acts = found.hasSteps = found.mayVary = true;
+    }
     if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable)
       locals.push_back(index->variable->name);
   }
@@ -86,6 +95,17 @@ public:
   Effects found;
 
 private:
+  /// Whether it declares only scalars that are made of numbers and constants.
+  bool isFixed(const ast::Declaration &declaration) const {
+    return all_of(declaration.items, [&](const ast::Declarator &item) {
+      return item.sizes.empty() && !ast::anyPart(*item.initial, [&](const ast::Expr &part) {
+               const auto *name = dyn_cast<ast::NameExpr>(&part);
+               return name ? !machine.file().mayBeConstant(name->name)
+                           : isa<ast::PathExpr, ast::CallExpr, ast::ListExpr>(part);
+             });
+    });
+  }
+
   void visitChildren(ast::Node node) {
     ast::forEachChild(node, [&](ast::Node child) { visit(child); });
   }
@@ -98,7 +118,7 @@ private:
     if (name || path)
       read(name ? name->name : path->root.name);
     if (const ast::LabelElement *callee = calleeOf(e, machine.file()))
-      visitCall(*callee, /*usesResult=*/true);
+      visitCall(*callee, cast<ast::CallExpr>(e).arguments, /*usesResult=*/true);
     if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width) // No run computes the width.
       visit(*call->arguments.front());
     else if (!hasNoValues(e))
@@ -115,7 +135,8 @@ private:
       bool hasVariable = false;
       ast::walk(&bound, [&](ast::Node node) {
         const auto *name = node.as<ast::NameExpr>();
-        hasVariable |= (name && !isUpper(name->name.front())) || node.is<ast::PathExpr, ast::CallExpr>();
+        hasVariable |= (name && (!machine.file().mayBeConstant(name->name) || is_contained(locals, name->name))) ||
+                       node.is<ast::PathExpr, ast::CallExpr>();
         return !hasVariable;
       });
       if (hasVariable)
@@ -153,12 +174,29 @@ private:
     });
   }
 
-  void visitCall(const ast::LabelElement &callee, bool usesResult) {
+  /// What is passed by reference counts as assigned.
+  void lend(const ast::Expr &argument) {
+    StringRef root = lentBy(argument).root.name;
+    if (count(locals, root) == 1)
+      found.assigned.push_back(root);
+    else if (!is_contained(locals, root))
+      found.changed.insert(root);
+  }
+
+  void visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, bool usesResult) {
+    if (Builtin builtin = machine.builtinAt(callee); builtin != Builtin::None) {
+      found.acts = found.hasSteps = found.mayVary = true;
+      found.accesses += 2;
+      return builtin <= Builtin::Count ? lend(*arguments.front()) : void();
+    }
     StringRef root = callee.parts.front().name;
     bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, sight);
     const ast::FunctionStatement *function =
         isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
     Effects more = function ? machine.effectsOf(*function, callers) : Effects{.acts = true};
+    for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
+      if (machine.file().isReference(formal))
+        lend(*argument);
     found.acts |= more.acts;
     found.changed.merge(more.changed);
     found.hasSteps |= more.hasSteps;
@@ -191,7 +229,7 @@ private:
     using Kind = ast::SimpleStatement::Kind;
     if (simple.kind == Kind::Call) {
       found.hasSteps = true;
-      return visitCall(*simple.target, /*usesResult=*/false);
+      return visitCall(*simple.target, simple.arguments, /*usesResult=*/false);
     }
     bool assigns = simple.kind == Kind::Assign || simple.kind == Kind::Step;
     const ast::LabelElement *changed = assigns ? simple.target : simple.place;

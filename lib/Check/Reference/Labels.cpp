@@ -57,8 +57,8 @@ bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
-  return name && (isDefinedAt(file().find<ast::SetDefinition>(name->name), name->range.Start) ||
-                  isDefinedAt(file().find<ast::RangeDefinition>(name->name), name->range.Start));
+  return name && (isDefinedAt(file().setNamed(name->name), name->range.Start) ||
+                  isDefinedAt(file().rangeNamed(name->name), name->range.Start));
 }
 
 std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
@@ -71,7 +71,7 @@ std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Range) {
     bounds = {compute(*index.low).number.numerator, compute(*index.high).number.numerator};
   } else if (StringRef name = cast<ast::NameExpr>(index.low)->name;
-             isDefinedAt(file().find<ast::SetDefinition>(name), index.range.Start)) {
+             isDefinedAt(file().setNamed(name), index.range.Start)) {
     return file().membersOf(source.sets.at(name));
   } else {
     bounds = {Integer(source.ranges.at(name).first), Integer(source.ranges.at(name).second)};
@@ -91,7 +91,8 @@ std::vector<Datum> Machine::valuesOf(const ast::LabelPart &part) const {
 /// A set has its labels in the order in which they are written, each once.
 std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
-    return file().membersOf(file().source.sets.at(set.name.name));
+    return file().setNamed(set.name.name) ? file().membersOf(file().source.sets.at(set.name.name))
+                                          : std::vector{Datum::ofLabel(set.name.name)};
   std::vector<Datum> labels;
   StringSet<> known;
   if (set.kind == ast::LabelSet::Kind::Difference) {

@@ -32,6 +32,7 @@ public:
   Outcome start(const Scene &scene) override {
     Machine machine = machineAt({}, scene);
     machine.start();
+    machine.thread.isUnstarted = instance.record != nullptr;
     return outcomeOf(std::move(machine));
   }
 
@@ -41,10 +42,12 @@ public:
 private:
   Prospect prospectWith(const Memory &memory, uint32_t state, const Scene &scene) {
     const Thread &thread = store[state];
-    Ways ways = machineAt(thread, scene, memory).step();
     // "After its last statement [a provider] keeps taking calls, and counts as idle."
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
     bool staysOn = isProvider || canRestart();
+    if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
+      return atStartOrFinish(thread, scene);
+    Ways ways = machineAt(thread, scene, memory).step();
     Prospect prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
     prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
@@ -59,6 +62,8 @@ private:
       prospect.offers.push_back(offerOf(std::move(machine)));
     if (isProvider)
       addOperations(state, scene, prospect.offers);
+    if (thread.isAsleep) // "A thread that sleeps has to wake before it can crash."
+      return prospect;
     // "A component with `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then at
     // its END and offers no operations."
     if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
@@ -77,6 +82,19 @@ private:
           {.kind = Offer::Kind::Action,
            .label = instance.file->nameOf({"restart"}),
            .finish = [this, state, &scene](const Datum &, const Memory &) { return restarted(store[state], scene); }});
+    return prospect;
+  }
+
+  /// "Until then it is idle, and does nothing else."
+  Prospect atStartOrFinish(const Thread &thread, const Scene &scene) {
+    ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.mark;
+    Prospect prospect{.isIdle = thread.isUnstarted,
+                      .accepts = mark == ast::LocalProcess::Mark::Accept ||
+                                 (mark == ast::LocalProcess::Mark::None && !hasAccept),
+                      .mayShare = true};
+    Ways ways = machineAt(thread, scene).startOrFinish();
+    for (Machine &machine : ways.done)
+      prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
     return prospect;
   }
 
@@ -111,6 +129,8 @@ private:
   }
 
   bool isDurable(const Variable &variable) const {
+    if (any_of(instance.component->parameters, [&](const ast::Parameter &one) { return &one.name == variable.name; }))
+      return true;
     return any_of(instance.component->items, [&](const ast::Statement *item) {
       const auto *declared = dyn_cast<ast::DeclareStatement>(item);
       return declared && declared->declaration.isDurable &&
@@ -208,7 +228,7 @@ private:
 /// `assume(false);`." "It needs the mark if it … calls or provides an operation, or uses a buffer or a shared
 /// variable." So its code is run without values.
 Profile ThreadLeaf::profile(bool isSure, const Scene &scene) {
-  Profile profile;
+  Profile profile{.hasIdle = instance.record != nullptr};
   ThreadStore places;
   SetVector<uint32_t> reached;
   auto arrive = [&](Machine &machine) {

@@ -13,7 +13,10 @@ namespace tenon::reference {
 
 /// Whether a label begins with the name of a mutex that no variable hides.
 bool Machine::isMutex(const ast::LabelElement &lock) const {
-  return file().isMutex(lock.parts.front().name) && !find(lock.parts.front().name);
+  const Variable *own = find(lock.parts.front().name);
+  if (!own)
+    return file().isMutex(lock.parts.front().name);
+  return own->referent && own->referent->cell.leaf == Cell::Shared && file().isMutex(own->referent->cell.name->name);
 }
 
 /// `m.lock();` "waits until `m` is free, and takes it". "Unlocking a free mutex is an ERROR." The first values of the

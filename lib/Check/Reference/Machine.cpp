@@ -18,14 +18,17 @@ static const ast::Declaration *declarationAt(const ast::Statement *statement) {
 
 void Machine::start() {
   const ast::ComponentDefinition *component = instance->component;
+  declareParameters();
+  uint32_t parameters = thread.declared;
   for (const ast::Statement *item : component ? component->items : ArrayRef<const ast::Statement *>())
     if (const ast::Declaration *declaration = declarationAt(item))
       for (const ast::Declarator &declarator : declaration->items) {
-        thread.variables.push_back(initially(declaration->type, declarator));
+        thread.variables.push_back(
+            asConstant(*declaration, declarator).value_or(initially(declaration->type, declarator)));
         ++thread.declared;
       }
   if (instance->locals.empty()) {
-    thread.declared = 0;
+    thread.declared = parameters;
     isDeclaring = true;
     push(component);
   } else {

@@ -68,6 +68,10 @@ public:
   Ways resume(Datum value, const Memory &memory = nullptr) const;
   /// Runs an operation for a caller. Each machine that is done has its result.
   Ways answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
+  /// Runs the step before the statements of a thread, or the one behind them.
+  Ways startOrFinish() &&;
+  /// The type of the shared record of a thread of this component.
+  const Type &recordOf(const ast::ComponentDefinition &component) const;
   /// Evaluates a condition in one step. Each machine that is done has its result.
   Ways test(const ast::Expr &condition) &&;
 
@@ -157,6 +161,7 @@ private:
   void loop(Frame &frame, const ast::LoopStatement &statement);
   bool goesRound(Frame &frame, const ast::LoopStatement &statement);
   void select(Frame &frame, const ast::SelectStatement &statement);
+  void dispatch(Frame &frame, const ast::SwitchStatement &statement);
   void jump(const ast::JumpStatement &statement);
   void leave(Exit exit);
   void claim(Frame &frame, const ast::ClaimStatement &statement);
@@ -220,9 +225,45 @@ private:
   llvm::SmallVector<const ast::FunctionStatement *, 4> callers() const;
   const ast::FunctionStatement *functionAt(const ast::LabelElement &callee) const;
 
+  // References.cpp
+  using Operands = llvm::SmallVector<std::pair<const ast::Expr *, const Type *>, 4>;
+  /// A variable or a part of one, as it is written.
+  struct Written {
+    ast::Identifier root;
+    Path steps;
+  };
+  static Written lentBy(const ast::Expr &argument);
+  static void addIndices(const Written &place, Operands &operands);
+  Place locateNext(const Written &place, llvm::ArrayRef<Datum> &indices);
+  std::optional<Variable> referenceTo(const Written &place, const ast::Identifier &name,
+                                      llvm::ArrayRef<Datum> &indices);
+  const Variable *variableAt(const Cell &cell) const;
+  Operands operandsOfCall(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments) const;
+
+  // Builtins.cpp
+  enum class Builtin { None, Cas, Exchange, FetchAdd, Count, Any, Spawn, Join, JoinAll, Wait, Signal, Broadcast };
+  Builtin builtinAt(const ast::LabelElement &callee) const;
+  const Type *resultOf(Builtin builtin, const ast::CallExpr &call) const;
+  void callBuiltin(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
+  std::optional<Datum> update(Builtin builtin, const Place &place, llvm::ArrayRef<Datum> operands);
+  std::optional<Datum> countOne(Frame &frame, const ast::LabelElement &sign, const Place &place);
+  std::optional<Datum> anyValue(const ast::CallExpr *call, llvm::ArrayRef<Datum> bounds);
+
+  // Threads.cpp
+  void declareParameters();
+  Place statusOf(const ast::Identifier &record);
+  Datum spawn(const ast::LabelElement &callee, llvm::ArrayRef<Datum> arguments);
+  bool awaitEnd(const Datum *handle);
+  Place condAt(const Place &object);
+  bool wait(Frame &frame, const Place &cond, const Place &mutex);
+  void wake(const Place &cond, bool wakesAll);
+
   // Locks.cpp
   bool isMutex(const ast::LabelElement &lock) const;
-  bool callsMutex(const ast::LabelElement &callee) const { return callee.parts.size() > 1 && isMutex(callee); }
+  bool callsMutex(const ast::LabelElement &callee) const {
+    return callee.parts.size() > 1 && isMutex(callee) &&
+           llvm::is_contained({"lock", "unlock"}, callee.parts.back().name);
+  }
   bool useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes);
   void callMutex(Frame &frame, const ast::LabelElement &callee);
   bool useLock(Frame &frame, const ast::LabelElement *lock, bool takes);
@@ -271,7 +312,9 @@ private:
   bool hasIndices(Frame &frame, llvm::ArrayRef<ast::PathStep> steps, size_t first);
   Place locate(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
   Place rootOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> &steps, llvm::ArrayRef<Datum> &indices) const;
-  bool isShared(const ast::Identifier &root) const { return !surroundings && !find(root.name); }
+  bool isShared(const ast::Identifier &root) const;
+  /// The value of a `const` that needs no variable.
+  std::optional<Variable> asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const;
   std::optional<Datum> load(const Place &place);
   void store(const Place &place, const Datum &value);
   Datum fitted(const Datum &value, const Type &type);
@@ -319,6 +362,10 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
 
 /// The expressions that an index of a quantifier or a `choose` evaluates: its two bounds, its set, or none.
 llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
+/// The type in which a value of this one is a number. It may be null.
+inline const Type *promoted(const Type *type) {
+  return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : type;
+}
 /// Whether it is a shift or a power, whose right operand is a count and has no say in the type.
 bool takesCount(ast::BinaryOperator op);
 /// The label of a call of a function or an operation, and null for anything else.

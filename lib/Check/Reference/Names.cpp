@@ -54,7 +54,10 @@ const Variable *Machine::find(StringRef name, Frame::Sight sight) const {
     if (const auto *function = sight == Frame::Sight::File ? frame.as<ast::FunctionStatement>() : nullptr;
         function && instance->component &&
         !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
-      return lastNamed(instance->parameters, name);
+      return any_of(instance->component->parameters,
+                    [&](const ast::Parameter &one) { return one.variable && one.name.name == name; })
+                 ? nullptr
+                 : lastNamed(instance->parameters, name);
   }
   if (sight == Frame::Sight::File)
     return nullptr;
@@ -69,6 +72,18 @@ uint32_t Machine::visibleCount() const {
   if (outer)
     return outer->visibleCount();
   return isAnswering ? static_cast<uint32_t>(thread.variables.size()) : thread.declared;
+}
+
+bool Machine::isShared(const ast::Identifier &root) const {
+  const Variable *own = find(root.name);
+  return !surroundings && (!own || (own->referent && own->referent->cell.leaf == Cell::Shared));
+}
+
+std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const {
+  const Type *type = declaration.isConst ? &typeOf(declaration.type, item.sizes) : nullptr;
+  std::optional<Datum> value = type && !type->isCompound() ? constant(*item.initial, type) : std::nullopt;
+  value = value ? convert(*value, *type) : std::nullopt;
+  return value ? std::optional(Variable{&item.name, *value, Variable::Life::Constant}) : std::nullopt;
 }
 
 const Variable *Machine::findShared(StringRef name) const {
@@ -86,8 +101,10 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
     value = compute(*item.initial, &typeGiven(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
-  return {&item.name,
-          value ? std::move(*value) : Datum::filled(declared, item.initial ? Datum::Kind::Number : Datum::Kind::Unset)};
+  return {&item.name, value ? std::move(*value)
+                            : Datum::filled(declared, item.initial || &declared.innermost() == &file().threadType()
+                                                          ? Datum::Kind::Number
+                                                          : Datum::Kind::Unset)};
 }
 
 //===----------------------------------------------------------------------===//
@@ -131,6 +148,8 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   const Variable *own = find(root.name);
   if (own && own->life == Variable::Life::Index) // "An index hides a variable only where a single value is read."
     own = find(root.name, Frame::Sight::Component);
+  if (const Referent *referent = own ? own->referent.get() : nullptr)
+    return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists};
   if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
   // "If a shared record and a prefix have the same name, the members of the record come first."
@@ -159,6 +178,8 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
+  if (!place.exists)
+    fail();
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
@@ -251,6 +272,9 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
 
 /// A name is a range, a record, or "a set of plain names".
 const Type &Machine::namedType(StringRef name) const {
+  for (StringRef word : {ast::ThreadWord, ast::MutexWord, ast::CondWord})
+    if (file().isBuiltin(name, word))
+      return word == ast::ThreadWord ? file().threadType() : word == ast::CondWord ? file().condType() : boolType();
   const Source &source = file().source;
   if (auto range = source.ranges.find(name); range != source.ranges.end())
     return file().rangeType(Integer(range->second.first), Integer(range->second.second));
@@ -309,6 +333,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return unary->op == ast::UnaryOperator::Not    ? &boolType()
            : unary->op == ast::UnaryOperator::Size ? &intType()
                                                    : typeOf(*unary->operand);
+  if (const auto *both = dyn_cast<ast::BinaryExpr>(&e); both && both->op >= Op::Add && both->op <= Op::Remainder)
+    return commonType(promoted(typeOf(*both->lhs)), promoted(typeOf(*both->rhs)));
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
     return both->op == Op::Or || both->op == Op::And || both->op == Op::In ||
                    (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
@@ -324,6 +350,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
       return &file().bitsType(static_cast<uint32_t>(static_cast<int64_t>(compute(*called->width).number.numerator)));
     if (!called->label)
       return called->callee.name == "real" ? &realType() : &intType();
+    if (Builtin builtin = builtinAt(*called->label); builtin != Builtin::None)
+      return resultOf(builtin, *called);
     const ast::FunctionStatement *function = functionAt(*called->label);
     return resultOf(function ? *function : *file().operation(called->callee.name));
   }

@@ -94,6 +94,8 @@ Words PlainScope::valueOf(const ast::Expr &e) const {
     return wrapped(integer->value);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     Words value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
+    if (value.empty() && !isUpper(name->name.front())) // It is the argument for a parameter with a type.
+      return {name->name == "true" ? "1" : name->name == "false" ? "0" : name->name.str()};
     return value.empty() ? wrapped(noValue()) : value;
   }
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
@@ -143,9 +145,9 @@ std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
   if (index.kind == ast::IndexSpec::Kind::Range)
     bounds = {numberOf(*index.low), numberOf(*index.high)};
-  else if (name && file->isBefore(file->find<ast::SetDefinition>(name->name), *definition))
+  else if (name && file->isBefore(file->setNamed(name->name), *definition))
     return file->source.sets.at(name->name);
-  else if (name && file->isBefore(file->find<ast::RangeDefinition>(name->name), *definition))
+  else if (name && file->isBefore(file->rangeNamed(name->name), *definition))
     bounds = file->source.ranges.at(name->name);
   else
     return {valueOf(*index.low)};
@@ -196,7 +198,8 @@ std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
 /// A set has its labels in the order in which they are written, each once.
 std::vector<Words> PlainScope::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
-    return file->source.sets.lookup(set.name.name);
+    return file->setNamed(set.name.name) ? file->source.sets.at(set.name.name)
+                                         : std::vector<Words>(1, {set.name.name.str()});
   std::vector<Words> labels;
   std::set<Words> known;
   if (set.kind == ast::LabelSet::Kind::Difference) {

@@ -35,6 +35,8 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     return loop(frame, cast<ast::LoopStatement>(statement));
   case Kind::Select:
     return select(frame, cast<ast::SelectStatement>(statement));
+  case Kind::Switch:
+    return dispatch(frame, cast<ast::SwitchStatement>(statement));
   case Kind::Jump:
     return jump(cast<ast::JumpStatement>(statement));
   case Kind::Return:
@@ -81,6 +83,15 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   const Type &type = typeOf(declaration.type, item.sizes);
   auto isDeclared = [&](const Variable &variable) { return variable.name == &item.name; };
 
+  // "A `const` whose value is a constant takes no step."
+  if (std::optional<Variable> fixed = asConstant(declaration, item)) {
+    if (isAtTop)
+      ++thread.declared;
+    else
+      block.locals.push_back(std::move(*fixed));
+    ++frame.count;
+    return;
+  }
   // "An initializer takes no step if it is one of the constant ones at the very beginning of a component."
   isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &typeGiven(*item.initial, type)));
   if (isAtTop && (isDeclaring || !item.initial)) {
@@ -93,7 +104,10 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     // zero each time."
     Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
     if (!isWithinStep())
-      variable = {&item.name, Datum::filled(type, thread.hasRestarted ? Datum::Kind::Number : Datum::Kind::Unset),
+      variable = {&item.name,
+                  Datum::filled(type, thread.hasRestarted || &type.innermost() == &file().threadType()
+                                          ? Datum::Kind::Number
+                                          : Datum::Kind::Unset),
                   Variable::Life::Kept};
     if (auto earlier = find_if(thread.kept, isDeclared); earlier != thread.kept.end() && !isWithinStep()) {
       variable = std::move(*earlier);
@@ -240,6 +254,37 @@ void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   sequence(frame, items);
 }
 
+/// "A `switch` takes one step to find its case." From there on, the frame counts the cases that it has passed.
+void Machine::dispatch(Frame &frame, const ast::SwitchStatement &statement) {
+  enum { Testing, Found };
+  ArrayRef<ast::SwitchStatement::Case> cases = statement.cases;
+  if (frame.phase == Found) {
+    if (frame.count == cases.size())
+      return pop();
+    push(static_cast<const ast::Statement *>(cases[frame.count++].body));
+    return;
+  }
+  if (frame.values.empty())
+    return beginsStep() ? evaluate(*statement.value) : void();
+  Datum value = numbered(frame.values.front(), statement.range.Start);
+  const auto *taken = find_if(cases, [](const auto &one) { return !one.value; });
+  if (value.kind == Datum::Kind::Undefined) {
+    const Type *type = typeOf(*statement.value);
+    bool coversAll =
+        taken != cases.end() || (type && type->kind != Type::Kind::Int && Domain(*type).size() == cases.size());
+    hasGuessed = true;
+    taken = cases.begin() + choose(cases.size() + !coversAll);
+  }
+  for (const ast::SwitchStatement::Case &one : cases)
+    if (one.value && value.kind == Datum::Kind::Number &&
+        numbered(compute(*one.value, value.type), one.head.Start, value).number == value.number)
+      taken = &one;
+  frame.phase = Found;
+  frame.count = taken - cases.begin();
+  frame.values.clear();
+  endStep();
+}
+
 void Machine::jump(const ast::JumpStatement &statement) {
   if (statement.word == ast::JumpStatement::Word::Accept) {
     // "`accept;` marks an accepting state", which is the one where the next step begins.
@@ -259,7 +304,8 @@ void Machine::leave(Exit exit) {
   auto isTarget = [&](const Frame &frame) {
     if (exit == Exit::Return)
       return frame.as<ast::FunctionStatement>() != nullptr;
-    return frame.asStatement<ast::LoopStatement>() != nullptr;
+    return frame.asStatement<ast::LoopStatement>() ||
+           (exit == Exit::Break && frame.asStatement<ast::SwitchStatement>());
   };
   while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
     if (releasesFirst(exit))
@@ -309,8 +355,8 @@ void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   if (frame.count == 0) {
     const auto *marked = dyn_cast<ast::StepStatement>(statement.marked);
     frame.isIdle = true;
-    frame.staysIdle =
-        marked && marked->step.kind == ast::SimpleStatement::Kind::Call && functionAt(*marked->step.target);
+    frame.staysIdle = marked && marked->step.kind == ast::SimpleStatement::Kind::Call &&
+                      (functionAt(*marked->step.target) || builtinAt(*marked->step.target) != Builtin::None);
   }
   sequence(frame, statement.marked);
 }

@@ -87,6 +87,7 @@ private:
   Composition composition;
   std::vector<std::unique_ptr<Leaf>> leaves; ///< The last is the watcher, or null.
   std::multimap<Words, uint32_t> leavesNamed;
+  std::map<uint32_t, const ast::Identifier *> records; ///< Of the threads, by their leaves.
   DenseSet<Name> watched;
   StringSet<> usedShared;
   bool watcherBlocks = false;
@@ -121,6 +122,14 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
     usedShared.insert(name);
   Instance instance(file, position, part.component);
   instance.parameters = variablesOf(part.parameters);
+  instance.record = records[position];
+  instance.isJoined = part.isJoined;
+  if (part.planned) // A single thread "also goes by `Worker[0]`".
+    leavesNamed.emplace(followedBy(part.prefix, {"0"}), position);
+  for (auto [leaf, other] : enumerate(system.parts))
+    if (other.planned && other.parent == position)
+      instance.children.push_back(
+          {other.planned, records[leaf] = &file.addHidden(Machine(file.outside).recordOf(*other.component))});
   return threadLeaf(std::move(instance), part.uses.hasAccept, store);
 }
 
@@ -229,7 +238,8 @@ void Interpreter::forEachScalar(const Row &row, function_ref<void(const Datum &,
       continue;
     Slot slot{isShared ? std::nullopt : std::optional(position), {}};
     for (const Variable &variable : store[row[position]].variables) {
-      if (isShared && !usedShared.contains(variable.name->name))
+      if (isShared ? !usedShared.contains(variable.name->name) || &variable.value.type->innermost() == &file.condType()
+                   : variable.isConstant())
         continue;
       if (std::exchange(slot.declaration, variable.name->range.Start) != variable.name->range.Start)
         slot.member = 0;

@@ -59,14 +59,17 @@ static void appendKey(std::string &key, const Variables &variables) {
   for (const Variable &variable : variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
     appendKey(key, variable.value);
+    if (const Referent *referent = variable.referent.get())
+      for (uint32_t position : referent->cell.path)
+        appendBytes(key, referent->exists ? position : ~uint32_t(0));
   }
 }
 
 std::string Thread::key() const {
   std::string key;
   appendBytes(key, mark);
-  appendBytes(key, hasCrashed);
-  appendBytes(key, hasRestarted);
+  for (bool flag : {hasCrashed, hasRestarted, isUnstarted, hasFinished})
+    appendBytes(key, flag);
   appendKey(key, variables);
   appendKey(key, kept);
   for (const Frame &frame : frames) {

@@ -16,6 +16,21 @@
 
 namespace tenon::reference {
 
+/// A part of a variable, by the positions of the members and elements that lead to it.
+struct Cell {
+  static constexpr uint32_t Shared = ~uint32_t(0);
+  uint32_t leaf = Shared; ///< The component that has the variable.
+  const ast::Identifier *name = nullptr;
+  const Type *type = nullptr; ///< Of the whole variable.
+  llvm::SmallVector<uint32_t, 2> path = {};
+};
+
+/// What a parameter by reference stands for. It does not exist if an index was outside of its array.
+struct Referent {
+  Cell cell;
+  bool exists = true;
+};
+
 struct Variable {
   enum class Life : uint8_t {
     Index,    ///< A parameter of a definition, or an index of plain FSP.
@@ -26,21 +41,13 @@ struct Variable {
   const ast::Identifier *name = nullptr; ///< In its declaration, which tells it from others of that name.
   Datum value;
   Life life = Life::Scoped;
+  std::shared_ptr<const Referent> referent = {}; ///< If there is one, only the type of `value` counts.
 
   bool isConstant() const { return life == Life::Index || life == Life::Constant; }
 };
 using Variables = std::vector<Variable>;
 /// The shared variables in the middle of a step. It is null as long as nobody has stored one.
 using Memory = std::shared_ptr<Variables>;
-
-/// One single value of a variable, by the positions of the members and elements that lead to it.
-struct Cell {
-  static constexpr uint32_t Shared = ~uint32_t(0);
-  uint32_t leaf = Shared; ///< The component that has the variable.
-  const ast::Identifier *name = nullptr;
-  const Type *type = nullptr; ///< Of the whole variable.
-  llvm::SmallVector<uint32_t, 2> path = {};
-};
 
 /// A value that the condition of an `assume` has got from a shared variable, or else from a call.
 struct Reading {
@@ -91,6 +98,9 @@ struct Thread {
   Variables kept = {};            ///< Those of blocks that it has left.
   ast::LocalProcess::Mark mark = ast::LocalProcess::Mark::None;
   bool hasCrashed = false, hasRestarted = false;
+  /// A thread of a `spawn` has a step before its statements, and one behind them if its parent may join it.
+  bool isUnstarted = false, hasFinished = false;
+  bool isAsleep = false; ///< It needs a signal.
 
   /// Remembers the variable of a block that ends.
   void keep(Variable variable);

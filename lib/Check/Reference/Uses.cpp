@@ -15,6 +15,10 @@ Uses Machine::uses(const ast::LabelSet *extension) && {
 Uses Machine::UseFinder::run(const ast::LabelSet *extension) {
   const ast::ComponentDefinition *component = machine.instance->component;
   ArrayRef<const ast::Statement *> items = component ? component->items : ArrayRef<const ast::Statement *>();
+  machine.declareParameters();
+  for (Variable &parameter : machine.thread.variables)
+    if (!parameter.isConstant())
+      parameter = unknown(*parameter.name, *parameter.value.type);
   for (const ast::Statement *item : items)
     visit(item);
   for (const ast::LocalProcess &local : machine.instance->locals) {
@@ -199,9 +203,12 @@ void Machine::UseFinder::visit(const ast::Declaration &declaration) {
   for (const ast::Declarator &item : declaration.items) {
     visit(item.initial);
     const Type &type = machine.typeOf(declaration.type, item.sizes);
+    std::optional<Variable> fixed = machine.asConstant(declaration, item);
     if (thread.frames.empty()) {
-      thread.variables.push_back(unknown(item.name, type));
+      thread.variables.push_back(fixed.value_or(unknown(item.name, type)));
       ++thread.declared;
+    } else if (fixed) {
+      declare(std::move(*fixed));
     } else {
       declare(isInFormula && item.initial ? standingFor(*item.initial, item.name, type) : unknown(item.name, type));
     }
@@ -303,7 +310,10 @@ void Machine::UseFinder::addCalls(ArrayRef<ast::LabelPart> provider, StringRef o
 /// An argument stands for its parameter if neither of them can change during the call.
 void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments,
                                    std::vector<Bounds> *results) {
-  if (machine.callsMutex(callee))
+  found.hasIdle |= callee.form == ast::CallForm::Spawn;
+  if (callee.parts.size() == 1 && machine.builtinAt(callee) != Builtin::None)
+    return;
+  if (machine.callsMutex(callee) || machine.builtinAt(callee) != Builtin::None)
     return noteName(callee.parts.front().name);
   const ast::FunctionStatement *function = machine.functionAt(callee);
   if (!function)
@@ -314,6 +324,12 @@ void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<con
     return;
   Variables parameters;
   for (auto [formal, type, argument] : zip(function->formals, machine.parametersOf(*function).parts, arguments)) {
+    if (file.isReference(formal)) {
+      std::vector<Datum> unknowns(lentBy(*argument).steps.size());
+      ArrayRef<Datum> indices = unknowns;
+      parameters.push_back(*machine.referenceTo(lentBy(*argument), formal.name, indices));
+      continue;
+    }
     bool stands = isFormula || (!is_contained(effects.assigned, formal.name.name) && isSteady(*argument, effects));
     parameters.push_back(stands ? standingFor(*argument, formal.name, *type) : unknown(formal.name, *type));
   }

@@ -63,6 +63,10 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
     return (transition.isAccess() || (step.reader && transition.action.isOperation())) &&
            all_of(drop_begin(step.parts), onlyServes);
   };
+  BitVector links(slots.size());
+  for (auto [id, variable] : enumerate(system.variables))
+    if (variable.linksThreads)
+      links.set(slots.slotOf(id), slots.slotOf(id + 1));
   PrivateCalls calls;
   std::optional<uint32_t> caller;
   StepAccess others;
@@ -74,6 +78,8 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
       continue;
     if (std::exchange(caller, leader.first) != leader.first)
       others = accessOfOthers(leader.first, slots, steps);
+    others.reads.reset(links);
+    others.writes.reset(links);
     PrivateCall found{privateWhen(system, slots, call, others), system.terms->boolean(false), {}};
     if (found.condition == system.terms->boolean(false))
       continue;
@@ -82,6 +88,12 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
       for (const SystemStep::Update &update : step.step.updates)
         if (system.variables[update.variable].component != leader.first)
           found.changed.push_back(update.variable);
+    }
+    // Another thread cannot disable a start or a join, but it can enable one.
+    if (any_of(call, [&](const StaticStep &step) { return step.access.reads.anyCommon(links); })) {
+      if (mentionsInputs(found.enabled))
+        continue;
+      found.condition = system.terms->andOf({found.condition, found.enabled});
     }
     calls.try_emplace(leader, std::move(found));
   }

@@ -8,8 +8,12 @@ using namespace llvm;
 
 namespace tenon {
 
-Representatives::Representatives(const PackedLayout &layout, ArrayRef<StepSymmetry> symmetries)
+Representatives::Representatives(const ProgramSystem &system, const PackedLayout &layout,
+                                 ArrayRef<StepSymmetry> symmetries)
     : plain(layout.words(), ~uint64_t(0)) {
+  for (auto [program, field] : zip(system.components, layout.locations))
+    if (program.isSpawned)
+      unstarted.push_back({field.word, field.mask, uint64_t(program.initial) << field.shift});
   for (const StepSymmetry &symmetry : symmetries) {
     Move &move = moves.emplace_back(Move{std::vector(layout.words(), ~uint64_t(0)), {}, {}, symmetry.order});
     for (auto [slot, image] : enumerate(symmetry.images)) {

@@ -24,11 +24,14 @@ namespace tenon {
 class Representatives {
 public:
   /// The symmetries must outlive it.
-  Representatives(const PackedLayout &layout, llvm::ArrayRef<StepSymmetry> symmetries);
+  Representatives(const ProgramSystem &system, const PackedLayout &layout, llvm::ArrayRef<StepSymmetry> symmetries);
 
   /// Replaces a state by a symmetric one. It appends the numbers of the symmetries that it applies to `log`, if there
   /// is one. `scratch` has room for three states. Words is the length of a state, or 0 if it is known only at run time.
   template <unsigned Words> void choose(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
+    for (const Unstarted &thread : unstarted)
+      if ((state[thread.word] & thread.mask) == thread.bits)
+        return;
     for (size_t last = 0; last < moves.size(); ++last)
       for (size_t at = last + 1; at-- > 0;) {
         const Move &move = moves[at];
@@ -140,6 +143,13 @@ private:
     }
   }
 
+  /// The location of a thread that has not begun. The symmetries do not hold as long as there is one.
+  struct Unstarted {
+    uint32_t word;
+    uint64_t mask, bits;
+  };
+
+  std::vector<Unstarted> unstarted;
   std::vector<Move> moves;
   std::vector<uint64_t> plain; ///< The bits whose values no symmetry renames.
   Work cost = 0;

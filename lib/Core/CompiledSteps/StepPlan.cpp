@@ -263,6 +263,8 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
     return std::nullopt;
   SafeStep step{component, position};
   for (const ProgramAction::Store &store : action.general().stores) {
+    // A thread is started at most once.
+    step.mayRecur &= !system.variables[store.variable].linksThreads || store.value != terms.boolean(true);
     if (system.variables[store.variable].component != component) // The private call accounts for it.
       continue;
     if (watched[store.variable])

@@ -77,7 +77,7 @@ StepReducers::StepReducers(StepTable &table) {
     facts.reset();
   if (reductions->symmetries.empty())
     return;
-  representatives.emplace(table.layout, reductions->symmetries);
+  representatives.emplace(table.system, table.layout, reductions->symmetries);
   const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
   representsAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
     return all_of(ending.set_bits(), [&](unsigned step) { return ending[symmetry.steps[step]]; });

@@ -341,8 +341,26 @@ std::vector<StepSymmetry> SymmetryFinder::run() {
   return std::move(found);
 }
 
+/// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
+/// symmetry before that, and their first steps need no counterparts. Here these do nothing.
+static std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps) {
+  for (StaticStep &step : steps)
+    if (const Program &leader = programAt(system, step.parts.front().component);
+        leader.isSpawned && step.parts.front().from == leader.initial) {
+      step.step.guard = system.terms->boolean(false);
+      step.step.updates.clear();
+      step.parts.truncate(1);
+      for (BitVector *slots : {&step.access.reads, &step.access.writes})
+        slots->reset().set(step.parts.front().component);
+    }
+  return steps;
+}
+
 std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
                                          ArrayRef<StaticStep> steps) {
+  std::vector<StaticStep> changed;
+  if (any_of(system.components, std::mem_fn(&Program::isSpawned)))
+    steps = changed = withEmptyStarts(system, steps);
   PlaceMatching places(system, steps);
   return places.copies().empty() ? std::vector<StepSymmetry>()
                                  : SymmetryFinder(system, plan, slots, steps, places).run();

@@ -98,7 +98,7 @@ struct OrderWriter {
       putAction(half, context);
   }
   void putProgram(const Program &program, TermContext &context) {
-    put(program.initial, program.isLibrary, program.isBuffer, program.isShared);
+    put(program.initial, program.isLibrary, program.isBuffer, program.isShared, program.isSpawned);
     putList(program.name);
     putList(program.channels);
     putList(program.events);
@@ -117,7 +117,7 @@ struct OrderWriter {
     const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers] = system;
     put(variables.size());
     for (auto [id, variable] : llvm::enumerate(variables)) {
-      put(variable.component, variable.isShared, variable.isScratch);
+      put(variable.component, variable.isShared, variable.isScratch, variable.linksThreads);
       putTerm(context->variable(id, variable.sort));
       putTerm(variable.initial);
       putBounds(variable.low, variable.high, *context);
@@ -212,7 +212,7 @@ struct OrderReader {
   }
   void getProgram(Program &program) {
     program.initial = get();
-    for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared})
+    for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared, &program.isSpawned})
       *flag = getFlag();
     program.name = getList<std::string>();
     program.channels = getList();
@@ -242,6 +242,7 @@ struct OrderReader {
       variable.component = get();
       variable.isShared = getFlag();
       variable.isScratch = getFlag();
+      variable.linksThreads = getFlag();
       variable.sort = getTerm()->sort();
       variable.initial = getTerm();
       getBounds(variable.low, variable.high);

@@ -23,12 +23,16 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/EquivalenceClasses.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace tenon {
 
 class ComponentChecker;
 class ExprChecker;
+namespace ir {
+struct Thread;
+} // namespace ir
 struct IndexDomain;
 
 /// A formula, progress test or fluent with quantifiers or sets may be expanded to this many instances.
@@ -54,6 +58,8 @@ public:
   /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
   /// its result is of no use then.
   llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
+  /// So many threads can wait on a condition variable. If a system has more, run() has to be repeated.
+  uint32_t mostSleepers = 2;
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
@@ -67,6 +73,7 @@ public:
   void declareUnique(llvm::StringMap<llvm::SMRange> &table, const ast::Identifier &name, llvm::StringRef what);
   void define(const ast::Definition &definition);
   void defineConst(const ast::ConstDefinition &definition);
+  void enterValue(Table &table, const ast::Identifier &name, llvm::StringRef what);
   void defineRange(const ast::RangeDefinition &definition);
   void defineSet(const ast::SetDefinition &definition);
   bool expandSet(const ast::LabelSet &set, llvm::StringRef note, std::vector<LabelId> &labels);
@@ -97,6 +104,32 @@ public:
   void reportUndefinedUpper(llvm::StringRef name, llvm::SMRange range, UpperUse use);
   bool hasNoVariables() const { return !whyNoVariables.empty(); }
   void reportUndefinedVariable(llvm::StringRef name, llvm::SMRange range);
+
+  // ResolveEnums.cpp
+  void collectEnum(const ast::SetDefinition &definition);
+  void defineEnum(const ast::SetDefinition &definition);
+  /// Whether it is declared with `enum`, so that its members count as integers where those are needed.
+  bool isEnumOfC(DataType type) const;
+  /// As resolve(), but `true`, `false` and the members of sets are values.
+  const Expression *resolveTyped(const ast::Expr &expr);
+  /// A value of FSP as a constant of a type. If it does not fit, the result is null, and the error names the `holder`.
+  ir::ExprRef asConstantOf(DataType type, const Value &value, const ast::Identifier &holder);
+  /// The reverse, for a scalar of 32 bits.
+  Value valueOfConstant(const ir::Expr &constant);
+  /// Whether a name in an expression means a constant, if no variable has it.
+  bool mayBeConstant(llvm::StringRef name) const { return llvm::isUpper(name.front()) || constants.contains(name); }
+
+  // ResolveThreads.cpp
+  void collectSpawned(llvm::ArrayRef<const ast::Definition *> definitions);
+  Value openArgument() const;
+  std::optional<DataType> parameterType(const ast::ComponentDefinition &definition, const ast::Formal &parameter);
+  /// Compiles the first instance of a component.
+  void compileFirst(ComponentChecker &checker, ComponentModel &component);
+  /// Makes the instances of its threads. Returns false after an error.
+  bool instantiateThreads(ComponentModel &parent);
+  const ComponentModel *threadInstance(const ir::Thread &thread);
+  /// Reports a component that is checked by itself, and cannot do without arguments.
+  bool checkRunsAlone(const ast::Identifier &name);
 
   // ResolveProcesses.cpp
   void defineProcess(const ast::ProcessDefinition &definition);
@@ -165,6 +198,10 @@ public:
   // ResolveTypes.cpp
   void defineRecord(const ast::StructDefinition &definition);
   std::optional<DataType> resolveType(const ast::TypeName &type, ExprChecker &checker);
+  /// Whether a type is the built-in one of this word, or an array of that.
+  bool isBuiltinType(const ast::TypeName &type, llvm::StringRef word) const {
+    return type.name.name == word && !records.contains(word) && !sets.contains(word) && !ranges.contains(word);
+  }
   std::optional<DataType> resolveRange(const ast::TypeName &type, ExprChecker &checker);
   std::optional<DataType> resolveBits(const ast::Expr &width, ExprChecker &checker);
   std::optional<DataType> resolveNamedType(const ast::TypeName &type);
@@ -247,6 +284,7 @@ public:
 
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
+  void addOtherGoals(const ast::GoalDefinition &definition);
   void reportUndefinedProcess(const ast::Identifier &name);
   void checkModifiers(const ast::GoalDefinition &definition);
   bool checkSystemName(const ast::Identifier &name);
@@ -290,6 +328,9 @@ public:
   llvm::DenseMap<LabelId, uint32_t> channelNumbers;       ///< Into Model::channels.
   llvm::DenseMap<const ast::Definition *, size_t> orders; ///< Of channels, components and observers.
   llvm::StringMap<bool> compositeHasComponents;
+  llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being made.
+  size_t spawnDepth = 0;
+  bool readsTypedValue = false;                      ///< See resolveTyped().
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;

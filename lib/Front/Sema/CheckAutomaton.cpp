@@ -42,7 +42,9 @@ private:
     return anyPart(e, [&](const ast::Expr &part) {
       Slot slot;
       const auto *name = dyn_cast<ast::NameExpr>(&part);
-      return name ? !llvm::isUpper(name->name.front()) && !analyzer.scope.find(name->name, slot) : isDataOnly(part);
+      return name ? (!analyzer.mayBeConstant(name->name) || values.unit.ownVariable(name->name)) &&
+                        !analyzer.scope.find(name->name, slot)
+                  : isDataOnly(part);
     });
   }
 

@@ -21,7 +21,7 @@ using ir::Op;
 
 bool hasNamedDomain(const ast::IndexSpec &index) {
   const auto *name = index.kind == ast::IndexSpec::Kind::Expression ? dyn_cast<ast::NameExpr>(index.low) : nullptr;
-  return index.kind == ast::IndexSpec::Kind::Set || (name && llvm::isUpper(name->name.front()));
+  return index.kind == ast::IndexSpec::Kind::Set || (name && name->mayNameType());
 }
 
 static Op binderOf(const ast::QuantifierExpr &e) {

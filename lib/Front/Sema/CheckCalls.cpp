@@ -3,6 +3,8 @@
 #include "ComponentPorts.h"
 #include "ExprChecker.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -78,10 +80,20 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
       }
     inside.prefix = withPrefix(prefix);
   }
-  result.function = unit.check(written, callee.range, inside, prefixes);
+  std::vector<ExprRef> places;
+  std::vector<const ast::Expr *> byValue;
+  for (auto [formal, argument] : zip(written.formals, arguments)) {
+    if (!isReference(formal))
+      byValue.push_back(argument);
+    else if (ExprRef place = lend(*argument, !formal.isConst))
+      places.push_back(ir::passPlace(place, result.operands, prefixes));
+    else
+      return nullptr;
+  }
+  result.function = unit.check(written, callee.range, inside, prefixes, places);
   if (!result.function)
     return nullptr;
-  for (auto [argument, parameter] : zip(arguments, drop_begin(result.function->parameters, prefixes.size())))
+  for (auto [argument, parameter] : zip(byValue, drop_begin(result.function->parameters, prefixes.size())))
     result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
   result.type = result.function->result.value_or(DataType());
   return is_contained(result.operands, nullptr) ? nullptr : ir::make(std::move(result));
@@ -104,8 +116,12 @@ ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<con
 }
 
 ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range,
-                          bool needsValue) {
+                          bool needsValue, const ast::TypeName *type) {
   StringRef word = callee.parts.back().name;
+  if (std::optional<ExprRef> builtin = checkBuiltin({callee, arguments, range, type}, *this))
+    return *builtin && needsValue && !(*builtin)->function->result
+               ? operators().reject(range, "'" + word + "' returns no value")
+               : *builtin;
   const ast::FunctionStatement *function = unit.functionOf(callee);
   if (unit.ports() ? !function && !analyzer.operations.contains(word) : !function || callee.parts.size() > 1) {
     unit.reportUnknownFunction(callee);
@@ -138,8 +154,8 @@ ExprRef ExprChecker::call(const ast::CallExpr &e) {
     refuseMutex(e.label->parts.front().name, e.range, "its calls have no value");
     return nullptr;
   }
-  if (!analyzer.macroNames.contains(e.callee.name))
-    return call(*e.label, e.arguments, e.range, /*needsValue=*/true);
+  if (!analyzer.macroNames.contains(e.callee.name) || e.label->form != ast::CallForm::Plain)
+    return call(*e.label, e.arguments, e.range, /*needsValue=*/true, e.type);
   const Expression *body = analyzer.macroOf(e);
   std::vector<ExprRef> values;
   for (const ast::Expr *argument : e.arguments)

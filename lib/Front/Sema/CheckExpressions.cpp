@@ -43,16 +43,30 @@ std::vector<Diagnostic> ExprChecker::attempt(function_ref<void()> run) {
   return diagnostics.takeSince(mark);
 }
 
+ExprRef ExprChecker::promoted(const ExprRef &e) const {
+  return e && (e->type == DataType::boolean() || analyzer.isEnumOfC(e->type)) ? placed(ordinalOf(e), e->range) : e;
+}
+
+ExprRef ExprChecker::asTruth(const ExprRef &e) const {
+  if (!e || (e->type != DataType() && !e->type.is(DataType::Kind::Bits) && !analyzer.isEnumOfC(e->type)))
+    return e;
+  return ir::binary(Op::NotEqual, e, ir::leastOf(e->type), e->range);
+}
+
 ExprRef ExprChecker::checkAs(const ast::Expr &e, DataType wanted, const Twine &what) {
-  return operators().convert(check(e, wanted), wanted, what);
+  ExprRef value = check(e, wanted);
+  return operators().convert(wanted == DataType::boolean()      ? asTruth(value)
+                             : wanted.valueType() == DataType() ? promoted(value)
+                                                                : value,
+                             wanted, what);
 }
 
 ExprRef ExprChecker::condition(const ast::Expr &e, const Twine &what) {
-  return operators().convert(check(e), DataType::boolean(), what, /*isNeeded=*/true);
+  return operators().convert(asTruth(check(e)), DataType::boolean(), what, /*isNeeded=*/true);
 }
 
 std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twine &what) {
-  ExprRef value = operators().convert(check(e), DataType(), what, /*isNeeded=*/true);
+  ExprRef value = operators().convert(promoted(check(e)), DataType(), what, /*isNeeded=*/true);
   if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr)
     return known->front().numerator;
   if (value)
@@ -228,7 +242,7 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
 
 /// Within a quantifier, an operand that a constant rules out need not make sense, as in `i == N-1 || t[i+1].x`.
 ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
-  ExprRef a = check(*e.lhs);
+  ExprRef a = asTruth(check(*e.lhs));
   bool isDecided = a && a->type == DataType::boolean() && a->isSurely(e.op == ast::BinaryOperator::Or);
   if (isDecided && operators().isLazy) {
     checkUnused([&] { check(*e.rhs); });
@@ -239,7 +253,7 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
               : a || !lacksType(*e.rhs)           ? check(*e.rhs)
                                                   : nullptr;
-  return operators().binary(e.op, e.opRange, a, b);
+  return operators().binary(e.op, e.opRange, a, asTruth(b));
 }
 
 /// `x in {a, b}` needs no type of sets.
@@ -278,6 +292,15 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   if (e.op == ast::BinaryOperator::In)
     return membership(e);
   auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isSet() ? expected : std::nullopt);
+  // C would also take the truth values in `0 <= x <= 3` and `x & 1 == 0` for numbers, which nobody means.
+  auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
+    bool isEquality = e.op == ast::BinaryOperator::Equal || e.op == ast::BinaryOperator::NotEqual;
+    return e.op >= ast::BinaryOperator::Add ||
+           (other->type == DataType() &&
+            (own->type.isEnum() || (isEquality && other->constant && staysWithin(*other, DataType::positions(2)))));
+  };
+  if (a && b)
+    std::tie(a, b) = std::pair(countsAsNumber(a, b) ? promoted(a) : a, countsAsNumber(b, a) ? promoted(b) : b);
   return operators().binary(e.op, e.opRange, a, b);
 }
 
@@ -316,8 +339,11 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
     return part(cast<ast::PartExpr>(e));
   case ast::Expr::Kind::Call:
     return call(cast<ast::CallExpr>(e));
-  case ast::Expr::Kind::Unary:
-    return operators().unary(cast<ast::UnaryExpr>(e).op, check(*cast<ast::UnaryExpr>(e).operand), e.range);
+  case ast::Expr::Kind::Unary: {
+    const auto &unary = cast<ast::UnaryExpr>(e);
+    ExprRef operand = check(*unary.operand);
+    return operators().unary(unary.op, unary.op == ast::UnaryOperator::Not ? asTruth(operand) : operand, e.range);
+  }
   case ast::Expr::Kind::Binary: {
     ExprRef value = binary(cast<ast::BinaryExpr>(e), expected);
     return value ? placed(value, e.range) : nullptr;

@@ -11,7 +11,7 @@ namespace tenon {
 
 ir::ExprRef StatementChecker::mutexAt(const ast::LabelElement &label) {
   const ast::LabelPart &root = label.parts.front();
-  ir::ExprRef whole = unit.sharedVariable({root.name, root.range}, values.situation);
+  ir::ExprRef whole = values.wholeNamed({root.name, root.range});
   if (!whole)
     return nullptr;
   size_t dimensions = whole->type.columns().front().steps.size();
@@ -25,8 +25,8 @@ ir::ExprRef StatementChecker::mutexAt(const ast::LabelElement &label) {
 ir::StmtRef StatementChecker::callMutex(const ast::SimpleStatement &written, SMRange range) {
   StringRef word = written.target->parts.back().name;
   ArrayRef<ast::LabelPart> parts = written.target->parts.drop_back();
-  if ((word != "lock" && word != "unlock") || !written.arguments.empty()) {
-    values.refuseMutex(parts.front().name, range, "only `lock()` and `unlock()` can be called");
+  if (!written.arguments.empty()) {
+    values.refuseMutex(parts.front().name, range, "`lock()` and `unlock()` take no arguments");
     return nullptr;
   }
   ir::ExprRef mutex = mutexAt({{written.target->range.Start, parts.back().range.End}, parts});

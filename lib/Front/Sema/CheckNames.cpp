@@ -101,7 +101,7 @@ ExprRef ExprChecker::member(StringRef name, SMRange range, Expected expected) {
 }
 
 void ExprChecker::refuseMutex(StringRef name, SMRange range, StringRef problem) {
-  const ir::VariableRef &mutex = analyzer.shared->at(name).variable;
+  const ir::Variable *mutex = find(name) ? find(name)->variable.get() : variableNamed(name);
   std::string one = name.str();
   for (DataType type = mutex ? mutex->type : DataType(); type.isArray(); type = type.element())
     one += "[…]";
@@ -109,9 +109,13 @@ void ExprChecker::refuseMutex(StringRef name, SMRange range, StringRef problem) 
       .note("write `synchronized (" + one + ") …`, or `" + one + ".lock();` and `" + one + ".unlock();`");
 }
 
+/// The value of a shared variable, or of a reference.
 ExprRef ExprChecker::readShared(const ast::Identifier &name) {
-  if (!unit.ports() || !analyzer.shared->at(name.name).isMutex)
-    return unit.sharedVariable(name, situation);
+  if (isCond(name.name))
+    return operators().reject(name.range, "'" + name.name + "' is a condition variable, which has no value",
+                              "it has the calls `wait(m)`, `signal()` and `broadcast()`");
+  if (!unit.ports() || !isMutex(name.name))
+    return wholeNamed(name);
   refuseMutex(name.name, name.range, "a component cannot read or assign it");
   return nullptr;
 }
@@ -125,6 +129,8 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
     analyzer.diagnostics.error(e.range, "a hole has no value");
     return analyzer.recorder.hole(e, expected);
   }
+  if (find(e.name) && find(e.name)->kind == DataSymbol::Kind::Reference)
+    return readShared({e.name, e.range});
   if (const DataSymbol *symbol = findValue(e.name))
     return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range)
                                                   : member(symbol->label, e.range, expected);
@@ -234,6 +240,8 @@ void ExprChecker::reportNoPlace(const ast::LabelElement &label, Expected wanted)
   Slot slot;
   if (label.parts.size() > 1 && (isNamed || (!first.name.empty() && label.parts[1].kind == ast::LabelPart::Kind::Name)))
     unit.refuseForeignChange(label.range, isNamed ? first.set->name.name : first.name);
+  else if (analyzer.constants.contains(first.name))
+    diagnostics.error(label.range, "'" + first.name + "' is a constant, and cannot be changed");
   else if (first.kind != ast::LabelPart::Kind::Name)
     diagnostics.error(label.range, "a variable is needed here");
   else if (const Scope::Variable *index = analyzer.scope.find(first.name, slot))
@@ -246,12 +254,10 @@ void ExprChecker::reportNoPlace(const ast::LabelElement &label, Expected wanted)
 ExprRef ExprChecker::place(const ast::LabelElement &label, Expected wanted) {
   const ast::LabelPart &first = label.parts.front();
   const DataSymbol *symbol = find(first.name);
-  if (symbol && symbol->kind == DataSymbol::Kind::Chosen)
-    return operators().reject(first.range, "'" + first.name + "' is the variable of a `choose`, and cannot be assigned",
-                              "copy it into a variable");
-  if (isQueue(first.name))
-    return operators().reject(first.range, "'" + first.name + "' is a channel, and cannot be assigned",
-                              "it changes by `!`, `?` and `.clear`");
+  if (!allowsChange({first.name, first.range}))
+    return nullptr;
+  if (symbol && symbol->kind == DataSymbol::Kind::Reference)
+    return follow(readShared({first.name, first.range}), label);
   if (symbol)
     analyzer.recorder.use(first.range, symbol->name.range);
   if (symbol && symbol->variable)
@@ -260,8 +266,6 @@ ExprRef ExprChecker::place(const ast::LabelElement &label, Expected wanted) {
     return follow(valueOfSymbol(*symbol, first.range), label);
   if (!findShared(first.name))
     reportNoPlace(label, wanted);
-  else if (!unit.ports())
-    unit.refuseEffect(label.range);
   else
     return follow(readShared({first.name, first.range}), label);
   return nullptr;

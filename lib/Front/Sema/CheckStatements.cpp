@@ -4,6 +4,8 @@
 
 #include "tenon/IR/Code/Walk.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -21,7 +23,7 @@ static StmtRef onCondition(ir::Stmt::Kind kind, SMRange range, const ExprRef &co
 }
 
 ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written,
-                                           std::vector<ir::VariableRef> parameters) {
+                                           std::vector<ir::VariableRef> parameters, ArrayRef<ExprRef> places) {
   ir::Function head{written.name.name, written.range, std::move(parameters)};
   if (written.result.kind != ast::TypeName::Kind::Void) {
     head.result = analyzer.resolveType(written.result, values);
@@ -30,13 +32,20 @@ ir::FunctionRef StatementChecker::function(const ast::FunctionStatement &written
   }
   std::vector<DataSymbol> formals;
   for (const ast::Formal &formal : written.formals) {
-    std::optional<DataType> type = analyzer.resolveType(formal.type, values);
-    formals.push_back({formal.name, type ? unit.localVariable(formal.name, *type) : nullptr});
+    if (values.isReference(formal)) {
+      formals.push_back(
+          values.referenceFor(formal, places.empty() ? nullptr : std::exchange(places, places.drop_front()).front()));
+      head.effects = ir::EffectsOfLending;
+    } else {
+      std::optional<DataType> type = analyzer.resolveType(formal.type, values);
+      formals.push_back({formal.name, type ? unit.localVariable(formal.name, *type) : nullptr});
+    }
+    formals.back().isConst = formal.isConst;
   }
   bool isGood = true;
   for (const DataSymbol &formal : formals) {
     isGood &= values.declare(formal);
-    if (formal.variable)
+    if (formal.variable && formal.kind != DataSymbol::Kind::Reference)
       head.parameters.push_back(formal.variable);
   }
   ir::FunctionRef whole = body(written, std::move(head));
@@ -132,6 +141,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     return loop(cast<ast::LoopStatement>(written));
   case Syntax::Select:
     return select(cast<ast::SelectStatement>(written));
+  case Syntax::Switch:
+    return dispatch(cast<ast::SwitchStatement>(written));
   case Syntax::Jump:
     return jump(cast<ast::JumpStatement>(written));
   case Syntax::Return:
@@ -171,6 +182,15 @@ StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &it
                 value);
 }
 
+bool StatementChecker::markConst(DataSymbol &symbol, const ExprRef &value, const ast::Declarator &item) {
+  symbol.isConst = true;
+  if (!item.initial)
+    diagnostics.error(item.name.range, "the constant '" + item.name.name + "' needs a value");
+  if (value && value->constant && value->type.isScalar() && symbol.variable->type.holds(*value->constant))
+    symbol.value = folded(value);
+  return item.initial != nullptr;
+}
+
 StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
   std::vector<StmtRef> all;
   for (const ast::Declarator &item : declaration.items) {
@@ -178,9 +198,10 @@ StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
     ExprRef value = type && item.initial ? values.initializer(*item.initial, *type, item.name.name) : nullptr;
     values.warnOutside(value, type.value_or(DataType()));
     DataSymbol symbol{item.name, type ? unit.localVariable(item.name, *type) : nullptr};
-    bool isGood = values.declare(symbol) && (value || !item.initial) &&
-                  (!declaration.isDurable || unit.allowsLateDurable(item.name));
-    all.push_back(isGood ? declarationOf(symbol.variable, item, value) : nullptr);
+    bool isGood = !declaration.isConst || markConst(symbol, value, item);
+    isGood &= values.declare(symbol) && (value || !item.initial) &&
+              (!declaration.isDurable || unit.allowsLateDurable(item.name));
+    all.push_back(!isGood ? nullptr : symbol.value ? ir::block({}) : declarationOf(symbol.variable, item, value));
   }
   return ifAllChecked(Kind::Block, declaration.range, std::move(all));
 }
@@ -360,7 +381,7 @@ StatementChecker::Flow StatementChecker::jump(const ast::JumpStatement &written)
   if (written.word == ast::JumpStatement::Word::Accept)
     return marked(written, Kind::Accept, {});
   bool isBreak = written.word == ast::JumpStatement::Word::Break;
-  if (loops.empty()) {
+  if (loops.size() == (isBreak ? 0 : switches)) {
     diagnostics.error(written.range, Twine(isBreak ? "'break'" : "'continue'") + " stands outside of any loop");
     return {};
   }

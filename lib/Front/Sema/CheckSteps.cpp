@@ -25,7 +25,8 @@ StmtRef StatementChecker::step(const ast::SimpleStatement &written, SMRange rang
     analyzer.diagnostics.error(written.range, "a hole does nothing");
     return simple(Kind::Assert, written.range, nullptr, ir::truth(true));
   }
-  bool callsMutex = written.kind == Syntax::Call && written.target->parts.size() > 1 && values.isMutex(root);
+  bool callsMutex = written.kind == Syntax::Call && written.target->parts.size() > 1 && values.isMutex(root) &&
+                    is_contained({"lock", "unlock"}, written.target->parts.back().name);
   if (written.kind == Syntax::Call && !callsMutex) {
     ExprRef call = values.call(*written.target, written.arguments, range, /*needsValue=*/false);
     return call ? simple(Kind::Evaluate, written.range, nullptr, call) : nullptr;
@@ -93,6 +94,8 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
     return changeMember(written, target);
   ExprRef operand = written.value ? values.check(*written.value, type.isSet() ? std::optional(type) : std::nullopt)
                                   : ir::number(DynamicAPInt(1), written.opRange);
+  if (written.op >= ast::BinaryOperator::Add)
+    operand = values.promoted(operand);
   ExprRef value = values.operators().convert(values.operators().binary(*written.op, written.opRange, target, operand),
                                              type, nameOfPlace(target));
   return value ? ir::make({Kind::Update, written.range, {}, {value->operands.back()}, target, value->op}) : nullptr;

@@ -4,6 +4,8 @@
 #include "ComponentSummary.h"
 #include "UnsetLocals.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -15,6 +17,8 @@ void ComponentChecker::run() {
   unsigned errors = diagnostics.errorCount();
   component.isAutomaton = definition.isAutomaton;
   declareFunctions();
+  if (!declareTypedParameters())
+    return;
   unit.body = checkBody();
   bool isGood = unit.body != nullptr;
   if (definition.isAutomaton) {
@@ -25,6 +29,17 @@ void ComponentChecker::run() {
   }
   isGood &= checkFunctions();
   isGood &= !definition.crash.isValid() || addCrash();
+  std::vector<StmtRef> head;
+  for (const ir::VariableRef &parameter : parameters) {
+    if (parameter)
+      head.push_back(simple(ir::Stmt::Kind::Declare, parameter->range, use(parameter)));
+    if (parameter && parameter->isAssigned)
+      analyzer.model->source.assignedParameters.insert(parameter->range.Start.getPointer());
+  }
+  if (!head.empty())
+    unit.body = ir::block(definition.braces, {ir::block({}, head), unit.body});
+  if (component.links)
+    ir::linkToParent(unit, *component.links, parameters, definition.name.range);
   if (definition.extension)
     ownPorts.extendAlphabet(*definition.extension);
   if (isGood && diagnostics.errorCount() == errors)
@@ -47,7 +62,7 @@ bool ComponentChecker::compile() {
   adoptCode(component, std::move(unit));
   summarize(component, model);
   warnOfUnsetLocals(component, diagnostics);
-  return true;
+  return analyzer.instantiateThreads(component);
 }
 
 const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
@@ -65,7 +80,8 @@ ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Situ
 /// A function of the file gets a parameter of the component only for a name that is no constant.
 void ComponentChecker::declareParameters(const ast::FunctionStatement &function) {
   for (auto [parameter, value] : zip(definition.parameters, component.arguments))
-    if (!analyzer.functionOrders.contains(&function) || !analyzer.lookup(analyzer.constants, parameter.name.name)) {
+    if (!parameter.variable &&
+        (!analyzer.functionOrders.contains(&function) || !analyzer.lookup(analyzer.constants, parameter.name.name))) {
       analyzer.scope.declare({parameter.name.name, parameter.name.range, /*isParameter=*/true});
       analyzer.environment.push_back(value);
     }
@@ -79,6 +95,42 @@ void ComponentChecker::declareFunctions() {
             .note(entry->second->name.range, "it is defined here already");
 }
 
+/// A fixed parameter is a constant, unless the component assigns it. The first instance has shown whether it does.
+bool ComponentChecker::declareTypedParameters() {
+  for (auto [parameter, argument] : zip(definition.parameters, component.arguments)) {
+    parameters.emplace_back();
+    if (!parameter.variable)
+      continue;
+    const ast::Identifier &name = parameter.name;
+    std::optional<DataType> type =
+        analyzer.recorder.declaration(name.range, analyzer.parameterType(definition, *parameter.variable));
+    if (!type || !ExprChecker(*this, {}).checkNewName(name, ownVariable(name.name)))
+      return false;
+    DataSymbol &symbol = variables[name.name] = {name, ir::newVariable(name.name, *type, ir::Storage::Own, name.range)};
+    symbol.isConst = parameter.variable->isConst;
+    symbol.variable->isDurable = true;
+    if (argument != analyzer.openArgument()) {
+      ExprRef value = analyzer.asConstantOf(*type, argument, name);
+      if (!value)
+        return false;
+      symbol.variable->initial = value->constant;
+      if (!analyzer.model->source.assignedParameters.contains(name.range.Start.getPointer()))
+        component.constants.emplace_back(name.name, symbol.value = value);
+      hasFixedParameter = true;
+    } else if (component.links) {
+      symbol.variable->initial = ir::leastOf(*type)->constant;
+    }
+    parameters.back() = symbol.value ? nullptr : symbol.variable;
+  }
+  return true;
+}
+
+/// To its author a fixed parameter is a variable, like that of a `choose`. So its value causes no errors or warnings.
+Situation ComponentChecker::within(Situation situation) const {
+  situation.defersFailures = situation.isInChoose = hasFixedParameter;
+  return situation;
+}
+
 StmtRef ComponentChecker::checkBody() {
   auto isHead = [](const ast::Statement *item) { return isa<ast::DeclareStatement, ast::FunctionStatement>(item); };
   std::vector<const ast::Statement *> items;
@@ -90,7 +142,7 @@ StmtRef ComponentChecker::checkBody() {
                                          "' does is said behind the `=`");
   auto first = find_if_not(items, isHead);
   bool isAtBeginning = true;
-  ExprChecker values(*this, {});
+  ExprChecker values(*this, within({}));
   auto declare = [&](const ast::Declaration &declaration) {
     isAtBeginning &= first == items.end() || declaration.range.Start.getPointer() < (*first)->range.Start.getPointer();
     std::vector<StmtRef> all;
@@ -113,7 +165,7 @@ bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
 /// An initializer is an assignment, unless it is among the constant ones with which the component begins.
 StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item,
                                      bool &isAtBeginning) {
-  ExprChecker values(*this, {});
+  ExprChecker values(*this, within({}));
   StringRef name = item.name.name;
   std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
   bool isGood = values.checkNewName(item.name, ownVariable(name));
@@ -124,6 +176,14 @@ StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const 
   forgetFunctions();
   if (!isGood || !type || (item.initial && !value))
     return nullptr;
+  if (declaration.isConst && !StatementChecker(values).markConst(variables[name], value, item))
+    return nullptr;
+  if (const ExprRef &fixed = variables[name].value) {
+    component.constants.emplace_back(name, fixed);
+    return ir::block({});
+  }
+  if (type->innermost() == ir::threadType())
+    variable->initial = ir::leastOf(*type)->constant;
   variable->isDurable = declaration.isDurable;
   isAtBeginning &= !value || value->constant || definition.isAutomaton;
   if (!isAtBeginning && declaration.isDurable && !allowsLateDurable(item.name))
@@ -151,7 +211,7 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
     diagnostics.error(name.range, "duplicate operation '" + name.name + "'");
   component.reads.push_back(*number);
 
-  ExprChecker values(*this, {.isWithinStep = true, .isInOperation = true});
+  ExprChecker values(*this, within({.isWithinStep = true, .isInOperation = true}));
   ir::Expr parameters{ir::Op::Tuple, {}};
   for (auto [formal, type] : zip(operation.formals, message->parameters)) {
     values.declare({formal.name, ir::newVariable(formal.name.name, type, ir::Storage::Temporary, formal.name.range)});
@@ -181,10 +241,11 @@ bool ComponentChecker::checkFunctions() {
   bool isGood = true;
   for (const ast::Statement *item : definition.items)
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->body)
-      isGood &= function->isOperation ? offer(*function) : check(*function, {}, {.lacksCaller = true}) != nullptr;
+      isGood &=
+          function->isOperation ? offer(*function) : check(*function, {}, within({.lacksCaller = true})) != nullptr;
   for (const ast::FunctionStatement *function : borrowed.takeVector())
     if (analyzer.checkedFunctions.insert({&definition, function}).second)
-      isGood &= check(*function, {}, {.lacksCaller = true}) != nullptr;
+      isGood &= check(*function, {}, within({.lacksCaller = true})) != nullptr;
   return isGood;
 }
 

@@ -37,6 +37,9 @@ public:
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
   void declareFunctions();
+  bool declareTypedParameters();
+  /// The same, for code that may use a fixed parameter.
+  Situation within(Situation situation) const;
   ir::StmtRef checkBody();
   /// `isAtBeginning` says that only constants have been declared so far, and is kept up to date.
   ir::StmtRef declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
@@ -49,6 +52,8 @@ private:
   ComponentPorts ownPorts;
   ir::Unit unit{component.name};
   llvm::StringMap<DataSymbol> variables;
+  std::vector<ir::VariableRef> parameters; ///< It has null for those that are constants.
+  bool hasFixedParameter = false;
   llvm::StringMap<const ast::FunctionStatement *> functions;
   llvm::StringSet<> undeclared; ///< The names that have been reported.
 };

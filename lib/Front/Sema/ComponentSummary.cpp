@@ -66,9 +66,12 @@ static bool isAsInPaper(const ComponentModel &component, const Model &model) {
   const ir::Expr *direct = nullptr; // The call that the statement at work consists of.
   auto visitStatement = [&](const ir::Stmt &s) {
     bool hasData = s.name && any_of(s.name->parts, [](const ir::Name::Part &part) { return part.index != nullptr; });
-    isPlain &= !hasData && !is_contained({Kind::Atomic, Kind::Idle, Kind::Unfair, Kind::Choose}, s.kind) &&
-               (s.kind != Kind::Send || s.value()->op != ir::Op::Aggregate) &&
-               (s.kind != Kind::Evaluate || !component.isAutomaton);
+    isPlain &=
+        !hasData &&
+        !is_contained({Kind::Atomic, Kind::Idle, Kind::Unfair, Kind::Choose, Kind::Switch, Kind::Spawn, Kind::Join},
+                      s.kind) &&
+        (s.kind != Kind::Send || s.value()->op != ir::Op::Aggregate) &&
+        (s.kind != Kind::Evaluate || !component.isAutomaton);
     bool stores = is_contained({Kind::Declare, Kind::Assign, Kind::Evaluate}, s.kind) && !s.operands.empty();
     direct = stores && !component.isAutomaton ? s.value().get() : nullptr;
   };
@@ -88,7 +91,8 @@ void summarize(ComponentModel &component, Model &model) {
   const ir::Unit &code = *component.code;
   auto noteMark = [&](const ir::Stmt &s) {
     component.hasAccept |= s.kind == Kind::Accept && !component.isAutomaton;
-    model.hasIdle |= s.kind == Kind::Idle;
+    model.hasIdle |= s.kind == Kind::Idle || s.kind == Kind::Spawn;
+    component.sleeps |= s.endsSleep;
     if (s.kind == Kind::Unfair && !component.unfair.isValid())
       component.unfair = s.range;
   };

@@ -22,10 +22,15 @@ bool isRootOf(const SystemLeaf &leaf, StringRef name) {
   return fullNameOf(leaf).front().text() == name;
 }
 
+/// The only thread of its kind is `Worker`. It also goes by `Worker[0]`, so that a goal can serve any number of them.
+static PathBuffer numberedNameOf(const SystemLeaf &leaf) {
+  return leaf.parent && !leaf.prefix.back().isNumber() ? joinedPath(leaf.prefix, PathPart("0")) : fullNameOf(leaf);
+}
+
 /// A component goes by its prefixes, or its own name if there are none, or both.
 static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
   return leaf.component && !leaf.component->isShared &&
-         (key == LabelPath(leaf.prefix) || key == LabelPath(fullNameOf(leaf)));
+         (key == LabelPath(leaf.prefix) || key == LabelPath(numberedNameOf(leaf)));
 }
 
 static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
@@ -129,21 +134,24 @@ private:
     const ast::PathStep &step = steps.front();
     if (step.index)
       return select(*step.index, key, goOn, checker);
-    SmallVector<ir::VariableRef, 2> found;
+    SmallVector<std::pair<ExprRef, SMRange>, 2> found;
     for (auto [number, leaf] : enumerate(system->leaves))
       if (goesBy(leaf, key)) {
         nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
-        found.push_back(observe(number, step.name.name));
+        if (ir::VariableRef variable = observe(number, step.name.name))
+          found.emplace_back(use(variable), leaf.range);
+        for (const auto &[name, value] : leaf.component->constants)
+          if (name == step.name.name)
+            found.emplace_back(value, leaf.range);
       }
-    llvm::erase(found, nullptr);
     if (found.size() < 2)
       return found.empty() ? goOn(step.name.name)
-                           : checker.follow(use(found.front()), steps.drop_front(), step.name.name, path.range);
+                           : checker.follow(found.front().first, steps.drop_front(), step.name.name, path.range);
     Diagnostic &error =
         diagnostics.error(path.range, "'" + dottedText(key) + "." + step.name.name + "' could be a variable of " +
                                           Twine(found.size()) + " components of '" + system->name + "'");
-    for (const ir::VariableRef &candidate : found)
-      error.note(system->leaves[candidate->leaf].range, "one of them is here");
+    for (SMRange candidate : make_second_range(found))
+      error.note(candidate, "one of them is here");
     error.note("give them different prefixes in the composition: `(a:P || b:P)`, then `a." + step.name.name + "`");
     return nullptr;
   }
@@ -159,7 +167,7 @@ private:
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;
     for (const SystemLeaf &leaf : system->leaves)
-      if (PathBuffer name = fullNameOf(leaf);
+      if (PathBuffer name = numberedNameOf(leaf);
           name.size() > key.size() && LabelPath(name).take_front(key.size()) == key) {
         PathPart part = name[key.size()];
         if (std::optional<int64_t> value =

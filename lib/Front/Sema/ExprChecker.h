@@ -67,7 +67,8 @@ public:
   const DataSymbol *find(llvm::StringRef name) const;
   /// The declaration, if the name means a shared variable here.
   const SharedDeclaration *findShared(llvm::StringRef name) const;
-  bool isMutex(llvm::StringRef name) const { return findShared(name) && findShared(name)->isMutex; }
+  bool isMutex(llvm::StringRef name) const;
+  bool isCond(llvm::StringRef name) const { return variableNamed(name) && variableNamed(name)->isCond; }
   bool isQueue(llvm::StringRef name) const { return findShared(name) && findShared(name)->channel; }
   /// Reports a use of a mutex that neither takes nor releases it.
   void refuseMutex(llvm::StringRef name, llvm::SMRange range, llvm::StringRef problem);
@@ -86,12 +87,31 @@ public:
   // CheckBinders.cpp
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
 
+  // CheckReferences.cpp
+  /// The variable that a name means, or of which it is a reference to a part. It may be null.
+  const ir::Variable *variableNamed(llvm::StringRef name) const;
+  /// What a name means, even if that is a mutex or a condition variable.
+  ir::ExprRef wholeNamed(const ast::Identifier &name);
+  /// A mutex and a condition variable are passed by reference even without `&`.
+  bool isReference(const ast::Formal &formal) const;
+  /// The symbol of such a parameter. Without a call, `argument` is null.
+  DataSymbol referenceFor(const ast::Formal &formal, ir::ExprRef argument);
+  /// The place that an argument by reference names.
+  ir::ExprRef lend(const ast::Expr &argument, bool isChanged);
+  /// Reports a change of something that is no variable, or that a condition must leave alone.
+  bool allowsChange(const ast::Identifier &name);
+
+  /// A bool and a member of an `enum` as an integer. Other values stay as they are.
+  ir::ExprRef promoted(const ir::ExprRef &e) const;
+  /// An integer as the condition that it is not zero. Other values stay as they are.
+  ir::ExprRef asTruth(const ir::ExprRef &e) const;
+
   // CheckCalls.cpp
   /// The name that these parts spell, without the prefix of the call around it.
   std::shared_ptr<ir::Name> nameOf(const ast::LabelElement &label);
   std::shared_ptr<ir::Name> withPrefix(const ir::NameRef &name) const;
   ir::ExprRef call(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range,
-                   bool needsValue);
+                   bool needsValue, const ast::TypeName *type = nullptr);
 
   UnitChecker &unit;
   Analyzer &analyzer = unit.analyzer;
@@ -153,6 +173,17 @@ inline bool isSingleIndex(const ast::LabelPart &part) {
 
 /// Whether the values of an index are those of a named range or a set of labels.
 bool hasNamedDomain(const ast::IndexSpec &index);
+
+/// A call as it is written.
+struct WrittenCall {
+  const ast::LabelElement &callee;
+  llvm::ArrayRef<const ast::Expr *> arguments;
+  llvm::SMRange range;
+  const ast::TypeName *type; ///< As in ast::CallExpr.
+};
+
+/// Checks the call if it is built in (CheckBuiltins.cpp).
+std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &values);
 
 /// A call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);

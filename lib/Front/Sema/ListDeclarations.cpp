@@ -47,7 +47,7 @@ static SMLoc endOfNode(ast::Node node) {
   if (const auto *local = node.as<ast::LocalProcess>())
     return local->body->range.End;
   if (const auto *parameter = node.as<ast::Parameter>())
-    return parameter->defaultValue->range.End;
+    return parameter->variable ? parameter->name.range.End : parameter->defaultValue->range.End;
   if (const auto *item = node.as<ast::Declarator>(); item && (item->initial || !item->sizes.empty()))
     return (item->initial ? item->initial : item->sizes.back())->range.End;
   return std::visit(
@@ -66,7 +66,7 @@ public:
       : meanings(meanings), definition(definition) {}
 
   void run() {
-    if (std::optional<SymbolKind> kind = symbolKindOf(definition))
+    if (std::optional<SymbolKind> kind = symbolKindOf(definition); kind && !definition.name.name.empty())
       owner = meanings.idOf(define(*kind, definition.name, definition.range, &definition));
     if (const auto *macro = dyn_cast<ast::MacroDefinition>(&definition))
       for (const ast::Identifier &formal : macro->formals)
@@ -214,7 +214,11 @@ private:
         if (other.is<ast::Parameter>())
           scope.Start = endOfNode(other);
       });
-      bind(SymbolKind::Parameter, parameter->name, {parameter->name.range.Start, endOfNode(node)}, parameter, scope);
+      if (const ast::Formal *formal = parameter->variable)
+        bind(SymbolKind::DataVariable, formal->name, {formal->type.range.Start, endOfNode(node)}, formal, scope).type =
+            &formal->type;
+      else
+        bind(SymbolKind::Parameter, parameter->name, {parameter->name.range.Start, endOfNode(node)}, parameter, scope);
     }
   }
 

@@ -195,6 +195,11 @@ private:
     addWordsOf(label, words);
     if (words.empty() || words.front().name == HoleSpelling)
       return;
+    if (label.form != ast::CallForm::Plain) {
+      if (label.form == ast::CallForm::Spawn)
+        use(words.front(), Component);
+      return;
+    }
     const auto *step = user.as<ast::SimpleStatement>();
     const auto *action = user.as<ast::Action>();
     bool isPlace = step ? step->place == &label || step->kind == Kind::Assign || step->kind == Kind::Step

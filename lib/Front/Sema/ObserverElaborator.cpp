@@ -53,7 +53,7 @@ bool ObserverElaborator::isConstraint(const ast::Expr &e) {
   return anyPart(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
-    bool isLower = name && !(name->name.front() >= 'A' && name->name.front() <= 'Z');
+    bool isLower = name && !analyzer.mayBeConstant(name->name);
     return isDataOnly(part) || (isLower && !analyzer.scope.find(name->name, slot));
   });
 }

@@ -94,6 +94,9 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
     return type == DataType::boolean() ? placed(negation(operand), range) : needs("a condition", "write `… == 0`");
   case ast::UnaryOperator::Complement:
     return isIntegerType(type) ? ir::make({Op::Complement, type, {operand}, range}) : needs("an int or bits");
+  case ast::UnaryOperator::Address:
+    return reject(range, "`&` can stand only before an argument that is passed by reference",
+                  "leave it out, or declare the parameter of the function as in `void f(int &x)`");
   case ast::UnaryOperator::Size:
     return asSet(operand, "'#'") ? ir::make({Op::Size, {}, {operand}, range}) : nullptr;
   }

@@ -58,8 +58,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
       if (componentDefinitions.lookup(component->name.name) == component)
         checked.push_back(check(*component, {}, model->components[checked.size()]));
   });
-  for (std::unique_ptr<ComponentChecker> &component : checked)
-    std::exchange(component, nullptr)->compile();
+  for (auto [number, checker] : enumerate(checked))
+    compileFirst(*std::exchange(checker, nullptr), model->components[number]);
   each([&](const ast::Definition *definition) {
     if (const auto *process = dyn_cast<ast::ProcessDefinition>(definition))
       if (observerDefinitions.lookup(process->name.name) == process)
@@ -110,6 +110,10 @@ void Analyzer::declareOperation(const ast::FunctionStatement &operation) {
   for (Diagnostic &problem : diagnostics.takeSince(mark))
     diagnostics.add(
         problem.note("the signature of an operation belongs to the file, and cannot use parameters of a component"));
+  for (const ast::Formal &formal : operation.formals)
+    if (formal.isReference)
+      diagnostics.error(formal.name.range, "an operation runs in another component, and so takes no reference")
+          .note("return the new value, or use a function");
   auto message = isGood ? std::make_shared<const MessageType>(true, parameters, result) : nullptr;
   const Signature &first =
       operations.try_emplace(operation.name.name, Signature{operation.name.range, message}).first->second;

@@ -9,6 +9,8 @@
 
 #include <set>
 
+#include "tenon/Front/Sema/Conditions.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -123,7 +125,10 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   goal.property = nameOf(definition.property);
   if (definition.method)
     goal.method = nameOf(*definition.method);
+  goal.isPart = definition.asksForAll;
   bool good = checkSystemName(definition.subject);
+  if (goal.kind != Goal::Kind::Repair && definition.parameters.empty())
+    good &= checkRunsAlone(definition.subject);
   switch (definition.goal) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:
   case ast::GoalDefinition::GoalKind::ErrorFree:
@@ -148,8 +153,28 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
     good &= checkPropertyName(definition.property);
     break;
   }
-  if (good && (goal.contract || bindGoal(definition, goal)))
-    model->goals.push_back(std::move(goal));
+  if (!good || (!goal.contract && !bindGoal(definition, goal)))
+    return;
+  model->goals.push_back(std::move(goal));
+  if (definition.asksForAll)
+    addOtherGoals(definition);
+}
+
+/// Completes `check S;`, whose first goal is the last one so far.
+void Analyzer::addOtherGoals(const ast::GoalDefinition &definition) {
+  const Goal first = model->goals.back();
+  for (const ObserverModel *invariant : invariantsOf(first.subject.text, *model, diagnostics.sourceManager())) {
+    Goal goal = first;
+    goal.kind = Goal::Kind::Satisfies;
+    goal.property = {invariants.at(invariant->name)->name.name, first.subject.range};
+    if (bindGoal(definition, goal))
+      model->goals.push_back(std::move(goal));
+  }
+  for (Goal::Kind kind : {Goal::Kind::DeadlockFree, Goal::Kind::StuckFree}) {
+    Goal &goal = model->goals.emplace_back(first);
+    goal.kind = kind;
+    goal.method = {};
+  }
 }
 
 //===----------------------------------------------------------------------===//

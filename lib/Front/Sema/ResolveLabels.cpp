@@ -73,6 +73,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     const auto &unary = cast<ast::UnaryExpr>(expr);
     if (unary.op == ast::UnaryOperator::Complement)
       return refuseData(expr, "'~'");
+    if (unary.op == ast::UnaryOperator::Address)
+      return refuseData(expr, "`&`");
     if (unary.op == ast::UnaryOperator::Size)
       return refuseData(expr, "the size of a variable");
     e->op = unary.op == ast::UnaryOperator::Plus    ? ExprOp::Plus
@@ -136,7 +138,11 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
     e->slot = slot;
     return e;
   }
-  if (!isUpper(expr.name)) {
+  if (readsTypedValue && !mayBeConstant(expr.name) && (expr.name == "true" || expr.name == "false"))
+    return constantExpression(expr.name == "true" ? 1 : 0, expr.range);
+  if (readsTypedValue && !mayBeConstant(expr.name) && isInSomeSet(expr.name))
+    return constantExpression(Value::ofLabel(model->labels->intern(expr.name), *model->labels), expr.range);
+  if (!mayBeConstant(expr.name)) {
     reportUndefinedVariable(expr.name, expr.range);
     return constantExpression(Recovery, expr.range);
   }
@@ -240,7 +246,7 @@ IndexPattern Analyzer::resolve(const ast::IndexSpec &index) {
     pattern.kind = IndexPattern::Kind::Range;
     pattern.low = resolve(*index.low);
     pattern.high = resolve(*index.high);
-  } else if (const auto *name = dyn_cast<ast::NameExpr>(index.low); name && isUpper(name->name)) {
+  } else if (const auto *name = dyn_cast<ast::NameExpr>(index.low); name && name->mayNameType()) {
     unsigned errors = diagnostics.errorCount();
     resolveNamedIndex(*name, index.variable.has_value(), pattern);
     if (index.variable && pattern.kind == IndexPattern::Kind::Expression && diagnostics.errorCount() == errors)
@@ -319,6 +325,8 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
   case ast::LabelSet::Kind::Named:
     if (const Entry *entry = lookup(sets, set.name.name))
       pattern->constant = entry->labels;
+    else if (!sets.contains(set.name.name) && (model->spawned.contains(set.name.name) || isInSomeSet(set.name.name)))
+      pattern->constant = model->copy(ArrayRef(model->labels->intern(set.name.name))); // A thread, or a member.
     else if (lookup(ranges, set.name.name) || lookup(constants, set.name.name))
       diagnostics.error(set.name.range,
                         "'" + set.name.name + "' is a " + (lookup(ranges, set.name.name) ? "range" : "constant") +

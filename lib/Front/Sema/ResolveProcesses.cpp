@@ -285,8 +285,14 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
   };
   if (auto process = processes.find(name); process != processes.end())
     return bind(DefinitionKind::Process, process->second->parameters.size(), process->second->name.range);
-  if (auto component = componentDefinitions.find(name); component != componentDefinitions.end())
-    return bind(DefinitionKind::Component, component->second->parameters.size(), component->second->name.range);
+  if (auto component = componentDefinitions.find(name); component != componentDefinitions.end()) {
+    ArrayRef<ast::Parameter> parameters = component->second->parameters;
+    SaveAndRestore typed(readsTypedValue, any_of(parameters, std::mem_fn(&ast::Parameter::variable)));
+    if (readsTypedValue && instance.arguments.empty())
+      diagnostics.error(instance.name.range, "'" + name + "' needs its arguments, in parentheses")
+          .note(component->second->name.range, "a parameter with a type has no default");
+    return bind(DefinitionKind::Component, parameters.size(), component->second->name.range);
+  }
   if (auto observer = observerDefinitions.find(name); observer != observerDefinitions.end()) {
     diagnostics.error(instance.name.range, "'" + name + "' observes a system and cannot be composed with it")
         .note(observer->second->name.range, "it is defined here; a goal applies it: check … satisfies " + name + ";");

@@ -167,13 +167,13 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
 }
 
 /// Whether an index is a path or compares a name that is no index variable, which no label can.
-static bool mentionsVariables(const ast::Expr &index, const Scope &scope, const SharedDeclarations &shared) {
+static bool mentionsVariables(const ast::Expr &index, const Analyzer &analyzer) {
   return anyPart(index, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
     return isa<ast::PathExpr, ast::QuantifierExpr>(part) || (isa<ast::CallExpr>(part) && isDataOnly(part)) ||
-           (name && (&part != &index || shared.contains(name->name)) && !llvm::isUpper(name->name.front()) &&
-            !scope.find(name->name, slot));
+           (name && (&part != &index || analyzer.shared->contains(name->name)) && !analyzer.mayBeConstant(name->name) &&
+            !analyzer.scope.find(name->name, slot));
   });
 }
 
@@ -208,8 +208,7 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
     pattern->value = resolve(*rigid->value);
   } else if (const ast::LabelPart &head = cast<ast::ActionFormula>(formula).label->parts.front();
              head.kind == ast::LabelPart::Kind::Index && head.index.kind == ast::IndexSpec::Kind::Expression &&
-             !head.index.variable && head.range.End == formula.range.End &&
-             mentionsVariables(*head.index.low, scope, *shared)) {
+             !head.index.variable && head.range.End == formula.range.End && mentionsVariables(*head.index.low, *this)) {
     resolveCondition(*head.index.low, *pattern);
   } else {
     Scope::Region region(scope);

@@ -2,6 +2,8 @@
 
 #include "ExprChecker.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -46,7 +48,7 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
     value = slot < environment.size() ? environment[slot] : value;
   else if (const Entry *entry = lookup(constants, name))
     value = entry->constant;
-  else if (!llvm::isUpper(name.front()))
+  else if (!mayBeConstant(name))
     return !shared->contains(name) || isInSomeSet(name) ? std::optional(name) : std::nullopt;
   return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
 }
@@ -65,7 +67,7 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
     value = slot < environment.size() ? environment[slot] : Value(0);
   else if (const Entry *entry = lookup(constants, name.name))
     value = entry->constant;
-  found = value || llvm::isUpper(name.name.front());
+  found = value || mayBeConstant(name.name);
   if (value && !value->isLabel())
     return ir::number(DynamicAPInt(value->number()), name.range);
   if (value)
@@ -202,7 +204,19 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
       base = DataType::set(*member);
     break;
   case ast::TypeName::Kind::Named:
-    base = resolveNamedType(type);
+    if (isBuiltinType(type, ast::ThreadWord) && checker.unit.ports())
+      base = ir::threadType();
+    else if (isBuiltinType(type, ast::ThreadWord))
+      diagnostics
+          .error(type.range, "a `thread` cannot leave the component that has started it, since only that can join it")
+          .note("declare it within the component, as in `thread t = spawn Worker;`; others can wait for a shared "
+                "variable");
+    else if (isBuiltinType(type, ast::MutexWord) || isBuiltinType(type, ast::CondWord))
+      diagnostics
+          .error(type.range, "a `" + type.name.name + "` is declared by itself, outside of components and records")
+          .note("write `shared " + type.name.name + " x;` there, or `shared " + type.name.name + " x[2];` for several");
+    else
+      base = resolveNamedType(type);
     break;
   case ast::TypeName::Kind::Range:
     base = resolveRange(type, checker);

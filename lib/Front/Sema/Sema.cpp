@@ -16,11 +16,18 @@ std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const Se
                                DiagnosticEngine &diagnostics) {
   size_t mark = diagnostics.all().size();
   Analyzer first(options, diagnostics);
-  if (std::unique_ptr<Model> model = first.run(files); first.sharedByUse.empty())
+  std::unique_ptr<Model> model = first.run(files);
+  uint32_t sleepers = first.mostSleepers;
+  for (const SystemModel &system : (model ? model : first.model)->systems)
+    sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
+                                    return leaf.component && leaf.component->sleeps;
+                                  }));
+  if (first.sharedByUse.empty() && sleepers == first.mostSleepers)
     return model;
   diagnostics.takeSince(mark);
   Analyzer second(options, diagnostics);
   second.sharedByUse = first.sharedByUse;
+  second.mostSleepers = sleepers;
   return second.run(files);
 }
 
@@ -55,6 +62,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     ++order;
     collect(*definition);
   }
+  collectSpawned(definitions);
   order = 0;
   for (const ast::Definition *definition : definitions) {
     ++order;
@@ -140,6 +148,14 @@ void Analyzer::declareUnique(StringMap<SMRange> &table, const ast::Identifier &n
     reportDuplicate(diagnostics, name, what, entry->second);
 }
 
+void Analyzer::enterValue(Table &table, const ast::Identifier &name, StringRef what) {
+  auto [entry, isNew] = table.try_emplace(name.name);
+  if (!isNew)
+    return reportDuplicate(diagnostics, name, what, entry->second.range);
+  entry->second.range = name.range;
+  entry->second.order = order;
+}
+
 /// Enters the definition in its name space (docs/semantics.md, Names).
 void Analyzer::collect(const ast::Definition &definition) {
   const ast::Identifier &name = definition.name;
@@ -148,20 +164,15 @@ void Analyzer::collect(const ast::Definition &definition) {
     if (!isNew)
       reportDuplicate(diagnostics, name, what, entry->second->name.range);
   };
-  auto enterValue = [&](Table &table, StringRef what) {
-    auto [entry, isNew] = table.try_emplace(name.name);
-    if (!isNew)
-      return reportDuplicate(diagnostics, name, what, entry->second.range);
-    entry->second.range = name.range;
-    entry->second.order = order;
-  };
   switch (definition.kind()) {
   case ast::Definition::Kind::Const:
-    return enterValue(constants, "constant");
+    return enterValue(constants, name, "constant");
   case ast::Definition::Kind::Range:
-    return enterValue(ranges, "range");
+    return enterValue(ranges, name, "range");
   case ast::Definition::Kind::Set:
-    return enterValue(sets, "set");
+    if (const auto &set = cast<ast::SetDefinition>(definition); set.isEnum())
+      return collectEnum(set);
+    return enterValue(sets, name, "set");
   case ast::Definition::Kind::Process: {
     const auto &process = cast<ast::ProcessDefinition>(definition);
     orders[&definition] = order;
@@ -182,7 +193,7 @@ void Analyzer::collect(const ast::Definition &definition) {
       return reportDuplicate(diagnostics, name, "component", earlier);
     return enter(componentDefinitions, cast<ast::ComponentDefinition>(&definition), "component");
   case ast::Definition::Kind::Struct:
-    return enterValue(records, "record");
+    return enterValue(records, name, "record");
   case ast::Definition::Kind::Function:
     if (const ast::FunctionStatement *function = cast<ast::FunctionDefinition>(definition).function;
         !function->isOperation) {
@@ -232,6 +243,8 @@ void Analyzer::define(const ast::Definition &definition) {
   case ast::Definition::Kind::Range:
     return defineRange(cast<ast::RangeDefinition>(definition));
   case ast::Definition::Kind::Set:
+    if (const auto &set = cast<ast::SetDefinition>(definition); set.isEnum())
+      return defineEnum(set);
     return defineSet(cast<ast::SetDefinition>(definition));
   case ast::Definition::Kind::Process:
     if (isObserver(cast<ast::ProcessDefinition>(definition)))
@@ -349,10 +362,17 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
   if (entry.order != order)
     return;
   unsigned errors = diagnostics.errorCount();
-  const Expression *value = resolve(*definition.value);
+  const Expression *value =
+      definition.type || definition.isDirective ? resolveTyped(*definition.value) : resolve(*definition.value);
   std::optional<Value> constant = overrideValue(definition.name.name, definition.name.range);
   if (!constant && diagnostics.errorCount() == errors)
     constant = evaluator.evaluate(*value, environment);
+  if (constant && definition.type)
+    withConstants([&](ExprChecker &checker) {
+      std::optional<DataType> type = resolveType(*definition.type, checker);
+      ir::ExprRef typed = type ? asConstantOf(*type, *constant, definition.name) : nullptr;
+      constant = typed ? std::optional(valueOfConstant(*typed)) : std::nullopt;
+    });
   entry.valid = constant.has_value();
   entry.constant = constant.value_or(0);
 }
@@ -413,6 +433,10 @@ bool Analyzer::expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast
 std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters) {
   std::vector<ParameterModel> resolved;
   for (const ast::Parameter &parameter : parameters) {
+    if (parameter.variable) {
+      resolved.push_back({nameOf(parameter.name), openArgument()});
+      continue;
+    }
     unsigned errors = diagnostics.errorCount();
     std::optional<Value> value = overrideValue(parameter.name.name, parameter.name.range);
     // Defaults see constants only, not other parameters.
@@ -427,6 +451,8 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
       diagnostics.error(parameter.name.range, "duplicate parameter '" + parameter.name.name + "'")
           .note(earlier->range, "it is declared here already");
     scope.declare({parameter.name.name, parameter.name.range, true, false});
+    if (parameter.variable) // The checker of its component declares it.
+      scope.hide(parameter.name.name);
   }
   return resolved;
 }

@@ -111,7 +111,7 @@ void Analyzer::checkSharedByUse() {
     auto isPrefixedUser = [&](const SystemLeaf &leaf) {
       return leaf.component && !leaf.prefix.empty() &&
              any_of(leaf.component->shared, [&](const VariableModel &variable) {
-               return shared->at(declaredNameOf(variable)).channel == channel;
+               return shared->lookup(declaredNameOf(variable)).channel == channel;
              });
     };
     if (any_of(model->systems, [&](const SystemModel &system) { return any_of(system.leaves, isPrefixedUser); }))

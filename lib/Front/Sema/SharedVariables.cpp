@@ -5,6 +5,8 @@
 #include "Analyzer.h"
 #include "ExprChecker.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 #include "llvm/ADT/IntEqClasses.h"
 #include "llvm/ADT/MapVector.h"
 
@@ -32,6 +34,8 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
       return clash("a channel", channel.range);
   if (const ast::FunctionStatement *function = functions.lookup(name.name))
     return clash("a function", function->name.range);
+  if (constants.contains(name.name))
+    return clash("a constant", constants.at(name.name).range);
   if (name.name != "true" && name.name != "false")
     return true;
   diagnostics.error(name.range, "'" + name.name + "' is a value, not a name");
@@ -41,19 +45,24 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
 void Analyzer::defineShared(const ast::SharedDefinition &definition) {
   withConstants([&](ExprChecker &checker) {
     for (const ast::Declarator &item : definition.declaration.items) {
-      std::optional<DataType> type = arrayOf(resolveType(definition.declaration.type, checker), item.sizes, checker);
+      const ast::TypeName &written = definition.declaration.type;
+      bool isCond = isBuiltinType(written, ast::CondWord);
+      std::optional<DataType> type =
+          arrayOf(isCond ? arrayOf(ir::condType(mostSleepers), written.sizes, checker) : resolveType(written, checker),
+                  item.sizes, checker);
       SharedDeclaration &declared = (*shared)[item.name.name];
       if (declared.range.Start != item.name.range.Start || !checkSharedName(item.name) || !type)
         continue;
       std::shared_ptr<ir::Variable> variable =
           ir::newVariable(item.name.name, *type, ir::Storage::Shared, item.name.range);
       declared.variable = variable;
-      if (definition.isMutex) {
-        variable->isMutex = true;
-        if (item.initial)
+      if (definition.isMutex || isCond) {
+        declared.variable = ir::newMutexOrCond(*variable, mostSleepers);
+        if (item.initial && isCond)
+          diagnostics.error(item.initial->range, "a condition variable has no initializer");
+        else if (item.initial)
           diagnostics.error(item.initial->range, "a mutex has no initializer")
               .note("it is free at first; a component can take it with `lock()`");
-        variable->initial = ir::leastOf(*type)->constant;
         continue;
       }
       if (!item.initial)

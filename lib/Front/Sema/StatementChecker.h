@@ -21,8 +21,9 @@ public:
       : values(values), isInAutomaton(isInAutomaton) {}
 
   // CheckStatements.cpp
-  /// The first parameters are given, and those of the source follow.
-  ir::FunctionRef function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters);
+  /// The first parameters are given, and those of the source follow. The references among these stand for `places`.
+  ir::FunctionRef function(const ast::FunctionStatement &written, std::vector<ir::VariableRef> parameters,
+                           llvm::ArrayRef<ir::ExprRef> places);
   /// The same for a function whose parameters are in scope.
   ir::FunctionRef body(const ast::FunctionStatement &written, ir::Function head);
   /// They stand in the present scope. The outermost block of a component has its own way to declare.
@@ -30,6 +31,9 @@ public:
   /// It has a scope of its own.
   Flow nested(const ast::Statement &statement);
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
+
+  /// Gives a `const` its value, if that is a constant. It then needs no variable. Returns false after an error.
+  bool markConst(DataSymbol &symbol, const ir::ExprRef &value, const ast::Declarator &item);
 
   // CheckSteps.cpp
   ir::StmtRef step(const ast::SimpleStatement &written, llvm::SMRange range);
@@ -62,6 +66,10 @@ private:
   ir::StmtRef withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel);
   ir::StmtRef useQueue(const ast::SimpleStatement &written);
 
+  // CheckSwitch.cpp
+  Flow dispatch(const ast::SwitchStatement &statement);
+  std::vector<ir::ExprRef> conditionsOfCases(const ast::SwitchStatement &statement, const ir::ExprRef &tested);
+
   // CheckLocks.cpp
   ir::ExprRef mutexAt(const ast::LabelElement &label);
   ir::StmtRef callMutex(const ast::SimpleStatement &written, llvm::SMRange range);
@@ -76,7 +84,8 @@ private:
   DiagnosticEngine &diagnostics = values.diagnostics;
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
-  std::vector<bool> loops; ///< For each loop around the statement at work, whether it has a `break`.
+  std::vector<bool> loops; ///< For each loop and `switch` around the statement at work, whether it has a `break`.
+  size_t switches = 0;     ///< So many of these are no loops.
 };
 
 /// The declaration of a variable with this initializer, which may be null.

@@ -41,7 +41,7 @@ bool SystemFlattener::run(const CompositeModel &definition, ArrayRef<Value> argu
 
 void SystemFlattener::run(const ComponentModel &component) {
   system.name = component.name;
-  system.isAlone = true;
+  system.isAlone |= component.threads.empty() || model.isolated.contains(component.declaredName);
   system.range = component.range;
   SystemLeaf &leaf = addLeaf(component.range);
   leaf.component = &component;
@@ -59,7 +59,8 @@ bool SystemFlattener::isCalled(const ComponentModel &provider) const {
 void SystemFlattener::runDefault(std::optional<DefinitionRef> only) {
   system.name = defaultSystemName(model);
   for (const DefinitionRef &definition : only ? ArrayRef(*only) : ArrayRef(model.definitions)) {
-    if (definition.kind == DefinitionKind::Composite)
+    if (definition.kind == DefinitionKind::Composite ||
+        (!only && model.spawned.contains(model.definitionName(definition))))
       continue;
     if (!only && model.library.contains(model.definitionName(definition)) &&
         !isCalled(model.components[definition.index]))
@@ -73,7 +74,8 @@ void SystemFlattener::runDefault(std::optional<DefinitionRef> only) {
       leaf.range = leaf.component->range;
     }
   }
-  system.isAlone = system.leaves.size() == 1;
+  system.isAlone =
+      system.leaves.size() == 1 && (!system.leaves[0].component || system.leaves[0].component->threads.empty());
   nameLeaves();
 }
 
@@ -149,6 +151,7 @@ SystemLeaf &SystemFlattener::addLeaf(SMRange range) {
 
 /// Names that a property can write, where there is just one leaf for it.
 void SystemFlattener::nameLeaves() {
+  addThreads();
   std::map<std::string, unsigned> prefixes, full;
   auto own = [](const SystemLeaf &leaf) { return leaf.component ? leaf.component->declaredName : leaf.definition; };
   auto both = [&](const SystemLeaf &leaf) {

@@ -33,6 +33,8 @@ private:
   bool admitsComponents(const CompositeModel &composite);
   SystemLeaf &addLeaf(llvm::SMRange range);
   void nameLeaves();
+  /// Puts the threads of each leaf behind it (SpawnedLeaves.cpp).
+  void addThreads();
   std::vector<SystemLeaf> unshared(const SystemLeaf &leaf, LabelId label);
   LabelOperation prefixing(LabelOperation::Kind kind);
   void hideWholeChannels();

@@ -4,6 +4,7 @@
 
 #include "StatementChecker.h"
 
+#include "tenon/IR/Passes/Builtins.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -75,13 +76,15 @@ std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &
   std::shared_ptr<ir::Variable> &known = locals[name.range.Start.getPointer()];
   if (!known || known->type != type) {
     known = ir::newVariable(name.name, type, ir::Storage::Local, name.range);
+    if (type.innermost() == ir::threadType())
+      known->initial = ir::leastOf(type)->constant;
     known->function = active.empty() ? StringRef() : active.back().function->name.name;
   }
   return known;
 }
 
 ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const Situation &situation,
-                                   std::vector<ir::VariableRef> prefixes) {
+                                   std::vector<ir::VariableRef> prefixes, ArrayRef<ir::ExprRef> places) {
   constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double them.
   if (isActive(&function)) {
     analyzer.diagnostics.error(call, "function '" + function.name.name + "' calls itself")
@@ -93,7 +96,7 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
     if (analyzer.operations.contains(outer.function->name.name))
       instance.wrappers.push_back(outer.function);
   for (const Instance &known : checked[&function])
-    if (known.situation == situation && known.wrappers == instance.wrappers)
+    if (places.empty() && known.situation == situation && known.wrappers == instance.wrappers)
       return known.function;
   if (++checks == MaxChecks)
     diagnostics.error(call, "the calls with prefixes expand to more than " + Twine(MaxChecks) + " statements");
@@ -110,9 +113,9 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
   analyzer.reached.insert(&function);
   active.push_back({&function, call});
   ExprChecker inner(*this, situation);
-  instance.function = StatementChecker(inner).function(function, std::move(prefixes));
+  instance.function = StatementChecker(inner).function(function, std::move(prefixes), places);
   active.pop_back();
-  if (!situation.prefix)
+  if (!situation.prefix && places.empty())
     checked[&function].push_back(instance);
   return instance.function;
 }

@@ -26,13 +26,15 @@ class ExprChecker;
 
 /// A name in scope.
 struct DataSymbol {
-  enum class Kind { Variable, Chosen, Quantified };
+  enum class Kind { Variable, Chosen, Quantified, Reference };
   ast::Identifier name;
   std::shared_ptr<ir::Variable> variable = {}; ///< It is null if the declaration has an error.
   Kind kind = Kind::Variable;
   /// In an instance of a quantifier, the index is a constant, a label, or both for the member of an enumeration.
+  /// A `const` and a fixed parameter may have a constant here, and a reference has the place that it stands for.
   ir::ExprRef value = {};
   llvm::StringRef label = {};
+  bool isConst = false;
 };
 
 /// What the code around a place allows. A function is checked once for each situation that it is called in.
@@ -80,9 +82,9 @@ public:
   /// The function that a callee means where the innermost active function stands. It is null for an operation.
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
   bool seesComponent() const { return active.empty() || !analyzer.functionOrders.contains(active.back().function); }
-  /// `prefixes` are the parameters that the indices of the call's prefix are passed as.
+  /// `places` are the arguments by reference. Their indices and those of the call's prefix are passed as `prefixes`.
   ir::FunctionRef check(const ast::FunctionStatement &function, llvm::SMRange call, const Situation &situation,
-                        std::vector<ir::VariableRef> prefixes = {});
+                        std::vector<ir::VariableRef> prefixes = {}, llvm::ArrayRef<ir::ExprRef> places = {});
   /// The variable of a declaration in a block or a function, which is the same for all calls.
   std::shared_ptr<ir::Variable> localVariable(const ast::Identifier &name, DataType type);
   /// The innermost call at work that the user has written.

@@ -147,6 +147,12 @@ private:
       return atContinue.merge(std::exchange(unset, {}));
     case Kind::Return:
       return atReturn.merge(std::exchange(unset, {}));
+    case Kind::Breakable: {
+      SaveAndRestore outer(atBreak, Variables());
+      for (const ir::StmtRef &child : statement.children)
+        follow(*child);
+      return unset.merge(atBreak);
+    }
     case Kind::Body: {
       SaveAndRestore outer(atReturn, Variables());
       for (const ir::StmtRef &child : statement.children)

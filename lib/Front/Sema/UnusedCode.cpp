@@ -40,6 +40,8 @@ public:
     ast::forEachChild(&definition, [&](ast::Node node) {
       if (const auto *declare = node.as<ast::DeclareStatement>())
         declareOwn(declare->declaration);
+      else if (const auto *parameter = node.as<ast::Parameter>(); parameter && parameter->variable)
+        declareOwn({{}, parameter->variable->type, ast::Declarator{parameter->name, {}}});
       else if (node.is<ast::LocalProcess>())
         visit(node);
     });
@@ -224,6 +226,9 @@ static std::vector<Diagnostic> mistakesInUnused(ArrayRef<const ast::Definition *
   copy.model->unprefixed = original.model->unprefixed;
   copy.channelNumbers = original.channelNumbers;
   copy.operations = original.operations;
+  copy.componentDefinitions = original.componentDefinitions;
+  copy.orders = original.orders;
+  copy.mostSleepers = original.mostSleepers;
   copy.libraryBuffers = original.libraryBuffers;
   auto check = [&](const ast::Definition &definition, bool hasPorts) {
     copy.scope = Scope();

@@ -18,6 +18,7 @@ Definition *AstBuilder::definition(P::DefinitionContext *rule) {
   dialect = Dialect::Fsp;
   Definition *result = bareDefinition(rule);
   result->given = rule->given != nullptr;
+  result->hasSemicolon = rule->ending != nullptr;
   result->range = range(rule);
   return result;
 }
@@ -27,6 +28,10 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     return modelDefinition(rule->modelDef);
   if (rule->constDef)
     return constDefinition(rule->constDef);
+  if (rule->typedConstDef)
+    return typedConstDefinition(rule->typedConstDef);
+  if (rule->enumDef)
+    return enumDefinition(rule->enumDef);
   if (rule->rangeDef)
     return rangeDefinition(rule->rangeDef);
   if (rule->setDef)
@@ -76,7 +81,9 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
 }
 
 Definition *AstBuilder::constDefinition(P::ConstDefinitionContext *rule) {
-  return context.create<ConstDefinition>(range(rule), identifier(rule->name), expr(rule->value));
+  auto *definition = context.create<ConstDefinition>(range(rule), identifier(rule->name), expr(rule->value));
+  definition->isDirective = identifier(rule->start).name.front() == '#';
+  return definition;
 }
 
 Definition *AstBuilder::rangeDefinition(P::RangeDefinitionContext *rule) {
@@ -200,6 +207,7 @@ llvm::ArrayRef<GoalDefinition::Clause> AstBuilder::contractClauses(const std::ve
 Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   auto *definition = context.create<GoalDefinition>(
       range(rule), goalKindOf(token(rule->relation ? rule->relation : rule->start).type));
+  definition->asksForAll = rule->relation && token(rule->relation).isImplied;
   if (rule->wanted)
     reachTarget(rule->wanted, *definition);
   if (rule->fairness) {
@@ -363,21 +371,18 @@ void AstBuilder::checkSigns(llvm::ArrayRef<antlr4::Token *> signs) {
     llvm::StringRef pair = tokens.source().slice(begin, end);
     if (pair != "++" && pair != "--")
       continue;
-    if (sign == signs.front())
-      diagnostics.error(tokens.range(begin, end),
-                        "`x" + pair + "` is a statement, and cannot stand within an expression");
-    else
-      diagnostics.error(tokens.range(begin, end), "`" + pair + "` stands behind its variable, as in `x" + pair + "`")
-          .note("it is a statement, and cannot stand within an expression; two signs need a space between them");
+    diagnostics.error(tokens.range(begin, end), "`" + pair + "` changes a variable, and cannot stand here")
+        .note("two signs need a space between them");
     return;
   }
 }
 
 static UnaryOperator unaryOperator(size_t type) {
-  return type == TokenType::Plus    ? UnaryOperator::Plus
-         : type == TokenType::Minus ? UnaryOperator::Minus
-         : type == TokenType::Bang  ? UnaryOperator::Not
-                                    : UnaryOperator::Complement;
+  return type == TokenType::Plus          ? UnaryOperator::Plus
+         : type == TokenType::Minus       ? UnaryOperator::Minus
+         : type == TokenType::ByReference ? UnaryOperator::Address
+         : type == TokenType::Bang        ? UnaryOperator::Not
+                                          : UnaryOperator::Complement;
 }
 
 template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rule) {
@@ -395,8 +400,17 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
     result = unsignedOperand(rule, span(first, rule->stop));
   if (scope.exceeded())
     return result;
-  checkSigns(rule->signs);
-  for (const antlr4::Token *sign : llvm::reverse(rule->signs))
+  llvm::ArrayRef<antlr4::Token *> signs = rule->signs;
+  if (signs.size() >= 2 && dialect == Dialect::Component && llvm::isa<NameExpr, PathExpr>(result)) {
+    const antlr4::Token *front = signs.end()[-2];
+    if (llvm::StringRef pair = tokens.source().slice(token(front).begin, token(signs.back()).end);
+        pair == "++" || pair == "--") {
+      result = builtinCall(span(front, rule->stop), CallForm::Prefix, {pair, span(front, signs.back())}, {result});
+      signs = signs.drop_back(2);
+    }
+  }
+  checkSigns(signs);
+  for (const antlr4::Token *sign : llvm::reverse(signs))
     result = context.create<UnaryExpr>(span(sign, rule->stop), unaryOperator(token(sign).type), result);
   return result;
 }
@@ -408,6 +422,13 @@ template <typename OperandRule> const Expr *AstBuilder::unsignedOperand(OperandR
     if (rule->decimal) {
       refuseOutsideData(range(rule->decimal), "a decimal number");
       result = context.create<DecimalExpr>(range(rule->decimal), tokens.spelling(token(rule->decimal)));
+    } else if (rule->postfix) {
+      const Expr *changed = path(rule, span(rule->name, tokens.get(token(rule->postfix).index - 1)));
+      result = builtinCall(where, CallForm::Postfix, identifier(rule->postfix), {changed});
+    } else if (rule->spawned) {
+      result = spawnCall(rule->spawned);
+    } else if (rule->any) {
+      result = anyValue(rule, where);
     } else if (rule->name) {
       result = path(rule, where);
     } else if (rule->quantifier) {
@@ -505,15 +526,26 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
     for (const PathStep &step : steps)
       if (!step.index)
         call->callee = step.name;
+    if (root.name == "any" && call->arguments.size() == 1 && llvm::isa<NameExpr>(call->arguments.front())) {
+      const auto &name = llvm::cast<NameExpr>(*call->arguments.front());
+      auto *type = context.create<TypeName>();
+      type->kind = TypeName::Kind::Named;
+      type->range = name.range;
+      type->name = {name.name, name.range};
+      call->type = type;
+    }
     return call;
   }
-  if (steps.empty())
-    return context.create<NameExpr>(root);
+  if (steps.empty()) {
+    auto *name = context.create<NameExpr>(root);
+    name->isDeclaredType = !name->mayNameType() && token(rule->name).type == TokenType::Upper;
+    return name;
+  }
   refuseOutsideData(steps.front().range, steps.front().index ? "an element of an array" : "a name with a dot");
   return context.create<PathExpr>(where, root, steps);
 }
 
-const LabelElement *AstBuilder::calleeLabel(Identifier root, llvm::ArrayRef<PathStep> steps) {
+LabelElement *AstBuilder::calleeLabel(Identifier root, llvm::ArrayRef<PathStep> steps) {
   std::vector<LabelPart> parts(1);
   parts.front().name = root.name;
   parts.front().range = root.range;
@@ -663,7 +695,7 @@ const LabelSet *AstBuilder::difference(const LabelSet *left, llvm::ArrayRef<P::S
 
 static bool isUpperName(const Expr *e) {
   const auto *name = llvm::dyn_cast<NameExpr>(e);
-  return name && name->name.front() >= 'A' && name->name.front() <= 'Z';
+  return name && name->mayNameType();
 }
 
 IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
@@ -1073,7 +1105,12 @@ Definition *AstBuilder::sharedDefinition(P::SharedDefinitionContext *rule, llvm:
 Definition *AstBuilder::componentDefinition(P::ComponentDefinitionContext *rule) {
   dialect = Dialect::Component;
   auto *definition = context.create<ComponentDefinition>(range(rule), identifier(rule->name));
-  definition->parameters = parameters(rule->params);
+  std::vector<Parameter> all;
+  for (P::ComponentParameterContext *parameter : rule->params)
+    all.push_back(componentParameter(parameter));
+  definition->parameters = context.copy(all);
+  definition->hasEmptyList = rule->listed && all.empty();
+  definition->saysVoid = rule->nothing != nullptr;
   definition->braces = span(rule->open, rule->close);
   definition->items = statements(rule->items);
   definition->restarts = rule->crash && token(rule->crash).type == TokenType::Restart;
@@ -1135,8 +1172,10 @@ const Action *AstBuilder::action(P::OperationContext *rule) {
   action->kind = op == TokenType::Question ? Action::Kind::Read
                  : op == TokenType::Bang   ? Action::Kind::Write
                                            : Action::Kind::Assign;
+  if (action->kind == Action::Kind::Assign)
+    action->label = asPlace(action->label);
   if (rule->place)
-    action->place = label(rule->place);
+    action->place = asPlace(label(rule->place));
   if (rule->value)
     action->value = expr(rule->value);
   if (dialect == Dialect::Component)
@@ -1254,11 +1293,13 @@ const Statement *AstBuilder::statement(P::StatementContext *rule) {
     return ifStatement(rule);
   auto *declared = context.create<DeclareStatement>(range(rule), declaration(rule->declares));
   declared->declaration.isDurable = rule->durable != nullptr;
+  declared->declaration.isConst = rule->readOnly != nullptr;
   return declared;
 }
 
 Formal AstBuilder::formal(P::FormalContext *rule) {
-  Formal result{dataType(rule->type), rule->name ? identifier(rule->name) : Identifier()};
+  Formal result{dataType(rule->type), rule->name ? identifier(rule->name) : Identifier(), rule->readOnly != nullptr,
+                rule->byReference != nullptr};
   std::vector<const Expr *> sizes = exprs(rule->sizes);
   llvm::append_range(sizes, result.type.sizes);
   result.type.sizes = context.copy(sizes);
@@ -1299,6 +1340,7 @@ template <typename FunctionRule> const FunctionStatement *AstBuilder::function(F
   for (P::FormalContext *item : tail->items)
     formals.push_back(formal(item));
   function->formals = context.copy(formals);
+  function->saysVoid = tail->nothing != nullptr;
   bool isOfFile = token(rule->start).isMark();
   function->isOperation = tokens.at(token(rule->start).index + isOfFile).type == TokenType::Operation;
   function->guard = tail->guard ? expr(tail->guard) : nullptr;
@@ -1328,6 +1370,8 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
       branches.push_back(statements(branch->inner));
     return context.create<SelectStatement>(range(rule), context.copy(branches));
   }
+  case TokenType::Switch:
+    return switchStatement(rule);
   case TokenType::Atomic:
     return context.create<AtomicStatement>(range(rule), block(rule->atomic));
   case TokenType::Idle:
@@ -1422,6 +1466,13 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
   using Kind = SimpleStatement::Kind;
   SimpleStatement simple;
   simple.range = range(rule);
+  if (rule->spawned) {
+    const CallExpr *call = spawnCall(rule->spawned);
+    simple.kind = Kind::Call;
+    simple.target = call->label;
+    simple.arguments = call->arguments;
+    return simple;
+  }
   simple.target = label(rule->target);
   if (rule->args) {
     simple.kind = Kind::Call;
@@ -1431,9 +1482,11 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
   if (!rule->op)
     return simple;
   size_t op = token(rule->op).type;
-  simple.opRange = range(rule->op);
+  simple.opRange = tokens.range(token(rule->op).begin, token(rule->op).end - (op == TokenType::Postfix));
+  if (op == TokenType::Postfix)
+    op = identifier(rule->op).name == "++" ? TokenType::Plus : TokenType::Minus;
   if (rule->place)
-    simple.place = label(rule->place);
+    simple.place = asPlace(label(rule->place));
   if (rule->value)
     simple.value = expr(rule->value);
   if (op == TokenType::Question) {
@@ -1442,6 +1495,7 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
     simple.kind = Kind::Write;
   } else {
     simple.kind = rule->value ? Kind::Assign : Kind::Step;
+    simple.target = asPlace(simple.target);
     simple.colon = op == TokenType::ColonEqual;
     if (!simple.colon && op != TokenType::Equal)
       simple.op = operatorOf(op);

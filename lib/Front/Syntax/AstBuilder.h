@@ -68,6 +68,17 @@ private:
   const ast::Action *action(P::OperationContext *rule);
   const ast::Statement *actionStatement(P::OperationContext *rule);
 
+  // The forms of C, and `spawn` (FormsOfC.cpp).
+  ast::Definition *typedConstDefinition(P::TypedConstDefinitionContext *rule);
+  ast::Definition *enumDefinition(P::EnumDefinitionContext *rule);
+  ast::Parameter componentParameter(P::ComponentParameterContext *rule);
+  const ast::Statement *switchStatement(P::StatementContext *rule);
+  ast::CallExpr *builtinCall(llvm::SMRange where, ast::CallForm form, ast::Identifier callee,
+                             const std::vector<const ast::Expr *> &arguments);
+  const ast::CallExpr *spawnCall(P::SpawnCallContext *rule);
+  const ast::Expr *anyValue(P::DataOperandContext *rule, llvm::SMRange where);
+  const ast::LabelElement *asPlace(const ast::LabelElement *label);
+
   // Processes, composites and formulas.
   ast::Definition *process(P::ProcessDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
   ast::Definition *composite(P::CompositeDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);
@@ -95,7 +106,7 @@ private:
   llvm::ArrayRef<ast::PathStep> pathSteps(const std::vector<P::PathStepContext *> &rules);
   template <typename ExprRule> const ast::Expr *conditionalExpr(ExprRule *rule);
   const ast::Expr *path(P::DataOperandContext *rule, llvm::SMRange where);
-  const ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);
+  ast::LabelElement *calleeLabel(ast::Identifier root, llvm::ArrayRef<ast::PathStep> steps);
   void refuseOutsideData(llvm::SMRange where, const llvm::Twine &what);
   const ast::Expr *integer(antlr4::Token *token);
   template <typename ExprRule> llvm::ArrayRef<const ast::Expr *> exprs(const std::vector<ExprRule *> &rules);

@@ -1,6 +1,7 @@
 //===- ContextualWords.cpp - Words that are keywords in components only ---===//
 
 #include "ContextualWords.h"
+#include "TokenScanner.h"
 
 #include "SyntaxErrors.h"
 
@@ -15,12 +16,13 @@ namespace {
 
 using T = TokenType;
 
-class WordMarker {
+class WordMarker : TokenScanner {
 public:
-  explicit WordMarker(TokenBuffer &buffer) : tokens(buffer) {}
+  explicit WordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
 
   void run() {
     markSetTypes();
+    markWordsOfC(tokens);
     markDefinitions();
     markOperationLabels();
     for (size_t i = 0; i < tokens.last(); ++i)
@@ -34,20 +36,6 @@ public:
   }
 
 private:
-  llvm::StringRef text(size_t i) const { return tokens.spelling(tokens.at(i)); }
-  bool opens(size_t i) const {
-    size_t own = type(i);
-    return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace || own == T::SetType;
-  }
-  bool closes(size_t i) const {
-    size_t own = type(i);
-    return own == T::RightBracket || own == T::RightParen || own == T::RightBrace || own == T::SetEnd;
-  }
-  bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
-  size_t type(size_t i) const { return tokens.at(i).type; }
-  bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
-  bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
-
   /// Whether a definition may start at token `i`. A label may end before it, but not without an end of its own: in
   /// `menu M = observer P = …` the word is the label.
   bool mayStart(size_t i) const {
@@ -56,34 +44,6 @@ private:
     if (type(i - 1) == T::Dot)
       return !touchesPrevious(i);
     return !is(i - 1, {T::Equal, T::Then, T::Arrow, T::Comma, T::LeftParen, T::LeftBrace, T::Bar});
-  }
-
-  /// The token behind the bracket that closes the one at `i`.
-  size_t closing(size_t i) const {
-    size_t depth = 0;
-    for (; i < tokens.last(); ++i) {
-      if (opens(i))
-        ++depth;
-      else if (closes(i) && --depth == 0)
-        return i + 1;
-    }
-    return i;
-  }
-
-  static size_t typeWord(llvm::StringRef word) {
-    return llvm::StringSwitch<size_t>(word)
-        .Case("int", T::IntType)
-        .Case("real", T::RealType)
-        .Case("bool", T::BoolType)
-        .Case("bits", T::BitsType)
-        .Case("void", T::Void)
-        .Default(T::Lower);
-  }
-
-  size_t behindIndices(size_t i) const {
-    while (type(i) == T::LeftBracket)
-      i = closing(i);
-    return i;
   }
 
   /// Whether token `i` is a word of FSP that an operation may have as its name.
@@ -109,7 +69,7 @@ private:
     size_t name = behindIndices(i + 1);
     if (type(i) == T::SetType) {
       name = behindIndices(closing(i));
-    } else if (type(i) == T::Lower && type(i + 1) != T::LeftParen) {
+    } else if (type(i) == T::Lower && !is(i + 1, {T::LeftParen, T::DotDot})) {
       if (typeWord(text(i)) == T::Lower)
         return 0;
     } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
@@ -126,7 +86,7 @@ private:
       while (i < limit && is(i, {T::Minus, T::Hash, T::Tilde}))
         ++i;
       i += (isUpper(i) || type(i) == T::Lower) && type(i + 1) == T::LeftParen;
-      if (!isUpper(i) && !is(i, {T::Integer, T::LeftParen}))
+      if (!isUpper(i) && !is(i, {T::Integer, T::LeftParen, T::Lower}))
         return 0;
       i = type(i) == T::LeftParen ? closing(i) : i + 1;
       if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft, T::ShiftRight,
@@ -463,8 +423,8 @@ private:
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
-    bool mayFollowType =
-        !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle, T::Unfair, T::Durable});
+    bool mayFollowType = !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle,
+                                     T::Unfair, T::Durable, T::CaseColon});
     if (mayFollowType && (type(i + 2) != T::Lower || typeWord(text(i + 2)) != T::Lower))
       return false;
     size_t next = closing(i + 1);
@@ -473,7 +433,8 @@ private:
   }
 
   bool beginsStatement(size_t i) const {
-    return isUpper(i) || isReservedWord(type(i)) || is(i, {T::Lower, T::LeftBrace});
+    return isUpper(i) || isReservedWord(type(i)) || is(i, {T::Lower, T::LeftBrace, T::Spawn, T::Switch}) ||
+           (isDoubleSign(i) && type(i + 2) == T::Lower);
   }
 
   void markWord(size_t i) {
@@ -482,7 +443,7 @@ private:
     bool onNewLine = tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
     bool starts = onNewLine || i == behindChoose ||
                   is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
-                             T::Unfair, T::Durable});
+                             T::Unfair, T::Durable, T::CaseColon});
     if (size_t marked = typeWord(word); marked != T::Lower) {
       size_t next = behindIndices(i + 1);
       if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
@@ -496,7 +457,7 @@ private:
       behindChoose = behindIndices(i + 1);
       return tokens.retype(i, T::Choose);
     }
-    if (!starts || is(i + 1, {T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
+    if (!starts || is(i + 1, {T::Postfix, T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
       return;
     if (isOperation(i)) {
       markSignature(i);
@@ -525,7 +486,6 @@ private:
                          .Default(T::Lower));
   }
 
-  TokenBuffer &tokens;
   llvm::StringSet<> operationWords;
   size_t behindChoose = 0; ///< Where the statement of the last `choose` begins.
 };

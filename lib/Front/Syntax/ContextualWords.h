@@ -12,6 +12,9 @@ namespace tenon {
 /// what follows shows that it is a channel, a label or a variable (`accept?x`, `or = 1`). Linear.
 void markComponentWords(TokenBuffer &tokens);
 
+/// The first part of that: the words and signs that come from C, and the words of threads.
+void markWordsOfC(TokenBuffer &tokens);
+
 /// The same for a word of MTSA at token `i`, where a definition can begin, and for the members of a spec behind it.
 void markControlWord(TokenBuffer &tokens, size_t i);
 

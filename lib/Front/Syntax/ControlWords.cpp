@@ -76,6 +76,7 @@ llvm::ArrayRef<ast::Identifier> AstBuilder::identifiers(const std::vector<antlr4
 
 ast::Definition *AstBuilder::macroDefinition(P::MacroDefinitionContext *rule) {
   auto *definition = context.create<ast::MacroDefinition>(range(rule), identifier(rule->name));
+  definition->isDirective = identifier(rule->start).name.front() == '#';
   definition->formals = identifiers(rule->formals);
   definition->value = expr(rule->value);
   return definition;

@@ -239,10 +239,11 @@ void DocumentBuilder::names(StringRef open, ArrayRef<Identifier> items, StringRe
 }
 
 void DocumentBuilder::macro(const MacroDefinition &macro) {
-  header("def", macro.name);
+  header(macro.isDirective ? "#define" : "def", macro.name);
   names("(", macro.formals, ")");
   out.space();
-  word("=");
+  if (!macro.isDirective)
+    word("=");
   expr(*macro.value);
 }
 
@@ -325,6 +326,10 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   case GoalDefinition::GoalKind::DeadlockFree:
   case GoalDefinition::GoalKind::ErrorFree:
   case GoalDefinition::GoalKind::StuckFree:
+    if (goal.asksForAll) {
+      header("check", goal.subject);
+      break;
+    }
     word("check");
     header(goal.goal == GoalDefinition::GoalKind::DeadlockFree ? "deadlockfree"
            : goal.goal == GoalDefinition::GoalKind::ErrorFree  ? "errorfree"
@@ -408,13 +413,14 @@ void DocumentBuilder::definition(const Definition &definition) {
     return this->composite(*composite);
   if (const auto *component = dyn_cast<ComponentDefinition>(&definition))
     return this->component(*component);
+  if (const auto *set = dyn_cast<SetDefinition>(&definition); set && set->isEnum())
+    return enumeration(*set);
   if (const auto *spec = dyn_cast<SpecDefinition>(&definition))
     return this->spec(*spec);
   auto indent = out.indent(2);
   switch (definition.kind()) {
   case Definition::Kind::Const:
-    equation("const", definition.name);
-    return expr(*cast<ConstDefinition>(definition).value);
+    return constant(cast<ConstDefinition>(definition));
   case Definition::Kind::Range:
     equation("range", definition.name);
     expr(*cast<RangeDefinition>(definition).low);
@@ -532,6 +538,8 @@ static StringRef spellingOf(UnaryOperator op) {
     return "!";
   case UnaryOperator::Complement:
     return "~";
+  case UnaryOperator::Address:
+    return "&";
   case UnaryOperator::Size:
     return "#";
   }
@@ -545,6 +553,14 @@ static bool startsWithSign(const Expr *e) {
 }
 
 /// Chains of operators of one level can be long, and lean to the left.
+/// Whether it is `x++`, or begins with `++x`. Another sign must not touch these.
+static bool counts(const Expr &expr) {
+  if (const auto *binary = dyn_cast<BinaryExpr>(&expr))
+    return counts(*binary->lhs);
+  const auto *call = dyn_cast<CallExpr>(&expr);
+  return call && call->label && (call->label->form == CallForm::Prefix || call->label->form == CallForm::Postfix);
+}
+
 void DocumentBuilder::binary(const BinaryExpr &expr) {
   SmallVector<const BinaryExpr *, 8> chain;
   const Expr *first = &expr;
@@ -558,7 +574,8 @@ void DocumentBuilder::binary(const BinaryExpr &expr) {
   auto indent = out.indent(2);
   for (const BinaryExpr *link : reverse(chain)) {
     OperatorStyle style = styleOf(link->op);
-    bool spaced = style.isSpaced() || startsWithSign(link->rhs);
+    bool spaced = style.isSpaced() || startsWithSign(link->rhs) || counts(*link->rhs) ||
+                  counts(isa<BinaryExpr>(link->lhs) ? *cast<BinaryExpr>(link->lhs)->rhs : *link->lhs);
     if (spaced)
       out.fill();
     out.text(style.spelling);
@@ -634,7 +651,8 @@ void DocumentBuilder::expr(const Expr &expr) {
 void DocumentBuilder::unary(const UnaryExpr &expr) {
   out.text(spellingOf(expr.op));
   const auto *inner = dyn_cast<UnaryExpr>(expr.operand);
-  if (inner && inner->op == expr.op && (expr.op == UnaryOperator::Plus || expr.op == UnaryOperator::Minus))
+  if (((inner && inner->op == expr.op) || counts(*expr.operand)) &&
+      (expr.op == UnaryOperator::Plus || expr.op == UnaryOperator::Minus))
     out.space();
   this->expr(*expr.operand);
 }
@@ -653,6 +671,8 @@ void DocumentBuilder::pathSteps(ArrayRef<PathStep> steps) {
 }
 
 void DocumentBuilder::call(const CallExpr &call) {
+  if (call.label && call.label->form != CallForm::Plain)
+    return builtinCall(call);
   if (call.label)
     label(*call.label);
   else
@@ -829,6 +849,10 @@ void DocumentBuilder::parameters(ArrayRef<Parameter> parameters) {
       out.terminator(",");
       out.fill();
     }
+    if (parameter.variable) {
+      formal(*parameter.variable);
+      continue;
+    }
     out.text(parameter.name.name);
     out.text("=");
     expr(*parameter.defaultValue);
@@ -903,7 +927,7 @@ void DocumentBuilder::process(const ProcessDefinition &process) {
     }
     hiding(process.hiding);
   }
-  out.terminator(".");
+  fullStop(process);
 }
 
 void DocumentBuilder::body(const ProcessBody &body, bool withGroup) {
@@ -1048,7 +1072,7 @@ void DocumentBuilder::composite(const CompositeDefinition &composite) {
     if (composite.spec)
       specUse(*composite.spec);
   }
-  out.terminator(".");
+  fullStop(composite);
 }
 
 void DocumentBuilder::prefix(const Decoration &decoration) {
@@ -1232,6 +1256,12 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
     word("component");
     out.text(component.name.name);
     parameters(component.parameters);
+    if (component.hasEmptyList) {
+      out.text("(");
+      if (component.saysVoid)
+        out.text("void");
+      out.text(")");
+    }
     out.space();
     bool onlyDeclares =
         component.isAutomaton && all_of(component.items, [](const Statement *s) { return isa<DeclareStatement>(s); });
@@ -1270,7 +1300,7 @@ void DocumentBuilder::component(const ComponentDefinition &component) {
     }
     crash(component);
   }
-  out.terminator(".");
+  fullStop(component);
 }
 
 //===----------------------------------------------------------------------===//
@@ -1304,7 +1334,7 @@ void DocumentBuilder::type(const TypeName &type) {
     out.text(">");
     break;
   case TypeName::Kind::Named:
-    out.text(type.name.name);
+    typeName(type.name);
     break;
   case TypeName::Kind::Range:
     expr(*type.low);
@@ -1327,6 +1357,8 @@ void DocumentBuilder::declaration(const Declaration &declaration) {
   auto group = out.group();
   if (declaration.isDurable)
     word("durable");
+  if (declaration.isConst)
+    word("const");
   type(declaration.type);
   out.space();
   declarators(declaration.items);
@@ -1363,10 +1395,14 @@ void DocumentBuilder::formal(const Formal &formal) {
   TypeName front = formal.type;
   front.sizes = front.sizes.drop_while(
       [&](const Expr *size) { return size->range.Start.getPointer() > front.range.End.getPointer(); });
+  if (formal.isConst)
+    word("const");
   type(front);
   if (formal.name.name.empty())
     return;
   out.space();
+  if (formal.isReference)
+    out.text("&");
   out.text(formal.name.name);
   sizes(formal.type.sizes.drop_back(front.sizes.size()));
 }
@@ -1389,6 +1425,8 @@ void DocumentBuilder::function(const FunctionStatement &function) {
       this->formal(formal);
     }
   }
+  if (function.saysVoid)
+    out.text("void");
   out.text(")");
   if (function.guard) {
     out.space();
@@ -1455,6 +1493,12 @@ static StringRef compoundSpelling(BinaryOperator op) {
 void DocumentBuilder::simple(const SimpleStatement &simple) {
   auto group = out.group();
   auto indent = out.indent(2);
+  if (simple.target->form == CallForm::Spawn)
+    return spawn(*simple.target, simple.arguments, simple.range);
+  if (simple.kind == SimpleStatement::Kind::Step && simple.opRange.Start == simple.range.Start) {
+    out.text(*simple.op == BinaryOperator::Add ? "++" : "--");
+    return label(*simple.target);
+  }
   label(*simple.target);
   switch (simple.kind) {
   case SimpleStatement::Kind::Label:
@@ -1619,6 +1663,8 @@ void DocumentBuilder::statement(const Statement &statement) {
     return loop(cast<LoopStatement>(statement));
   case Statement::Kind::Select:
     return select(cast<SelectStatement>(statement));
+  case Statement::Kind::Switch:
+    return switchStatement(cast<SwitchStatement>(statement));
   case Statement::Kind::Jump:
     out.text(spellingOf(cast<JumpStatement>(statement).word));
     return out.terminator(";");

@@ -100,6 +100,15 @@ private:
   void contract(const ast::GoalDefinition &contract);
   void method(llvm::StringRef spelling);
 
+  // PrintFormsOfC.cpp
+  void constant(const ast::ConstDefinition &constant);
+  void enumeration(const ast::SetDefinition &enumeration);
+  void switchStatement(const ast::SwitchStatement &statement);
+  void builtinCall(const ast::CallExpr &call);
+  void spawn(const ast::LabelElement &component, llvm::ArrayRef<const ast::Expr *> values, llvm::SMRange whole);
+  void typeName(const ast::Identifier &name);
+  void fullStop(const ast::Definition &definition);
+
   void word(llvm::StringRef keyword);
   void header(llvm::StringRef keyword, const ast::Identifier &name);
   /// `const N =`

@@ -33,7 +33,7 @@ public:
       if (isGoalStart(tokens, begin))
         tokens.markGoalWords();
       if (tryDefinition(begin, antlr4::atn::PredictionMode::SLL) ||
-          tryDefinition(begin, antlr4::atn::PredictionMode::LL)) {
+          tryDefinition(begin, antlr4::atn::PredictionMode::LL) || trySemicolonAsStop(begin)) {
         tokens.reportSigns(tokens.current().begin, /*asErrors=*/false, diagnostics);
       } else if (!std::exchange(hasFailed, true) && reporter.dropUnknownConstructs(begin)) {
         tokens.seek(begin);
@@ -104,6 +104,23 @@ private:
         return;
     }
     tokens.seek(reporter.resynchronize(begin, error.token));
+  }
+
+  /// A `;` may end any definition, and so take the place of a full stop. The grammar does not say so, because within a
+  /// process that sign makes a sequence.
+  bool trySemicolonAsStop(size_t begin) {
+    SyntaxErrorFound first = error;
+    size_t at = first.token;
+    while (at > begin && tokens.at(at).type != TokenType::Semicolon)
+      --at;
+    if (at == begin || (at + 1 < tokens.last() && !isDefinitionStart(tokens, at + 1)))
+      return false;
+    tokens.retype(at, TokenType::Dot);
+    if (tryDefinition(begin, antlr4::atn::PredictionMode::LL))
+      return true;
+    tokens.retype(at, TokenType::Semicolon);
+    error = first;
+    return false;
   }
 
   bool tryDefinition(size_t begin, antlr4::atn::PredictionMode mode) {

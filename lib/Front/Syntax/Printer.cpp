@@ -20,6 +20,8 @@ void printSource(const ast::SourceFile &file, const SourceMgr &sources, raw_ostr
     Document document;
     document.hardLine();
     DocumentBuilder(document).definition(*definition);
+    if (definition->hasSemicolon && !is_contained(document.loose, ";"))
+      document.terminator(";");
     if (!weaver.covers(definition->range)) {
       document.markBroken();
       renderer.render(document);

@@ -104,6 +104,8 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Struct:
   case TokenType::FunctionMark:
   case TokenType::Given:
+  case TokenType::Enum:
+  case TokenType::TypedConst:
   case TokenType::ControllerSpec:
   case TokenType::ControlWord:
   case TokenType::LtlProperty:

@@ -32,10 +32,11 @@ public:
   size_t begin; ///< Byte offsets, half open.
   size_t end;
   size_t index = 0;          ///< In the buffer, as of when it was last handed out.
-  llvm::StringRef canonical; ///< What the bytes are read as, if they are not all ASCII.
+  llvm::StringRef canonical; ///< What the bytes are read as, if they are not all ASCII, or are `enum Kind`.
+  bool isImplied = false;    ///< The text lacks it, and it has the place of the next one.
 
   bool isMark() const {
-    return type == TokenType::FunctionMark || type == TokenType::ListMark || type == TokenType::CallMark;
+    return isImplied || type == TokenType::FunctionMark || type == TokenType::ListMark || type == TokenType::CallMark;
   }
 
   std::string getText() const override { return {}; }

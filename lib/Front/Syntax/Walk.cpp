@@ -26,7 +26,7 @@ public:
   void open(const Statement &node);
   void open(const Expr &node);
 
-  void open(const Parameter &node) { add(node.defaultValue); }
+  void open(const Parameter &node) { addAll(node.defaultValue, node.variable); }
   void open(const LocalProcess &node) { addAll(node.indices, node.body); }
   void open(const Alternative &node) { addAll(node.guard, node.actions, node.body); }
   void open(const Action &node) { addAll(node.label, node.place, node.value, node.statement); }
@@ -71,7 +71,9 @@ private:
     else
       addAll(node.declaration, node.initial, node.condition, node.step, node.body);
   }
-  void open(const CallExpr &node) { addAll(node.label, node.width, node.arguments); }
+  void open(const CallExpr &node) {
+    addAll(node.label, node.width, node.arguments.empty() ? node.type : nullptr, node.arguments);
+  }
   void open(const ConditionalExpr &node) { addAll(node.condition, node.whenTrue, node.whenFalse); }
 
   template <typename... Members> void addAll(const Members &...members) { (add(members), ...); }
@@ -98,6 +100,7 @@ private:
   void add(const IfBody::Branch &branch) { addAll(branch.condition, branch.body); }
   void add(const CompositeIf::Branch &branch) { addAll(branch.condition, branch.body); }
   void add(const IfStatement::Branch &branch) { addAll(branch.condition, branch.body); }
+  void add(const SwitchStatement::Case &one) { addAll(one.value, one.body); }
   void add(const AnimationDefinition::Part &part) { add(part.relabels); }
   void add(const SpecDefinition::Member &member) { add(member.labels); }
   void add(const GoalDefinition::Clause &clause) { add(clause.arguments); }
@@ -110,11 +113,11 @@ private:
 void ChildLister::open(const Definition &node) {
   switch (node.kind()) {
   case Definition::Kind::Const:
-    return add(cast<ConstDefinition>(node).value);
+    return addAll(cast<ConstDefinition>(node).type, cast<ConstDefinition>(node).value);
   case Definition::Kind::Range:
     return addAll(cast<RangeDefinition>(node).low, cast<RangeDefinition>(node).high);
   case Definition::Kind::Set:
-    return add(cast<SetDefinition>(node).value);
+    return addAll(cast<SetDefinition>(node).value, cast<SetDefinition>(node).numbers);
   case Definition::Kind::Process:
     return open(cast<ProcessDefinition>(node));
   case Definition::Kind::Composite:
@@ -228,6 +231,8 @@ void ChildLister::open(const Statement &node) {
     return addAll(cast<ChooseStatement>(node).indices, cast<ChooseStatement>(node).body);
   case Statement::Kind::Unfair:
     return add(cast<UnfairStatement>(node).body);
+  case Statement::Kind::Switch:
+    return addAll(cast<SwitchStatement>(node).value, cast<SwitchStatement>(node).cases);
   case Statement::Kind::Jump:
   case Statement::Kind::Empty:
     return;

@@ -77,6 +77,9 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Choose:
   case Kind::Pick:
     return Varies | Effects::Waits;
+  case Kind::Spawn:
+  case Kind::Join:
+    return Varies | Effects::Waits | Effects::Acts;
   case Kind::While:
   case Kind::DoWhile:
     return Varies | Effects::Loops;
@@ -86,6 +89,7 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Evaluate:
   case Kind::Assert:
   case Kind::Fail:
+  case Kind::Switch:
   case Kind::Break:
   case Kind::Continue:
     return Effects::HasSteps;
@@ -99,6 +103,8 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Not:
   case Kind::Note:
   case Kind::Confined:
+  case Kind::Case:
+  case Kind::Breakable:
   case Kind::Instance:
   case Kind::Prelude:
   case Kind::Access:

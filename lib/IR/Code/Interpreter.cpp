@@ -142,6 +142,17 @@ private:
     }
   }
 
+  Kind runSwitch(const Stmt &s) {
+    if (!store(*s.target, valueOf(*s.value())))
+      return Kind::Fail;
+    for (const StmtRef &one : s.children)
+      if (ConstantRef holds = valueOf(*one->value()); holds && isTrue(holds->front())) {
+        Kind exit = run(one->child(0));
+        return exit == Kind::Break ? Kind::Block : exit;
+      }
+    return Kind::Fail;
+  }
+
   /// Returns the jump by which the statement is left, or Block if it gets to its end.
   Kind run(const Stmt &s) {
     switch (isTired() ? Kind::Fail : s.kind) {
@@ -169,6 +180,8 @@ private:
     case Kind::While:
     case Kind::DoWhile:
       return runLoop(s);
+    case Kind::Switch:
+      return runSwitch(s);
     case Kind::Return:
       returned = s.operands.empty() ? nullptr : valueOf(*s.value());
       return returned || s.operands.empty() ? Kind::Return : Kind::Fail;

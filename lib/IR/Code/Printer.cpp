@@ -27,8 +27,13 @@ public:
       code += lines(state, number);
     for (const StmtRef &operation : unit.operations)
       code += line("operation " + braces(operation->children));
-    if (unit.restart)
-      code += line("restart " + braces(unit.restart->children));
+    for (auto [word, step] : {std::pair("restart ", unit.restart), {"start ", unit.start}, {"finish ", unit.finish}})
+      if (step)
+        code += line(word + braces(step->children));
+    for (const Thread &thread : unit.threads)
+      code += line(
+          "thread " + thread.component + "(" +
+          join(map_range(thread.fixed, [&](const ExprRef &value) { return value ? text(*value) : "?"; }), ", ") + ")");
     for (size_t next = 0; next < functions.size();) {
       const Function &function = *functions[next++];
       std::string head = "function " + nameOf(&function, function.name) + "(" + parametersOf(function, {}) + ")";

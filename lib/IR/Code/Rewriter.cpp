@@ -71,7 +71,8 @@ void Rewriter::run(Unit &unit) {
     for (State::Transition &transition : state.transitions)
       replace(transition.action);
   for_each(unit.operations, replace);
-  replace(unit.restart);
+  for (StmtRef *step : {&unit.restart, &unit.start, &unit.finish})
+    replace(*step);
   SaveAndRestore within(isWithinStep, true);
   if (unit.condition)
     unit.condition = expression(unit.condition);

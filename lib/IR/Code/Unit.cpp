@@ -18,6 +18,8 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
     model.isScratch = variable.storage == Storage::Scratch;
     model.isLocal = model.isScratch || variable.storage == Storage::Local;
     model.written = {model.isScratch ? name : variable.name, column.steps, variable.isMutex};
+    model.isScratch |= variable.isCond || variable.linksThreads;
+    model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
   }
   all.front().declared = variable.type;
   if (variable.initial)
@@ -27,6 +29,13 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
         initial.push_back((*variable.initial)[position]);
     }
   return all;
+}
+
+std::vector<VariableRef> ThreadLinks::all() const {
+  std::vector<VariableRef> variables{runs, ended};
+  append_range(variables, arguments);
+  llvm::erase(variables, nullptr);
+  return variables;
 }
 
 std::vector<VariableRef> stateVariablesOf(const Unit &unit) {

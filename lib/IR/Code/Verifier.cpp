@@ -155,7 +155,8 @@ public:
     checkPlace(s, shape, context);
     for (const ExprRef &part : expressionsOf(s))
       check(*part, context);
-    context.isInLoop = s.isLoop() || (context.isInLoop && !s.function);
+    context.isInLoop =
+        s.isLoop() || s.kind == Kind::Switch || s.kind == Kind::Breakable || (context.isInLoop && !s.function);
     context.isWithinStep |= s.isAtomic();
     for (const StmtRef &child : s.children)
       check(*child, context);

@@ -114,7 +114,7 @@ std::vector<StmtRef> statementsOf(const Unit &unit) {
     for (const State::Transition &transition : state.transitions)
       all.push_back(transition.action);
   append_range(all, unit.operations);
-  all.push_back(unit.restart);
+  all.insert(all.end(), {unit.restart, unit.start, unit.finish});
   llvm::erase(all, nullptr);
   return all;
 }

@@ -105,7 +105,10 @@ void Prelude::failNow(const ExprRef &value) {
 }
 
 ExprRef Prelude::keep(const ExprRef &value) {
-  if (!isSplit || !value->effects.has(unstable) || mayLackValue(*value)) {
+  auto isLent = [](const Variable &variable) { return variable.isLent; };
+  bool mayChange =
+      isSplit && (value->effects.has(unstable) || ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isLent)));
+  if (!mayChange || mayLackValue(*value)) {
     failNow(value);
     return value;
   }

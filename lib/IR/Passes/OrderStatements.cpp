@@ -64,6 +64,8 @@ private:
       return loop(s);
     case Kind::Choose:
       return choose(*s);
+    case Kind::Switch:
+      return dispatch(*s);
     case Kind::Rounds:
       around.notesReads = s->notesReads;
       [[fallthrough]];
@@ -211,6 +213,25 @@ private:
         s, {testOf(s->child(0)), orderStatement(s->children[1], around), orderStatement(s->children[2], around)});
     return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result})
                                                                        : result;
+  }
+
+  /// Each case is a branch whose first step tests the value. Within a step, the cases are tested in turn.
+  StmtRef dispatch(const Stmt &s) {
+    Prelude prelude(s.range, s.operands, Use::Local, around, unreached);
+    ExprRef kept = temporary("value", s.value()->type, s.value()->range);
+    StmtRef load = assign(kept, prelude.next(s.value()), s.range), chain;
+    std::vector<StmtRef> branches;
+    for (const StmtRef &one : reverse(s.children)) {
+      ExprRef holds = substitute(one->value(), {{s.target->variable.get(), kept}});
+      StmtRef body = orderStatement(one->children.front(), around);
+      if (around.isWithinStep)
+        chain = chain ? ifElse(s.range, holds, body, chain) : body;
+      else
+        branches.insert(branches.begin(), block(one->range, {atomic(s.range, {load, assume(holds)}), body}));
+    }
+    return compound(
+        Kind::Breakable, s.range,
+        {prelude.statement(), chain ? block(s.range, {load, chain}) : compound(Kind::Select, s.range, branches)});
   }
 
   StmtRef choose(const Stmt &s) {

@@ -8,6 +8,7 @@
 namespace tenon::ir {
 
 // Each has a file of its own, which says what it does.
+bool lowerThreads(Unit &unit, const PassContext &context);
 bool lowerAssumptions(Unit &unit, const PassContext &context);
 bool inlineCalls(Unit &unit, const PassContext &context);
 bool unrollBinders(Unit &unit, const PassContext &context);
@@ -22,6 +23,9 @@ bool completeRestart(Unit &unit, const PassContext &context);
 bool layOut(Unit &unit, const PassContext &context);
 
 using Kind = Stmt::Kind;
+
+/// The threads that a checked unit may start, without their links (ThreadPlan.cpp). There is no list after an error.
+std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
 /// How many accesses a statement is by itself, beside those of its values.
 unsigned ownAccessesOf(const Stmt &s);

@@ -11,6 +11,7 @@ namespace tenon::ir {
 
 ArrayRef<Pass> allPasses() {
   static constexpr Pass Table[] = {
+      {Stage::Threads, "threads", "count the threads, and turn starting and joining them into steps", lowerThreads},
       {Stage::Assume, "assume", "decide how an `assume` with several accesses waits", lowerAssumptions},
       {Stage::Inline, "inline", "give each call its own copy of the function", inlineCalls},
       {Stage::Unroll, "unroll", "copy the binders whose values need steps or labels of their own", unrollBinders},

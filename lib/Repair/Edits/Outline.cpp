@@ -74,6 +74,8 @@ Outline::Outline(const ast::Definition &definition, const EditWords &words)
   const Scope scope;
   auto begin = [&](const auto &own) {
     for (const ast::Parameter &parameter : own.parameters) {
+      if (parameter.variable)
+        continue;
       subject = {parameter.name.range.Start, parameter.defaultValue->range.End};
       add(parameter.defaultValue, {});
       expressions.back().scope = {};
@@ -360,6 +362,10 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
     }
     addBody(choice->body, scope);
     rows.back().isChosen = true;
+  } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
+    for (const ast::SwitchStatement::Case &one : dispatch->cases)
+      if (!one.body->items.empty())
+        addBody(one.body, scope);
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
     addBody(unfair->body, scope);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

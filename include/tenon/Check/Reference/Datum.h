@@ -35,6 +35,7 @@ struct Type {
   const Type *setOf = nullptr; ///< A `set<T>` is an Array with a bool for each value of this T, in ascending order.
 
   bool isCompound() const { return kind == Kind::Record || kind == Kind::Array; }
+  const Type &innermost() const { return kind == Kind::Array ? part(0).innermost() : *this; }
   size_t partCount() const { return kind == Kind::Array ? size : parts.size(); }
   const Type &part(size_t position) const { return *parts[kind == Kind::Array ? 0 : position]; }
 };

@@ -45,6 +45,17 @@ constexpr size_t MaxComposedStates = 50'000;
 /// The labels of some messages, by the names of their channels.
 using Messages = std::map<Words, std::vector<Words>>;
 
+/// The threads that a component may start. Each `spawn` that runs checks that this list has room for it.
+struct ThreadPlan {
+  struct Entry {
+    llvm::SMLoc site; ///< Where the name behind `spawn` begins.
+    std::string component;
+    std::vector<Words> arguments; ///< One that is not fixed is `?`.
+  };
+  std::vector<Entry> threads;
+  bool joins = false;
+};
+
 /// The syntax trees of a model that has compiled, and the values of its constants. The trees have to outlive it.
 struct Source {
   std::vector<const ast::Definition *> definitions;
@@ -55,11 +66,13 @@ struct Source {
   llvm::StringMap<std::vector<Words>> sets;
 
   std::vector<const ast::Definition *> queues; ///< The channels with buffers that are shared, or count as shared.
-  llvm::StringSet<> library;                   ///< The names of the definitions that come from the built-in library.
-  bool hasIdle = false;                        ///< Some definition, in any system, has an idle state. This is checked.
-  bool isLikeLtsa = false;                     ///< Expressions are evaluated as with `--compat=ltsa`.
-  bool ignoresProperties = false;              ///< Each `property` is a process without actions.
-  const Budget *budget = nullptr;              ///< It limits the work of putting a system together.
+  std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< By component and arguments.
+  std::vector<const char *> assignedParameters;                           ///< By where their names begin.
+  llvm::StringSet<> library;      ///< The names of the definitions that come from the built-in library.
+  bool hasIdle = false;           ///< Some definition, in any system, has an idle state. This is checked.
+  bool isLikeLtsa = false;        ///< Expressions are evaluated as with `--compat=ltsa`.
+  bool ignoresProperties = false; ///< Each `property` is a process without actions.
+  const Budget *budget = nullptr; ///< It limits the work of putting a system together.
 
   /// Gives a process that the interpreter does not write out, or nothing after an error. These are imports, formulas
   /// that are processes, controllers, and what is `minimal`. So is what is composed first, run in sequence or

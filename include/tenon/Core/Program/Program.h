@@ -35,7 +35,9 @@ struct ProgramVariable {
   DataType item = {};                ///< The type of the scalars or the sets that it holds.
   /// It is declared `shared`. A component by itself has these behind its own; in a system a memory owns them.
   bool isShared = false;
-  bool isScratch = false;         ///< It holds a value between the steps of one expression. People are not shown it.
+  bool isScratch = false; ///< It is no data of the model, and people are not shown it.
+  /// It is shared only to start or to join threads. No use of it disables another, or changes the effect of one.
+  bool linksThreads = false;
   std::optional<DataType> queues; ///< The first variable of a shared channel has the type of all of them.
   std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
 };
@@ -227,6 +229,7 @@ struct Program {
   std::string process = {};      ///< If it was made of an LTS, this is the name of that.
   bool isShared = false;         ///< It is a memory: it has one idle location, and the others use its variables.
   std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
+  bool isSpawned = false;        ///< It waits at `initial` until it is started, and never comes back there.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;

@@ -16,6 +16,7 @@
 #include "tenon/IR/Code/Forward.h"
 #include "tenon/IR/Types/MessageType.h"
 #include "tenon/IR/Types/VariableModel.h"
+#include "tenon/Support/Diagnostics.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
@@ -27,6 +28,9 @@
 namespace tenon {
 
 struct ComponentModel;
+namespace ir {
+struct ThreadLinks;
+} // namespace ir
 
 /// What the end of a label says about a communication.
 struct NamedMessage {
@@ -65,6 +69,9 @@ using ir::ErrorTarget;
 //===----------------------------------------------------------------------===//
 // Components
 //===----------------------------------------------------------------------===//
+
+/// This label is the value of a parameter with a type that is not fixed when the model is compiled.
+constexpr llvm::StringLiteral OpenArgument = "?";
 
 /// A component with values for its parameters.
 struct ComponentModel {
@@ -112,6 +119,15 @@ struct ComponentModel {
   bool isShared = false;                                     ///< It only provides its `variables`, which are shared.
   /// It is valid if it uses more than the paper's programs have: guards, operations, records and so on.
   llvm::SMRange extended;
+
+  /// The constants of its outermost block, and its fixed parameters. They take no room in a state.
+  std::vector<std::pair<llvm::StringRef, ir::ExprRef>> constants;
+  std::vector<const ComponentModel *> threads;  ///< One for each of ir::Unit::threads.
+  size_t descendants = 0;                       ///< These, with all that they start in turn.
+  std::shared_ptr<const ir::ThreadLinks> links; ///< It is null unless a `spawn` starts this instance.
+  bool sleeps = false;                          ///< It waits on a condition variable.
+  /// Why it cannot run with any values of its parameters. The first instance then has those nearest to zero.
+  std::vector<Diagnostic> needsArguments;
 
   const VariableModel &variable(uint32_t number) const {
     return number < FirstShared      ? variables[number]

@@ -22,6 +22,7 @@
 #include "llvm/Support/Allocator.h"
 #include "llvm/Support/SMLoc.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringSet.h"
 #include <deque>
 #include <map>
@@ -420,6 +421,8 @@ struct Goal {
   Name method; ///< What stands after `using`, if anything.
   Expectation expectation = Expectation::None;
   Fairness fairness = Fairness::Default;
+  /// It is one of those that `check S;` stands for. They follow each other, and have the same range.
+  bool isPart = false;
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;
   std::shared_ptr<const ContractModel> contract; ///< It is null for the other kinds.
@@ -440,6 +443,7 @@ struct ModelSource {
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<llvm::ArrayRef<LabelId>> sets;
   std::map<std::string, std::vector<Value>> defaults; ///< Of the parameters of properties and observers with data.
+  llvm::DenseSet<const char *> assignedParameters;    ///< Those of components, by where their names begin.
 };
 
 /// A whole model: one or several files.
@@ -464,6 +468,7 @@ public:
   llvm::StringSet<> given;    ///< The names of definitions that repairs leave alone.
   llvm::StringSet<> library;  ///< Those of them that come from the library.
   llvm::StringSet<> isolated; ///< See SemaOptions::isolated.
+  llvm::StringSet<> spawned;  ///< The components that the `spawn` of another one names.
   // Components with data (ComponentModel.h, SystemModel.h).
   std::vector<ChannelModel> channels;
   std::vector<LabelId> unprefixed; ///< The shared channels without buffers. Those with one are shared variables.

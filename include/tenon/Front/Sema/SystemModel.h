@@ -72,6 +72,8 @@ struct SystemLeaf {
   std::shared_ptr<const void> store;              ///< It keeps `operations` alive.
   uint32_t operand = 0; ///< Which operand of the system's own outermost `( … || … )` it belongs to, from 0.
 
+  std::optional<uint32_t> parent = {}; ///< The leaf whose `spawn` starts it. Its name then ends its prefix.
+
   /// The name that LTSA would give it, `x:S.P(2)`.
   std::string machineName(const LabelTable &labels) const;
   /// The name of the operand that it is in after its first `levels` operations, `x:S`.

@@ -73,9 +73,10 @@ public:
     Invariant,
   };
   Kind kind() const { return nodeKind; }
-  llvm::SMRange range; ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
-  Identifier name;     ///< Empty for `include`, `channel`, `shared` and goals.
-  bool given = false;  ///< Written with `given`.
+  llvm::SMRange range;       ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
+  Identifier name;           ///< Empty for `include`, `channel`, `shared` and goals.
+  bool given = false;        ///< Written with `given`.
+  bool hasSemicolon = false; ///< It ends in a `;` that could be left out.
 
 protected:
   Definition(Kind kind, llvm::SMRange range, Identifier name) : range(range), name(name), nodeKind(kind) {}
@@ -89,6 +90,8 @@ public:
   ConstDefinition(llvm::SMRange range, Identifier name, const Expr *value)
       : Definition(Kind::Const, range, name), value(value) {}
   const Expr *value;
+  const TypeName *type = nullptr; ///< `const int N = 2;`
+  bool isDirective = false;       ///< `#define N 2`
   static bool classof(const Definition *d) { return d->kind() == Kind::Const; }
 };
 
@@ -101,11 +104,16 @@ public:
   static bool classof(const Definition *d) { return d->kind() == Kind::Range; }
 };
 
+/// `set S = {a, b}`, or `enum S { A, B }`, whose members are also constants.
 class SetDefinition : public Definition {
 public:
   SetDefinition(llvm::SMRange range, Identifier name, const LabelSet *value)
       : Definition(Kind::Set, range, name), value(value) {}
   const LabelSet *value;
+  llvm::ArrayRef<const Expr *> numbers; ///< An `enum` has one for each member, which is null unless it is written.
+  /// An `enum` without a name, or with numbers, has integers as its members. Its name is that of a range.
+  bool isNumbered = false;
+  bool isEnum() const { return !numbers.empty(); }
   static bool classof(const Definition *d) { return d->kind() == Kind::Set; }
 };
 
@@ -118,10 +126,11 @@ struct Modifiers {
   bool observer = false;
 };
 
-/// `N=e`
+/// `N=e`, or for a component also `int n`. One of the two pointers is null.
 struct Parameter {
   Identifier name;
   const Expr *defaultValue = nullptr;
+  const Formal *variable = nullptr;
 };
 
 class ProcessDefinition : public Definition {
@@ -236,6 +245,7 @@ public:
 class MacroDefinition : public Definition {
 public:
   MacroDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Macro, range, name) {}
+  bool isDirective = false; ///< `#define F(p, q) e`
   llvm::ArrayRef<Identifier> formals;
   const Expr *value = nullptr;
   static bool classof(const Definition *d) { return d->kind() == Kind::Macro; }
@@ -299,6 +309,7 @@ public:
   enum class Expectation { None, Holds, Violated, Vacuous };
   GoalDefinition(llvm::SMRange range, GoalKind goal) : Definition(Kind::Goal, range, Identifier()), goal(goal) {}
   GoalKind goal;
+  bool asksForAll = false;            ///< `check S;` stands for several goals, of which ErrorFree is the first.
   Identifier subject;                 ///< S, P, Q or M above: the first name.
   Identifier system;                  ///< Repair: S.
   Identifier property;                ///< The last name; empty for the goals that name only S.
@@ -362,6 +373,7 @@ class ComponentDefinition : public Definition {
 public:
   ComponentDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Component, range, name) {}
   llvm::ArrayRef<Parameter> parameters;
+  bool hasEmptyList = false, saysVoid = false; ///< `C()` and `C(void)`
   llvm::SMRange braces;
   llvm::ArrayRef<const Statement *> items; ///< Automaton: declarations and functions.
   bool isAutomaton = false;

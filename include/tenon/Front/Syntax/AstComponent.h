@@ -32,13 +32,18 @@ struct Declaration {
   llvm::SMRange range;
   TypeName type;
   llvm::ArrayRef<Declarator> items;
-  bool isDurable = false;
+  bool isDurable = false, isConst = false;
 };
 
-/// A parameter of a function.
+/// The names of the built-in types for threads. A definition of the model hides them.
+constexpr llvm::StringLiteral ThreadWord = "thread", MutexWord = "mutex", CondWord = "cond";
+
+/// A parameter with a type.
 struct Formal {
   TypeName type;
   Identifier name;
+  bool isConst = false;
+  bool isReference = false; ///< `int &x`
 };
 
 class Statement {
@@ -61,6 +66,7 @@ public:
     Synchronized,
     Choose,
     Unfair,
+    Switch,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< With its semicolon.
@@ -89,6 +95,7 @@ public:
   Identifier name;
   llvm::ArrayRef<Formal> formals;
   bool isOperation = false;
+  bool saysVoid = false;                ///< `f(void)`
   const Expr *guard = nullptr;          ///< Of an operation; may be null.
   const BlockStatement *body = nullptr; ///< Null where an operation is only declared; its formals may lack names then.
   static bool classof(const Statement *s) { return s->kind() == Kind::Function; }
@@ -124,8 +131,8 @@ struct SimpleStatement {
     Read,   ///< `target?place`
     Write,  ///< `target!value`
     Assign, ///< `target = value`, `target := value`; with `op`, `target += value`
-    Step,   ///< `target++`, `target--`
-    Call,   ///< `target(arguments)`
+    Step,   ///< `target++`, `target--`, or the same with the operator in front
+    Call,   ///< `target(arguments)`, or `spawn target(arguments)`
   };
   Kind kind = Kind::Label;
   llvm::SMRange range;
@@ -167,6 +174,22 @@ public:
       : Statement(Kind::Select, range), branches(branches) {}
   llvm::ArrayRef<llvm::ArrayRef<const Statement *>> branches;
   static bool classof(const Statement *s) { return s->kind() == Kind::Select; }
+};
+
+/// `switch (e) { case 1: … default: … }`
+class SwitchStatement : public Statement {
+public:
+  struct Case {
+    llvm::SMRange head;
+    const Expr *value;          ///< It is null for `default`.
+    const BlockStatement *body; ///< It has the statements up to the next case, without braces.
+  };
+  SwitchStatement(llvm::SMRange range, llvm::SMRange head, const Expr *value, llvm::ArrayRef<Case> cases)
+      : Statement(Kind::Switch, range), head(head), value(value), cases(cases) {}
+  llvm::SMRange head;
+  const Expr *value;
+  llvm::ArrayRef<Case> cases;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Switch; }
 };
 
 /// `break;`, `continue;` and `accept;`

@@ -22,12 +22,13 @@ struct Identifier {
 class Expr;
 struct LabelElement;
 class LabelSet;
+struct TypeName;
 
 //===----------------------------------------------------------------------===//
 // Expressions
 //===----------------------------------------------------------------------===//
 
-enum class UnaryOperator { Plus, Minus, Not, Complement, Size };
+enum class UnaryOperator { Plus, Minus, Not, Complement, Size, Address };
 enum class BinaryOperator {
   Or,
   And,
@@ -99,7 +100,10 @@ public:
   explicit NameExpr(Identifier name) : Expr(Kind::Name, name.range), name(name.name) {}
   /// Whether it is `??`, which a repair fills. The parser reports a hole as an error, and then reads it as a name.
   bool isHole() const { return name == "??"; }
+  /// Whether it can name the values of an index. A variable cannot, and neither can a constant in lower case.
+  bool mayNameType() const { return isDeclaredType || (name.front() >= 'A' && name.front() <= 'Z'); }
   llvm::StringRef name;
+  bool isDeclaredType = false; ///< The parser knows it as an `enum` or a `struct` in lower case.
   static bool classof(const Expr *e) { return e->kind() == Kind::Name; }
 };
 
@@ -192,6 +196,15 @@ public:
   static bool classof(const Expr *e) { return e->kind() == Kind::Part; }
 };
 
+/// How a call is written. All but the first are built in, and no definition can hide them.
+enum class CallForm : uint8_t {
+  Plain,
+  Spawn,   ///< `spawn Worker(i)`. The callee is the component.
+  Prefix,  ///< `++x` within an expression. The callee is the operator, and x the argument.
+  Postfix, ///< `x++`, likewise.
+  Any,     ///< `any(0..n)`, whose arguments are the bounds, or `any(bool)`, which has a type instead.
+};
+
 /// `f(x, y)`; also the conversions `int(x)`, `real(x)` and `bits[8](x)`.
 class CallExpr : public Expr {
 public:
@@ -200,6 +213,7 @@ public:
   Identifier callee;
   const LabelElement *label = nullptr; ///< The callee with its prefixes, `m[i].swap`; null for a conversion.
   const Expr *width;                   ///< Of `bits[8]`; otherwise null.
+  const TypeName *type = nullptr; ///< Of `any(bool)`. In `any(Kind)`, it is what the one argument would be as a type.
   llvm::ArrayRef<const Expr *> arguments;
   static bool classof(const Expr *e) { return e->kind() == Kind::Call; }
 };
@@ -250,7 +264,7 @@ struct IndexSpec {
     if (kind != Kind::Expression || !variable || isOverBool())
       return nullptr;
     const auto *name = llvm::dyn_cast<NameExpr>(low);
-    return name && name->name.front() >= 'A' && name->name.front() <= 'Z' ? nullptr : low;
+    return name && name->mayNameType() ? nullptr : low;
   }
 };
 
@@ -286,6 +300,7 @@ struct LabelPart {
 struct LabelElement {
   llvm::SMRange range;
   llvm::ArrayRef<LabelPart> parts;
+  CallForm form = CallForm::Plain; ///< It matters only for a callee.
 };
 
 /// A set of labels: `NAME`, `{ a, b[1..2] }`, or a difference `S \ {a}`.

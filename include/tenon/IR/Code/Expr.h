@@ -25,7 +25,7 @@ enum class Storage {
   Scratch,   ///< A pass has made it, to hold a value between the steps of one statement.
   Temporary, ///< It lasts for one step.
   Bound,     ///< A binder gives it its value.
-  Prefix,    ///< It is a parameter that stands for an index in the prefix of a call, as in `m[i].f()`.
+  Prefix,    ///< A parameter that is never copied: an index of `m[i].f()` or of a reference, or one of Builtins.h.
   Observed,  ///< A condition reads it from a leaf of a system.
 };
 
@@ -38,7 +38,10 @@ struct Variable {
   ConstantRef initial = {};      ///< Without one, it starts with any value.
   llvm::StringRef function = {}; ///< The name of the function that declares it.
   bool isAssigned = false;       ///< A statement other than its declaration changes it.
-  bool isDurable = false, isMutex = false;
+  bool isLent = false;           ///< It is passed by reference, so a call can change it.
+  bool isDurable = false, isMutex = false, isCond = false;
+  bool linksThreads = false;             ///< The pass `threads` has made it.
+  VariableRef waiters = {};              ///< A mutex has this condition variable of its own.
   std::vector<DataType> indexTypes = {}; ///< A shared channel declares the types of its indices.
   /// The number of its first column (VariableModel.h), if it is Observed or laid out, and the leaf that has it.
   uint32_t number = 0, leaf = 0;

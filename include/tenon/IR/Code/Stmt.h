@@ -48,6 +48,12 @@ struct Stmt {
     Accept,
     Synchronized, ///< x, under the mutex `target` or with the operation `name`. y is as z in Locked.
 
+    Switch, ///< One step gives the variable `target` the value a, and enters the one Case that holds then.
+    Case,   ///< x, if a holds. A Break leaves the Switch.
+    /// It starts the component `text`, and returns the handle. The Tuple `target` has a variable for each parameter,
+    /// which is Bound for a constant, and its range tells this `spawn` from others.
+    Spawn,
+    Join, ///< It waits for the end of the thread a, or else of all that this one has started.
     // Tests.
     Test, ///< The condition a, after the children.
     All,  ///< The children, as far as they hold.
@@ -60,6 +66,7 @@ struct Stmt {
     Rounds,    ///< It runs y and the test x. If that fails after its first step, it runs z and starts over.
     Note,      ///< The Rounds around it are to remember the shared place `target`.
     Confined,  ///< A Select whose last step ends with it.
+    Breakable, ///< A block that a Break leaves.
     Instance,  ///< The copy of a `choose` for the value that `text` names.
     Pick,      ///< It stores any value of the domain a. After the layout, that is a position in `type`, unless int.
     Prelude,   ///< The children end no step. They are a part of the steps of what follows.
@@ -87,6 +94,7 @@ struct Stmt {
   llvm::StringRef remark = {}; ///< A literal that a trace shows beside the step.
 
   bool takesStep = false;      ///< Test: it is a step even if its condition is constant.
+  bool endsSleep = false;      ///< Atomic: a thread that waits for this step has to wake before it can crash.
   bool notesReads = false;     ///< Rounds: they start over only when something that they have read has changed.
   bool isInExpression = false; ///< Call, Invoke: its last step goes on with the expression around it.
   bool onlyComputes = false;   ///< Call, Body: its statements are a part of the Prelude around it.

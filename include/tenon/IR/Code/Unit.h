@@ -24,6 +24,7 @@ struct State {
 /// The last pass that has run, in their order. Each stage has invariants, which Verifier.h checks.
 enum class Stage {
   Checked,
+  Threads,
   Assume,
   Inline,
   Unroll,
@@ -43,6 +44,25 @@ struct Columns {
   std::vector<VariableModel> own, shared, temporaries;
 };
 
+/// The shared variables between a thread and its parent.
+struct ThreadLinks {
+  VariableRef runs = {};                   ///< The `spawn` sets it. If the thread `isJoined`, its end clears it.
+  VariableRef ended = {};                  ///< With `joinAll()`, it counts the threads of that parent that have ended.
+  std::vector<VariableRef> arguments = {}; ///< By parameter. It is null for one that is fixed.
+  bool isJoined = false;
+
+  /// Those that are not null.
+  std::vector<VariableRef> all() const;
+};
+
+/// A thread that a unit may start, once.
+struct Thread {
+  std::string component;
+  llvm::SMRange site;         ///< The name behind its `spawn`.
+  std::vector<ExprRef> fixed; ///< By parameter: the constant that it gets, or null if that depends on the run.
+  ThreadLinks links = {};
+};
+
 /// A component with values for its parameters, or else a condition over the variables of a system.
 struct Unit {
   std::string name;
@@ -52,6 +72,9 @@ struct Unit {
   std::vector<State> states = {};       ///< The first is the initial one.
   std::vector<StmtRef> operations = {}; ///< These atomic steps are possible between any two others.
   StmtRef restart = {};                 ///< The same goes for this one, after which the component begins again.
+  /// A thread waits for the first of these steps before it begins. If others wait for it, it ends with the second.
+  StmtRef start = {}, finish = {};
+  std::vector<Thread> threads = {}; ///< The pass `threads` lists them. A handle is a position here, from 1.
   ExprRef condition = {};
   Columns columns = {}; ///< The layout fills them.
 };

@@ -29,8 +29,9 @@ struct VariableModel {
   /// It is declared in a block or a function. It keeps its value from one run of that to the next all the same.
   bool isLocal = false;
   std::optional<DataType> declared = {}; ///< The first column has the type of the whole variable.
-  bool isScratch = false;                ///< It holds a value between the steps of one statement.
+  bool isScratch = false;                ///< It is no data of the model, and people are not shown it.
   WrittenVariable written = {};
+  bool linksThreads = false; ///< It is one of the ir::ThreadLinks.
 };
 
 /// A component numbers its own columns from 0, and those of the shared variables that it uses from here on.

@@ -1,0 +1,162 @@
+//===- Builtins.cpp - The built-in calls ----------------------------------===//
+//
+// The comments quote docs/semantics.md and docs/components.md. The calls for threads go on in Threads.cpp.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
+  if (callee.form != ast::CallForm::Plain)
+    return callee.form == ast::CallForm::Spawn ? Builtin::Spawn
+           : callee.form == ast::CallForm::Any ? Builtin::Any
+                                               : Builtin::Count;
+  StringRef root = callee.parts.front().name, word = callee.parts.back().name;
+  Builtin named = callee.parts.size() == 1 ? StringSwitch<Builtin>(word)
+                                                 .Case("cas", Builtin::Cas)
+                                                 .Case("exchange", Builtin::Exchange)
+                                                 .Case("fetchAdd", Builtin::FetchAdd)
+                                                 .Case("any", Builtin::Any)
+                                                 .Case("joinAll", Builtin::JoinAll)
+                                                 .Default(Builtin::None)
+                                           : StringSwitch<Builtin>(word)
+                                                 .Case("join", Builtin::Join)
+                                                 .Case("wait", Builtin::Wait)
+                                                 .Cases("signal", "notify", Builtin::Signal)
+                                                 .Cases("broadcast", "notifyAll", Builtin::Broadcast)
+                                                 .Default(Builtin::None);
+  // "A function or an operation of the model hides a built-in one."
+  if (named == Builtin::None || (!functionCalled(callee, callers(), *instance) && !file().operation(word)))
+    return named;
+  const Variable *object = callee.parts.size() == 1 ? nullptr : find(root) ? find(root) : findShared(root);
+  const Type *type = object && object->value.type ? &object->value.type->innermost() : nullptr;
+  return type && (type == &file().threadType() || type == &file().condType() || isMutex(callee)) ? named
+                                                                                                 : Builtin::None;
+}
+
+const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const {
+  if (builtin == Builtin::Any)
+    return call.type ? &typeOf(*call.type) : &intType();
+  return builtin == Builtin::Cas     ? &boolType()
+         : builtin == Builtin::Spawn ? &file().threadType()
+                                     : typeOf(*call.arguments.front());
+}
+
+/// "Its arguments are evaluated like those of a function, and the call itself is an access." The frame has the indices
+/// of the places, and then the other values.
+void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  if (wantsConstant) {
+    status = Status::Blocked;
+    return;
+  }
+  const auto *expression = cast_or_null<ast::CallExpr>(frame.as<ast::Expr>());
+  if (!expression && (frame.values.empty() || isOver) && !beginsStep())
+    return;
+  Builtin builtin = builtinAt(callee);
+  SmallVector<Written, 2> written;
+  if (callee.parts.size() > 1)
+    written.push_back(
+        {{callee.parts.front().name, callee.parts.front().range}, pathOf({{}, callee.parts.drop_back()})});
+  if (!arguments.empty() && (builtin <= Builtin::Count || builtin == Builtin::Wait))
+    written.push_back(lentBy(*std::exchange(arguments, arguments.drop_front()).front()));
+  Operands operands;
+  for (const Written &place : written)
+    addIndices(place, operands);
+  for (auto [position, argument] : enumerate(arguments))
+    if (builtin == Builtin::Spawn)
+      operands.emplace_back(
+          argument, &recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name)).part(1 + position));
+    else if (builtin != Builtin::Any)
+      operands.emplace_back(argument, typeOf(written.front().root, written.front().steps));
+    else if (callee.form == ast::CallForm::Any)
+      operands.emplace_back(argument, &intType());
+  if (frame.values.size() < operands.size())
+    return evaluate(*operands[frame.values.size()].first, operands[frame.values.size()].second);
+
+  // The handle of a join is a value, and so is read with the arguments.
+  if (builtin == Builtin::Join && frame.values.size() == operands.size())
+    return frame.values.push_back(
+        load(locate(written.front().root, written.front().steps, frame.values)).value_or(Datum()));
+  if (!decision && !beginsAccess())
+    return;
+  hasGuessed |= isBlind;
+  ArrayRef<Datum> values = frame.values;
+  SmallVector<Place, 2> places;
+  for (const Written &place : written)
+    places.push_back(locateNext(place, values));
+  std::optional<Datum> value = Datum();
+  if (builtin < Builtin::Count)
+    value = update(builtin, places.front(), values);
+  else if (builtin == Builtin::Count)
+    value = countOne(frame, callee, places.front());
+  else if (builtin == Builtin::Any)
+    value = anyValue(expression, values);
+  else if (builtin == Builtin::Spawn)
+    value = spawn(callee, values);
+  else if (builtin >= Builtin::Signal)
+    wake(condAt(places.front()), builtin == Builtin::Broadcast);
+  else if (builtin == Builtin::Wait ? !wait(frame, condAt(places.front()), places.back())
+                                    : !awaitEnd(values.empty() ? nullptr : &values.front()))
+    return;
+  if (!value)
+    return;
+  if (expression)
+    return yield(std::move(*value));
+  drop();
+  endStep();
+}
+
+/// "`cas(x, old, new)` stores `new` if x equals `old`, and says whether it has." The other two "give the old value".
+std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayRef<Datum> operands) {
+  std::optional<Datum> old = load(place);
+  if (!old)
+    return std::nullopt;
+  if (builtin != Builtin::Cas) {
+    store(place,
+          builtin == Builtin::Exchange ? operands.front() : combined(ast::BinaryOperator::Add, *old, operands.front()));
+    return old;
+  }
+  Datum isSame =
+      combined(ast::BinaryOperator::Equal, *old, convert(operands.front(), *place.type).value_or(operands.front()));
+  if (isSame.kind == Datum::Kind::Undefined || isTrue(isSame.number))
+    store(place, isSame.kind == Datum::Kind::Undefined ? Datum() : operands.back());
+  return isSame;
+}
+
+/// "A shared variable is read in one step and written in another." The frame keeps the old value between them.
+std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &sign, const Place &place) {
+  std::optional<Datum> old = frame.count == 0 ? load(place) : frame.values.back();
+  if (!old)
+    return std::nullopt;
+  if (frame.count == 0 && place.cell.leaf == Cell::Shared) {
+    frame.count = 1;
+    frame.values.push_back(std::move(*old));
+    return std::nullopt;
+  }
+  Datum counted =
+      fitted(combined(sign.parts.front().name == "++" ? ast::BinaryOperator::Add : ast::BinaryOperator::Subtract, *old,
+                      Datum::ofInt(1)),
+             *place.type);
+  store(place, counted);
+  return sign.form == ast::CallForm::Postfix ? *old : counted;
+}
+
+/// "An arbitrary value of a finite type, anew each time." It waits as long as its range is empty.
+std::optional<Datum> Machine::anyValue(const ast::CallExpr *call, ArrayRef<Datum> bounds) {
+  if (!call || isBlind || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
+    return Datum();
+  Domain all(bounds.empty() ? typeOf(*call->type)
+                            : file().rangeType(bounds[0].number.numerator, bounds[1].number.numerator));
+  if (all.size() == 0)
+    return waitsUntil(Datum::ofBool(false)) ? std::optional(Datum()) : std::nullopt;
+  file().isPartial |= all.size() > MaxWays;
+  return all[choose(std::min<size_t>(all.size(), MaxWays))];
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,71 @@
+//===- References.cpp - Parameters by reference ---------------------------===//
+//
+// The comments quote docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+Machine::Written Machine::lentBy(const ast::Expr &argument) {
+  if (const auto *name = dyn_cast<ast::NameExpr>(&argument))
+    return {{name->name, name->range}, {}};
+  if (const auto *path = dyn_cast<ast::PathExpr>(&argument))
+    return {path->root, Path(path->steps)};
+  return lentBy(*subexpressionsOf(argument).front()); // It stands in parentheses, or behind `&`.
+}
+
+void Machine::addIndices(const Written &place, Operands &operands) {
+  for (const ast::PathStep &step : place.steps)
+    if (step.index)
+      operands.emplace_back(step.index, nullptr);
+}
+
+/// "The indices of the references are evaluated once, before the other arguments."
+Machine::Operands Machine::operandsOfCall(const ast::FunctionStatement &function,
+                                          ArrayRef<const ast::Expr *> arguments) const {
+  Operands operands;
+  for (auto [formal, argument] : zip(function.formals, arguments))
+    if (file().isReference(formal))
+      addIndices(lentBy(*argument), operands);
+  for (auto [formal, argument, type] : zip(function.formals, arguments, parametersOf(function).parts))
+    if (!file().isReference(formal))
+      operands.emplace_back(argument, type);
+  return operands;
+}
+
+/// It takes its indices from the front of the list.
+Machine::Place Machine::locateNext(const Written &place, ArrayRef<Datum> &indices) {
+  size_t count = count_if(place.steps, [](const ast::PathStep &step) { return step.index; });
+  return locate(place.root, place.steps, std::exchange(indices, indices.drop_front(count)));
+}
+
+/// "An index outside of its array fails where the function uses the reference." A condition changes nothing of the
+/// system, so a copy will do there. There is none if that needs an initial value.
+std::optional<Variable> Machine::referenceTo(const Written &written, const ast::Identifier &name,
+                                             ArrayRef<Datum> &indices) {
+  if (const Variable *own = find(written.root.name); surroundings && !own) {
+    Place place = locateNext(written, indices);
+    std::optional<Datum> value = place.variable ? load(place) : fail();
+    return value ? std::optional(Variable{&name, *value}) : std::nullopt;
+  }
+  SaveAndRestore unchanged(hasFailed);
+  Place place = locateNext(written, indices);
+  return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Life::Scoped,
+                  std::make_shared<const Referent>(Referent{place.cell, place.exists})};
+}
+
+const Variable *Machine::variableAt(const Cell &cell) const {
+  if (cell.leaf == Cell::Shared)
+    return findShared(cell.name->name);
+  auto isMeant = [&](const Variable &variable) { return variable.name == cell.name; };
+  for (const Frame &frame : reverse(thread.frames))
+    if (auto local = find_if(frame.locals, isMeant); local != frame.locals.end())
+      return &*local;
+  return outer ? outer->variableAt(cell) : &*find_if(thread.variables, isMeant);
+}
+
+} // namespace tenon::reference

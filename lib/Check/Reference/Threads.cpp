@@ -1,0 +1,169 @@
+//===- Threads.cpp - Starting, joining and waking threads -----------------===//
+//
+// The comments quote docs/semantics.md and docs/components.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+static bool isOpen(const Words &argument) {
+  return argument == Words{"?"};
+}
+
+static Datum argumentAs(const Type &type, const Words &argument) {
+  if (type.kind == Type::Kind::Bool)
+    return Datum::ofBool(argument.front() != "0" && argument.front() != "false");
+  return convert(Datum::ofIndex(argument), type).value_or(Datum());
+}
+
+const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
+  Type record{.kind = Type::Kind::Record, .parts = {&intType()}};
+  for (const ast::Parameter &parameter : component.parameters)
+    record.parts.push_back(parameter.variable ? &Machine(file().outside).typeOf(parameter.variable->type) : &intType());
+  return file().intern(std::move(record));
+}
+
+/// "A fixed parameter has its value from the beginning, and is a constant unless the component assigns it." Any other
+/// "has the value nearest to zero until the thread starts", or any value if its component is checked by itself.
+void Machine::declareParameters() {
+  if (!instance->component)
+    return;
+  for (auto [parameter, given] : zip(instance->component->parameters, instance->parameters)) {
+    if (!parameter.variable)
+      continue;
+    const Type &type = Machine(file().outside).typeOf(parameter.variable->type);
+    bool isAssigned = is_contained(file().source.assignedParameters, parameter.name.range.Start.getPointer());
+    if (Words argument = given.value.words(); isOpen(argument))
+      thread.variables.push_back(
+          {&parameter.name, Datum::filled(type, instance->record ? Datum::Kind::Number : Datum::Kind::Unset)});
+    else
+      thread.variables.push_back({&parameter.name, argumentAs(type, argument),
+                                  isAssigned ? Variable::Life::Scoped : Variable::Life::Constant});
+    ++thread.declared;
+  }
+}
+
+Machine::Place Machine::statusOf(const ast::Identifier &record) {
+  Place place = locate(record, {}, {});
+  place.cell.path.push_back(0);
+  place.type = &intType();
+  return place;
+}
+
+static bool hasStatus(const std::optional<Datum> &value, ThreadStatus status) {
+  return value && value->number.numerator == status;
+}
+
+/// It "starts the first of its threads that has these arguments and has not started yet".
+Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments) {
+  const Type &type = recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name));
+  Datum empty = Datum::filled(type, Datum::Kind::Number), record = empty;
+  record.parts.front() = Datum::ofInt(Started);
+  for (auto [part, argument] : zip(drop_begin(record.parts), arguments))
+    part = fitted(argument, *part.type);
+  hasWrittenShared = true;
+  if (isBlind || hasFailed || record.has(Datum::Kind::Undefined))
+    return {};
+  for (auto [position, child] : enumerate(instance->children)) {
+    bool isMeant = child.planned->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
+    Datum passed = record;
+    for (size_t i = 0; isMeant && i < arguments.size(); ++i)
+      if (const Words &planned = child.planned->arguments[i]; !isOpen(planned))
+        isMeant = std::exchange(passed.parts[1 + i], empty.parts[1 + i]).number ==
+                  argumentAs(type.part(1 + i), planned).number;
+    if (isMeant) {
+      store(locate(*child.record, {}, {}), passed);
+      return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());
+    }
+  }
+  // The plan is wrong. The translation has no such ERROR, so a comparison with it fails.
+  return fail();
+}
+
+/// "A thread takes one step to start, in which it gets its arguments." "If its parent joins threads, it takes one more
+/// at its end."
+Ways Machine::startOrFinish() && {
+  Ways ways;
+  found = &ways;
+  Place place = locate(*instance->record, {}, {});
+  Datum record = load(place).value_or(Datum()), next = Datum::filled(*place.type, Datum::Kind::Number);
+  if (hasStatus(record.parts.front(), Unstarted))
+    return ways;
+  thread.hasFinished = !std::exchange(thread.isUnstarted, false);
+  for (auto [given, value] : zip(instance->parameters, drop_begin(record.parts)))
+    for (Variable &variable : thread.variables)
+      if (variable.name == given.name && !thread.hasFinished && isOpen(given.value.words()))
+        variable.value = value;
+  next.parts.front() = Datum::ofInt(thread.hasFinished ? Ended : Started);
+  store(place, next);
+  found = nullptr;
+  ways.done.push_back(std::move(*this));
+  return ways;
+}
+
+/// "Waits until that thread has ended, or all that this one has started." "Joining a handle without a thread fails."
+bool Machine::awaitEnd(const Datum *handle) {
+  if (isBlind || (handle && handle->kind == Datum::Kind::Undefined))
+    return waitsUntil({});
+  if (handle && handle->number.numerator == 0)
+    fail();
+  bool isOneRunning = false;
+  for (auto [position, child] : enumerate(instance->children))
+    if (!handle || handle->number.numerator == static_cast<int64_t>(position) + 1)
+      isOneRunning |= hasStatus(load(statusOf(*child.record)), Started);
+  return waitsUntil(Datum::ofBool(!isOneRunning));
+}
+
+Machine::Place Machine::condAt(const Place &object) {
+  const ast::Identifier *own = file().condsOfMutexes.lookup(object.cell.name->name);
+  if (!own)
+    return object;
+  Place place = locate(*own, {}, {});
+  place.cell.path = object.cell.path;
+  return {place.variable, place.cell, &file().condType(), object.exists};
+}
+
+/// "A wait releases the mutex, and either sleeps or goes on without a signal. A sleeper takes a step when it is woken.
+/// The last step takes the mutex again." It returns whether that is done.
+bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
+  using Op = ast::BinaryOperator;
+  enum { Releasing, Sleeping, Taking };
+  bool sleeps = frame.count == Releasing && choose(2) == 0;
+  Datum counts = load(cond).value_or(Datum()), isHeld = load(mutex).value_or(Datum()), one = Datum::ofInt(1);
+  Datum &asleep = counts.parts[0], &woken = counts.parts[1];
+  if (frame.count == Releasing && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
+    fail();
+  // "No wait begins while a woken thread has not taken its step."
+  if (!waitsUntil(frame.count == Sleeping ? woken
+                                          : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))
+    return false;
+  if (frame.count == Sleeping)
+    woken = combined(Op::Subtract, woken, one);
+  else
+    store(mutex, Datum::ofBool(frame.count == Taking));
+  if (sleeps)
+    asleep = combined(Op::Add, asleep, one);
+  store(cond, counts);
+  if (frame.count == Taking)
+    return true;
+  frame.count = sleeps ? Sleeping : Taking;
+  thread.isAsleep = sleeps;
+  endStep();
+  return false;
+}
+
+/// A signal "wakes any one of the threads that sleep, and is lost if there is none".
+void Machine::wake(const Place &cond, bool wakesAll) {
+  Datum counts = load(cond).value_or(Datum());
+  Datum &asleep = counts.parts[0], &woken = counts.parts[1];
+  Datum number = wakesAll ? asleep : Datum::ofInt(isTrue(asleep.number) ? 1 : 0);
+  woken = combined(ast::BinaryOperator::Add, woken, number);
+  asleep = combined(ast::BinaryOperator::Subtract, asleep, number);
+  store(cond, counts);
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,107 @@
+//===- CheckReferences.cpp - Parameters by reference ----------------------===//
+//
+// A function with references is checked for each call. There such a parameter stands for the place of its argument, so
+// each use is an access to that variable, with its type and its storage.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ExprChecker.h"
+
+#include "tenon/Front/Sema/Effects.h"
+#include "tenon/IR/Passes/Builtins.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+const ir::Variable *ExprChecker::variableNamed(StringRef name) const {
+  if (const DataSymbol *symbol = find(name))
+    return symbol->value ? rootOf(*symbol->value) : symbol->variable.get();
+  return findShared(name) ? findShared(name)->variable.get() : nullptr;
+}
+
+bool ExprChecker::isMutex(StringRef name) const {
+  return findShared(name) ? findShared(name)->isMutex : variableNamed(name) && variableNamed(name)->isMutex;
+}
+
+ir::ExprRef ExprChecker::wholeNamed(const ast::Identifier &name) {
+  const DataSymbol *symbol = find(name.name);
+  if (!symbol || symbol->kind != DataSymbol::Kind::Reference)
+    return unit.sharedVariable(name, situation);
+  return symbol->value ? placed(symbol->value, name.range) : nullptr;
+}
+
+bool ExprChecker::isReference(const ast::Formal &formal) const {
+  return formal.isReference || analyzer.isBuiltinType(formal.type, ast::MutexWord) ||
+         analyzer.isBuiltinType(formal.type, ast::CondWord);
+}
+
+DataSymbol ExprChecker::referenceFor(const ast::Formal &formal, ir::ExprRef argument) {
+  bool wantsMutex = analyzer.isBuiltinType(formal.type, ast::MutexWord);
+  bool isData = !wantsMutex && !analyzer.isBuiltinType(formal.type, ast::CondWord);
+  std::optional<DataType> type =
+      isData ? analyzer.resolveType(formal.type, *this)
+             : analyzer.arrayOf(wantsMutex ? DataType::boolean() : ir::condType(analyzer.mostSleepers),
+                                formal.type.sizes, *this);
+  DataSymbol symbol{formal.name, nullptr, DataSymbol::Kind::Reference};
+  if (!type)
+    return symbol;
+  const ir::Variable *root = argument ? rootOf(*argument) : nullptr;
+  if (bool givesMutex = root && root->isMutex;
+      argument && (argument->type != type->valueType() || (unit.ports() && givesMutex != wantsMutex))) {
+    diagnostics
+        .error(argument->range, "parameter '" + formal.name.name + "' is a reference of type " +
+                                    (wantsMutex ? "mutex" : type->name()) + ", and this is of type " +
+                                    (givesMutex ? "mutex" : storedType(*argument).name()))
+        .note(formal.name.range, "it is declared here");
+    return symbol;
+  }
+  symbol.variable = ir::newVariable(formal.name.name, *type, ir::Storage::Local, formal.name.range);
+  symbol.value = argument
+                     ? std::move(argument)
+                     : ir::use(isData ? symbol.variable : ir::newMutexOrCond(*symbol.variable, analyzer.mostSleepers));
+  return symbol;
+}
+
+bool ExprChecker::allowsChange(const ast::Identifier &name) {
+  auto refuse = [&](StringRef what, StringRef note) {
+    operators().reject(name.range, "'" + name.name + "' is " + what + ", and cannot be assigned", note);
+    return false;
+  };
+  const DataSymbol *symbol = find(name.name);
+  if (symbol && symbol->kind == DataSymbol::Kind::Chosen)
+    return refuse("the variable of a `choose`", "copy it into a variable");
+  if (symbol && (symbol->isConst || symbol->kind == DataSymbol::Kind::Quantified))
+    return refuse("a constant", "copy it into a variable");
+  if (isQueue(name.name))
+    return refuse("a channel", "it changes by `!`, `?` and `.clear`");
+  const ir::Variable *variable = variableNamed(name.name);
+  bool isOfOthers = symbol ? symbol->value && (!variable || variable->storage != ir::Storage::Local)
+                           : findShared(name.name) != nullptr;
+  if (isOfOthers && !unit.ports())
+    unit.refuseEffect(name.range);
+  return !isOfOthers || unit.ports();
+}
+
+ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
+  const ast::Expr &written = withoutParentheses(argument);
+  if (const auto *address = dyn_cast<ast::UnaryExpr>(&written); address && address->op == ast::UnaryOperator::Address)
+    return lend(*address->operand, isChanged);
+  const auto *path = dyn_cast<ast::PathExpr>(&written);
+  const auto *name = dyn_cast<ast::NameExpr>(&written);
+  ast::Identifier root = path ? path->root : ast::Identifier{name ? name->name : StringRef(), written.range};
+  const DataSymbol *symbol = find(root.name);
+  // A condition may lend what it only reads, as long as the function does not change it.
+  if (!unit.ports() && (path || name) && (!symbol || symbol->kind == DataSymbol::Kind::Reference))
+    return check(written);
+  if (isMutex(root.name) || isCond(root.name))
+    return follow(wholeNamed(root), path ? path->steps : ArrayRef<ast::PathStep>(), root.name, written.range);
+  ir::ExprRef place = !isChanged || allowsChange(root) ? check(written) : nullptr;
+  if (place && (root.name.empty() || !rootOf(*place) || rootOf(*place)->storage == ir::Storage::Bound))
+    return operators().reject(written.range, "a variable is needed here, since it is passed by reference");
+  if (symbol && symbol->variable)
+    symbol->variable->isAssigned = symbol->variable->isLent = true;
+  return place;
+}
+
+} // namespace tenon

@@ -1,0 +1,84 @@
+//===- ResolveEnums.cpp - `enum`, and values of FSP that have a type ------===//
+//
+// The members of an `enum` are constants. Their values are their own names, or numbers if it is written with some.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ExprChecker.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static ast::Identifier nameOfMember(const ast::LabelElement &member) {
+  return {member.parts.front().name, member.range};
+}
+
+void Analyzer::collectEnum(const ast::SetDefinition &definition) {
+  if (!definition.name.name.empty())
+    enterValue(definition.isNumbered ? ranges : sets, definition.name, "enumeration");
+  for (const ast::LabelElement *member : definition.value->elements)
+    enterValue(constants, nameOfMember(*member), "constant");
+}
+
+void Analyzer::defineEnum(const ast::SetDefinition &definition) {
+  if (!definition.isNumbered)
+    defineSet(definition);
+  SaveAndRestore behind(order, order + 1); // A member sees those before it.
+  int64_t next = 0;
+  std::vector<int32_t> numbers;
+  for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
+    ast::Identifier name = nameOfMember(*member);
+    unsigned errors = diagnostics.errorCount();
+    if (const Expression *value = written ? resolve(*written) : nullptr; value && diagnostics.errorCount() == errors)
+      next = evaluator.evaluateNumber(*value, environment).value_or(0);
+    if (next > INT32_MAX)
+      diagnostics.error(name.range, "the value of '" + name.name + "' is too large: the largest is 2147483647");
+    Entry &entry = constants[name.name];
+    entry.valid = true;
+    numbers.push_back(static_cast<int32_t>(next++));
+    entry.constant = definition.isNumbered ? Value(numbers.back())
+                                           : Value::ofLabel(model->labels->intern(name.name), *model->labels);
+  }
+  if (!definition.isNumbered || definition.name.name.empty())
+    return;
+  Entry &range = ranges[definition.name.name];
+  range.valid = true;
+  range.low = *llvm::min_element(numbers);
+  range.high = *llvm::max_element(numbers);
+}
+
+bool Analyzer::isEnumOfC(DataType type) const {
+  return type.isEnum() && constants.contains(type.members().front()) &&
+         constants.at(type.members().front()).order == sets.lookup(type.name()).order;
+}
+
+const Expression *Analyzer::resolveTyped(const ast::Expr &expr) {
+  SaveAndRestore typed(readsTypedValue, true);
+  return resolve(expr);
+}
+
+ir::ExprRef Analyzer::asConstantOf(DataType type, const Value &value, const ast::Identifier &holder) {
+  SmallString<16> text;
+  appendValue(value, *model->labels, text);
+  std::optional<int64_t> number;
+  if (type.isEnum())
+    number = type.find(text);
+  else if (type == DataType::boolean() && (value.isNumber() || text == "true" || text == "false"))
+    number = text != "0" && text != "false";
+  else if (value.isNumber())
+    number = value.number();
+  if (number && type.isScalar() && type.holds(Rational(DynamicAPInt(*number))))
+    return ir::literal(type, {Rational(DynamicAPInt(*number))});
+  diagnostics.error(holder.range,
+                    "'" + holder.name + "' is of type " + type.name() + ", and cannot have the value " + text);
+  return nullptr;
+}
+
+Value Analyzer::valueOfConstant(const ir::Expr &constant) {
+  auto number = static_cast<int32_t>(static_cast<int64_t>(constant.number()));
+  return constant.type.isEnum() ? Value::ofLabel(model->labels->intern(constant.type.members()[number]), *model->labels)
+                                : Value(number);
+}
+
+} // namespace tenon

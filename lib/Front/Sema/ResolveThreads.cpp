@@ -1,0 +1,135 @@
+//===- ResolveThreads.cpp - The instances that `spawn` needs --------------===//
+
+#include "ComponentChecker.h"
+#include "ExprChecker.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+#include "tenon/IR/Passes/Builtins.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Analyzer::collectSpawned(ArrayRef<const ast::Definition *> definitions) {
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+      ast::walk(definition, [&](ast::Node node) {
+        const auto *callee = node.as<ast::LabelElement>();
+        if (callee && callee->form == ast::CallForm::Spawn && callee->parts.front().name != definition->name.name)
+          model->spawned.insert(callee->parts.front().name);
+        return true;
+      });
+}
+
+Value Analyzer::openArgument() const {
+  return Value::ofLabel(model->labels->intern(OpenArgument), *model->labels);
+}
+
+/// The type sees the constants before its component, wherever that is used.
+std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &definition,
+                                                const ast::Formal &parameter) {
+  SaveAndRestore place(order, orders.lookup(&definition));
+  SaveAndRestore names(scope, Scope());
+  std::optional<DataType> type;
+  withConstants([&](ExprChecker &checker) { type = resolveType(parameter.type, checker); });
+  return type;
+}
+
+/// `eat[id]` has no alphabet for every `int id`, and yet it has one in each thread. So the limits of the passes count
+/// for the first instance only if a goal asks about that.
+void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component) {
+  size_t mark = diagnostics.all().size();
+  if (checker.compile() || !component.checked || !is_contained(component.arguments, openArgument()))
+    return;
+  const ast::ComponentDefinition &definition = *componentDefinitions.at(component.declaredName);
+  std::vector<Value> least = component.arguments;
+  for (auto [parameter, value] : zip(definition.parameters, least))
+    if (std::optional<DataType> type =
+            parameter.variable ? parameterType(definition, *parameter.variable) : std::nullopt;
+        type && type->isScalar())
+      value = valueOfConstant(*ir::leastOf(*type));
+  std::vector<Diagnostic> problems = diagnostics.takeSince(mark);
+  if (problems.empty()) // The passes have not run.
+    return;
+  component = {};
+  component.name = component.declaredName = definition.name.name;
+  component.range = definition.name.range;
+  component.definitionRange = definition.range;
+  component.needsArguments = std::move(problems);
+  check(definition, least, component)->compile();
+}
+
+bool Analyzer::checkRunsAlone(const ast::Identifier &name) {
+  const ComponentModel *component = model->findComponent(name.name);
+  for (Diagnostic problem : component ? component->needsArguments : std::vector<Diagnostic>())
+    diagnostics.add(
+        problem.note(name.range, "by itself, '" + name.name + "' is checked for all values of its parameters"));
+  return !component || component->needsArguments.empty();
+}
+
+/// The links under names that do not depend on the parent, so that equal threads share an instance.
+static ir::ThreadLinks asSeenByThread(ir::ThreadLinks links) {
+  auto rename = [](ir::VariableRef &link, const Twine &name) {
+    if (!link)
+      return;
+    auto copy = std::make_shared<ir::Variable>(*link);
+    copy->name = name.str();
+    link = copy;
+  };
+  rename(links.runs, "_isRunning");
+  rename(links.ended, "_endedSiblings");
+  for (auto [position, link] : enumerate(links.arguments))
+    rename(link, "_argument" + Twine(position));
+  return links;
+}
+
+const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
+  const ast::ComponentDefinition &definition = *componentDefinitions.at(thread.component);
+  if (!model->findComponent(thread.component)->checked)
+    return nullptr;
+  std::vector<Value> arguments;
+  arguments.reserve(thread.fixed.size());
+  for (const ir::ExprRef &value : thread.fixed)
+    arguments.push_back(value ? valueOfConstant(*value) : openArgument());
+  ComponentModel component;
+  component.name = instanceName(thread.component, arguments, *model->labels);
+  std::string key = component.name + (thread.links.isJoined ? " joined " : " ") +
+                    (thread.links.ended ? thread.links.ended->type.name() : "");
+  if (const ComponentModel *known = threadInstances.lookup(key))
+    return known;
+  SaveAndRestore deeper(spawnDepth, spawnDepth + 1);
+  if (spawnDepth > ir::MaxThreads || !threadInstances.try_emplace(key).second) {
+    diagnostics
+        .error(thread.site,
+               "each '" + thread.component + "' can start another by this `spawn`, and nothing bounds their number")
+        .note("start them all from one loop, or count down a parameter, as in `if (n > 0) spawn " + thread.component +
+              "(n-1);`");
+    return nullptr;
+  }
+  component.declaredName = thread.component;
+  component.range = definition.name.range;
+  component.definitionRange = definition.range;
+  component.links = std::make_shared<const ir::ThreadLinks>(asSeenByThread(thread.links));
+  if (check(definition, arguments, component)->compile())
+    return threadInstances[key] = &model->components.emplace_back(std::move(component));
+  threadInstances.erase(key);
+  return nullptr;
+}
+
+bool Analyzer::instantiateThreads(ComponentModel &parent) {
+  for (const ir::Thread &thread : parent.code->threads) {
+    const ComponentModel *instance = threadInstance(thread);
+    if (!instance)
+      return false;
+    parent.threads.push_back(instance);
+    parent.descendants += 1 + instance->descendants;
+    if (parent.descendants > ir::MaxThreads) {
+      diagnostics.error(thread.site, "'" + parent.name + "' and its threads can start more than " +
+                                         Twine(ir::MaxThreads) + " threads");
+      return false;
+    }
+  }
+  return true;
+}
+
+} // namespace tenon

@@ -1,0 +1,114 @@
+//===- SpawnedLeaves.cpp - The threads of a system as its leaves ----------===//
+//
+// A thread stands behind its parent, within the same prefixes, relabellings and hidings. Its own name is a further
+// prefix of its plain actions. Each leaf gets a copy of its component, in which the links have names of their own.
+//
+//===----------------------------------------------------------------------===//
+
+#include "SystemFlattener.h"
+
+#include "tenon/IR/Passes/Builtins.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ThreadPlacer {
+public:
+  ThreadPlacer(const Model &model, std::deque<LabelOperation> &operations) : model(model), operations(operations) {}
+
+  std::vector<SystemLeaf> run(ArrayRef<SystemLeaf> roots) {
+    for (const SystemLeaf &root : roots)
+      if (root.component)
+        count(root, *root.component);
+    for (const SystemLeaf &root : roots) {
+      leaves.push_back(root);
+      if (root.component && !root.component->threads.empty())
+        addThreadsOfLast(root, {});
+    }
+    return std::move(leaves);
+  }
+
+private:
+  struct Namesakes {
+    size_t all = 0, placed = 0;
+  };
+
+  Namesakes &namesakesOf(const SystemLeaf &root, const ComponentModel &component) {
+    return namesakes[{dottedText(root.prefix), component.declaredName}];
+  }
+
+  void count(const SystemLeaf &root, const ComponentModel &component) {
+    ++namesakesOf(root, component).all;
+    for (const ComponentModel *thread : component.threads)
+      count(root, *thread);
+  }
+
+  /// The clearing of a buffer belongs to its channel, and so takes no prefix either.
+  LabelOperation prefixOf(const ComponentModel &thread, LabelId name) const {
+    std::vector<LabelId> own = thread.alphabet;
+    for (const ChannelModel &channel : model.channels)
+      if (channel.buffer)
+        llvm::erase(own, channel.buffer->alphabet.front());
+    return {.labels = {name}, .takesNoPrefix = [own](LabelId label) { return !binary_search(own, label); }};
+  }
+
+  /// Returns its name within the root.
+  std::string addLeaf(const SystemLeaf &root, const ComponentModel &thread, SMRange site, uint32_t parent) {
+    Namesakes &others = namesakesOf(root, thread);
+    LabelId name =
+        model.labels->intern(thread.declaredName + (others.all > 1 ? "." + std::to_string(others.placed++) : ""));
+    SystemLeaf &leaf = leaves.emplace_back(root);
+    append_range(leaf.prefix, model.labels->path(name));
+    leaf.component = &thread;
+    leaf.definition = thread.declaredName;
+    leaf.arguments = thread.arguments;
+    leaf.range = site;
+    leaf.parent = parent;
+    leaf.operations.insert(leaf.operations.begin(), &operations.emplace_back(prefixOf(thread, name)));
+    return sourceName(model.labels->path(name));
+  }
+
+  /// `links` has the names that the links to its parent have in the system.
+  void addThreadsOfLast(const SystemLeaf &root, StringMap<std::string> links) {
+    auto number = static_cast<uint32_t>(leaves.size() - 1);
+    auto kept =
+        std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaves.back().component, root.store);
+    ComponentModel &own = kept->first;
+    leaves.back().component = &own;
+    leaves.back().store = kept;
+    std::vector<std::string> handles = ir::threadType().members();
+    for (auto [position, thread, instance] : enumerate(own.code->threads, own.threads)) {
+      StringMap<std::string> theirs;
+      for (auto [outer, inner] : zip(thread.links.all(), instance->links->all()))
+        theirs[inner->name] = links[outer->name] = outer->name + "_" + std::to_string(number);
+      handles[position + 1] = addLeaf(root, *instance, thread.site, number);
+      addThreadsOfLast(root, std::move(theirs));
+    }
+    for (VariableModel &column : own.shared)
+      if (column.linksThreads) {
+        const std::string &name = links.at(column.written.root);
+        column.name.replace(0, column.written.root.size(), name);
+        column.written.root = name;
+      }
+    for (VariableModel &column : own.variables)
+      if (column.item == ir::threadType())
+        column.item = DataType::enumeration(column.item.name(), handles);
+  }
+
+  const Model &model;
+  std::deque<LabelOperation> &operations;
+  std::map<std::pair<std::string, std::string>, Namesakes> namesakes; ///< By prefix and component.
+  std::vector<SystemLeaf> leaves;
+};
+
+} // namespace
+
+void SystemFlattener::addThreads() {
+  if (any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.component && !leaf.component->threads.empty(); }))
+    system.leaves = ThreadPlacer(model, *store).run(system.leaves);
+}
+
+} // namespace tenon

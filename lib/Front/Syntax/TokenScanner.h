@@ -1,0 +1,72 @@
+//===- TokenScanner.h - Looking at tokens by their positions --------------===//
+
+#ifndef TENON_LIB_FRONT_SYNTAX_TOKENSCANNER_H
+#define TENON_LIB_FRONT_SYNTAX_TOKENSCANNER_H
+
+#include "TokenBuffer.h"
+
+#include "llvm/ADT/StringSwitch.h"
+
+namespace tenon {
+
+/// The base of the passes that give contextual words their types.
+class TokenScanner {
+protected:
+  using T = TokenType;
+
+  explicit TokenScanner(TokenBuffer &buffer) : tokens(buffer) {}
+
+  llvm::StringRef text(size_t i) const { return tokens.spelling(tokens.at(i)); }
+  size_t type(size_t i) const { return tokens.at(i).type; }
+  bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
+  bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
+  bool touchesPrevious(size_t i) const { return tokens.at(i - 1).end == tokens.at(i).begin; }
+  /// Whether `++` or `--` begins at token `i`.
+  bool isDoubleSign(size_t i) const {
+    return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && touchesPrevious(i + 1);
+  }
+
+  bool opens(size_t i) const {
+    size_t own = type(i);
+    return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace || own == T::SetType;
+  }
+
+  bool closes(size_t i) const {
+    size_t own = type(i);
+    return own == T::RightBracket || own == T::RightParen || own == T::RightBrace || own == T::SetEnd;
+  }
+
+  /// The token behind the bracket that closes the one at `i`.
+  size_t closing(size_t i) const {
+    size_t depth = 0;
+    for (; i < tokens.last(); ++i) {
+      if (opens(i))
+        ++depth;
+      else if (closes(i) && --depth == 0)
+        return i + 1;
+    }
+    return i;
+  }
+
+  size_t behindIndices(size_t i) const {
+    while (type(i) == T::LeftBracket)
+      i = closing(i);
+    return i;
+  }
+
+  static size_t typeWord(llvm::StringRef word) {
+    return llvm::StringSwitch<size_t>(word)
+        .Case("int", T::IntType)
+        .Case("real", T::RealType)
+        .Case("bool", T::BoolType)
+        .Case("bits", T::BitsType)
+        .Case("void", T::Void)
+        .Default(T::Lower);
+  }
+
+  TokenBuffer &tokens;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SYNTAX_TOKENSCANNER_H

@@ -1,0 +1,328 @@
+//===- WordsOfC.cpp - The words that come from C, and those of threads ----===//
+//
+// A word becomes a keyword only where a name could not stand, so `spawn;` and `switch;` stay actions. The grammar tells
+// the names of definitions by their case. As in a parser for C, a name that is declared in the other case gets the type
+// of token that its declaration asks for.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ContextualWords.h"
+#include "SyntaxErrors.h"
+#include "TokenScanner.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class CWordMarker : TokenScanner {
+public:
+  explicit CWordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
+
+  void run() {
+    scan([&](size_t i) { around.empty() ? markDefinition(i) : markSpawn(i); });
+    if (mayHaveCode)
+      scan([&](size_t i) { markUse(i); });
+  }
+
+private:
+  enum class Part { Other, Composition, Formula };
+
+  /// Visits the tokens, and keeps track of the brackets around them. The parser refuses a text that nests too deeply.
+  template <typename Visitor> void scan(Visitor visit) {
+    around.clear();
+    braces = 0;
+    for (size_t i = 0; i < tokens.last() && around.size() <= MaxNesting; ++i) {
+      visit(i);
+      if (opens(i)) {
+        around.push_back(i);
+        braces += type(i) == T::LeftBrace;
+      } else if (closes(i) && !around.empty()) {
+        braces -= type(around.pop_back_val()) == T::LeftBrace;
+      }
+    }
+  }
+
+  bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
+  bool says(size_t i, std::initializer_list<StringRef> words) const {
+    return type(i) == T::Lower && is_contained(words, text(i));
+  }
+  /// The token behind this one, or behind the brackets that it opens.
+  size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
+
+  void imply(size_t i, size_t implied) {
+    tokens.insertMark(i, implied);
+    SourceToken mark = tokens.at(i);
+    mark.isImplied = true;
+    tokens.replace(i, mark);
+  }
+
+  /// Makes one token of the two that begin at `i`.
+  void merge(size_t i, size_t merged, StringRef spelling = {}) {
+    SourceToken both(merged, tokens.at(i).begin, tokens.at(i + 1).end);
+    both.canonical = spelling;
+    tokens.replace(i, both);
+    tokens.erase(i + 1, 1);
+  }
+
+  void markTypeWord(size_t i) {
+    if (type(i) == T::Lower)
+      tokens.retype(i, typeWord(text(i)));
+  }
+
+  void declare(size_t name, StringSet<> &names) {
+    if (type(name) == T::Lower)
+      names.insert(text(name));
+    tokens.retype(name, T::Upper);
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Definitions
+  //===--------------------------------------------------------------------===//
+
+  void markDefinition(size_t i) {
+    if (type(i) == T::Hash && says(i + 1, {"define"}) && isName(i + 2))
+      return markDirective(i);
+    if (type(i) == T::Const && isName(i + 1) && type(i + 2) == T::Equal)
+      return tokens.retype(i + 1, T::Upper);
+    if (type(i) == T::Const)
+      return markConst(i, T::TypedConst);
+    includesFile |= type(i) == T::Include && type(i + 1) == T::String;
+    mayHaveCode |= is(i, {T::Lower, T::Include});
+    if (type(i) != T::Lower || is(i - 1, {T::Equal, T::Arrow, T::Then}))
+      return;
+    if (text(i) == "enum" && type(i + 1 + isName(i + 1)) == T::LeftBrace) {
+      markEnum(i);
+    } else if (text(i) == "struct" && isName(i + 1) && type(i + 2) == T::LeftBrace) {
+      declare(i + 1, types);
+      for (size_t at = i + 3, end = closing(i + 2); at < end; at = after(at))
+        if (isUpper(at) && is(behindIndices(at + 1), {T::Semicolon, T::Comma}) &&
+            !is(at - 1, {T::LeftBrace, T::Semicolon, T::DotDot}))
+          tokens.retype(at, T::Lower);
+    } else if ((text(i) == "component" && isName(i + 1) && is(i + 2, {T::LeftBrace, T::LeftParen})) ||
+               (text(i) == "invariant" && isName(i + 1) && type(i + 2) == T::Equal)) {
+      declare(i + 1, subjects);
+    }
+  }
+
+  /// `#define N 2` is read as `const N = 2`, and `#define F(x) x` as `def F(x) = x`.
+  void markDirective(size_t i) {
+    bool isMacro = type(i + 3) == T::LeftParen && touchesPrevious(i + 3);
+    merge(i, isMacro ? T::Def : T::Const);
+    if (!isMacro)
+      tokens.retype(i + 1, T::Upper);
+    imply(isMacro ? closing(i + 2) : i + 2, T::Equal);
+  }
+
+  /// Marks a `const` that a type and a name follow.
+  void markConst(size_t i, size_t word) {
+    size_t name = 0, at = i + 1;
+    for (; at < tokens.last() && !closes(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const}); at = after(at))
+      name = isName(at) ? at : name;
+    if (name <= i + 1 || behindIndices(name + 1) != at || !endsType(name - 1))
+      return;
+    tokens.retype(i, word);
+    markTypeWord(i + 1);
+    tokens.retype(name, T::Lower);
+    for (; word == T::ReadOnly && at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
+      if (type(at) == T::Comma && isUpper(at + 1))
+        tokens.retype(at + 1, T::Lower);
+  }
+
+  void markEnum(size_t i) {
+    tokens.retype(i++, T::Enum);
+    if (isName(i))
+      declare(i++, types);
+    for (size_t at = i + 1, end = closing(i); at < end; at = after(at))
+      if (isUpper(at) && is(at - 1, {T::LeftBrace, T::Comma}))
+        tokens.retype(at, T::Lower);
+  }
+
+  void markSpawn(size_t i) {
+    if (braces == 0 || !says(i, {"spawn"}) || type(i - 1) == T::Dot || !isName(i + 1) || says(i + 1, {"in"}))
+      return;
+    tokens.retype(i, T::Spawn);
+    tokens.retype(i + 1, T::Upper);
+    spawned.insert(text(i + 1));
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Names
+  //===--------------------------------------------------------------------===//
+
+  /// Whether token `i` can be the last of a type.
+  bool endsType(size_t i) const {
+    if (type(i) == T::Lower)
+      return typeWord(text(i)) != T::Lower || isTypeName(i) || is(i - 1, {T::DotDot, T::Plus, T::Minus, T::Star});
+    return isUpper(i) || is(i, {T::Integer, T::RightBracket, T::RightParen, T::SetEnd});
+  }
+
+  bool isTypeName(size_t i) const {
+    return types.contains(text(i)) || says(i, {ast::ThreadWord, ast::CondWord}) ||
+           (text(i) == ast::MutexWord && !says(i - 1, {"shared"}));
+  }
+
+  bool standsAsType(size_t i) const {
+    if (type(i - 1) == T::Colon && types.contains(text(i)))
+      return around.empty() || (type(i - 3) == T::LeftBracket && type(i + 1) == T::RightBracket);
+    if (type(i - 2) == T::SetType)
+      return true;
+    size_t next = behindIndices(i + 1);
+    if (type(next) == T::ByReference)
+      return true;
+    // Outside of code, a label can end one definition before a word that begins the next.
+    bool mayDeclare = braces > 0 || says(i - 1, {"shared"}) || is(i - 1, {T::TypedConst, T::ReadOnly, T::Comma}) ||
+                      (around.empty() ? type(next + 1) == T::LeftParen : type(i - 1) == T::LeftParen);
+    return mayDeclare && type(next) == T::Lower && text(next) != "in";
+  }
+
+  /// Whether a name stands where a goal or a composition needs a definition.
+  bool standsAsSubject(size_t i) const {
+    if (part == Part::Composition)
+      return subjects.contains(text(i)) && braces == 0 &&
+             is(i - 1,
+                {T::LeftParen, T::BarBar, T::Colon, T::ColonColon, T::Equal, T::RightBracket, T::Then, T::Else}) &&
+             !is(i + 1, {T::Colon, T::ColonColon, T::LeftBracket}) &&
+             (type(i + 1) != T::Dot || i + 2 >= tokens.last() || !touchesPrevious(i + 2));
+    return around.empty() && (subjects.contains(text(i)) || (includesFile && type(i + 1) == T::Semicolon)) &&
+           says(i - 1, {"check", "deadlockfree", "errorfree", "stuckfree", "satisfies", "refines", "simulates",
+                        "interface", "repair", "in", "for", "contract"}) &&
+           (text(i - 1) != "in" || says(i - 3, {"repair"}));
+  }
+
+  /// Whether `Worker[0].pay` begins at token `i`. Elsewhere that name is read as a set, which Sema resolves.
+  bool beginsActionInFormula(size_t i) const {
+    if (part != Part::Formula || braces > 0 || type(i - 1) == T::Dot || (!includesFile && !spawned.contains(text(i))))
+      return false;
+    size_t dot = behindIndices(i + 1);
+    return type(dot) == T::Dot && is(dot + 1, {T::Lower, T::LeftBrace}) && touchesPrevious(dot + 1) &&
+           type(i) == T::Upper;
+  }
+
+  void markUse(size_t i) {
+    if (around.empty())
+      notePart(i);
+    if (says(i, {"struct", "enum"}) && isName(i + 1) && is(behindIndices(i + 2), {T::Lower, T::ByReference}) &&
+        !says(i + 1, {"in", "check"}))
+      merge(i, T::Upper, text(i + 1));
+    else if (type(i) == T::Lower && ((isTypeName(i) && standsAsType(i)) || standsAsSubject(i)))
+      tokens.retype(i, T::Upper);
+    else if (beginsActionInFormula(i))
+      tokens.retype(i, T::Lower);
+    else if (type(i) == T::LeftParen)
+      markParentheses(i);
+    else if (braces > 0 && type(i) == T::Const && type(i - 1) != T::Dot)
+      markConst(i, T::ReadOnly);
+    else if (type(i) == T::Ampersand && is(i - 1, {T::LeftParen, T::Comma}) && isName(i + 1))
+      tokens.retype(i, T::ByReference);
+    else if (braces > 0 && isPostfix(i))
+      merge(i, T::Postfix);
+    // `check S;` is read as the first of its goals.
+    if (around.empty() && isUpper(i) && says(i - 1, {"check"}) &&
+        (type(i + 1) == T::Semicolon || says(i + 1, {"expect", "using"}))) {
+      tokens.retype(i - 1, T::Check);
+      imply(i, T::ErrorFree);
+    }
+  }
+
+  void notePart(size_t i) {
+    if (is(i, {T::Assert, T::Constraint}) || says(i, {"reaches", "ltl_property"}))
+      part = Part::Formula;
+    else if (type(i) == T::BarBar && isDefinitionStart(tokens, i))
+      part = Part::Composition;
+    else if (type(i) == T::Semicolon || (type(i) == T::Dot && !touchesPrevious(i + 1)) ||
+             (isReservedWord(type(i)) && isDefinitionStart(tokens, i)))
+      part = Part::Other;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Code
+  //===--------------------------------------------------------------------===//
+
+  /// Before an operand, the two signs are a sum or a difference, and a sign.
+  bool isPostfix(size_t i) const {
+    return isDoubleSign(i) && (isName(i - 1) || type(i - 1) == T::RightBracket) && !isName(i + 2) &&
+           !isReservedWord(type(i + 2)) &&
+           !is(i + 2, {T::Integer, T::Decimal, T::LeftParen, T::Bang, T::Tilde, T::Hash, T::Quote, T::At});
+  }
+
+  /// Whether the parentheses at token `i` have the parameters of a function, an operation or a component.
+  bool opensFormals(size_t i) const {
+    if (says(i - 2, {"component"}))
+      return true;
+    bool isNamed = (type(i - 1) == T::Lower || isReservedWord(type(i - 1))) &&
+                   !is(i - 1, {T::If, T::When, T::Assert}) && !says(i - 1, {"while", "for", "synchronized"});
+    if (!isNamed || !endsType(i - 2))
+      return false;
+    if (says(i - 1, {"switch"}) && is(i - 2, {T::RightParen, T::RightBracket}))
+      return false;
+    return is(closing(i), {T::LeftBrace, T::When}) ||
+           (around.empty() && type(closing(i)) == T::Semicolon &&
+            (says(i - 3, {"operation"}) || !is(i - 2, {T::RightBracket, T::RightParen})));
+  }
+
+  void markParentheses(size_t i) {
+    if (opensFormals(i))
+      markFormals(i);
+    else if (braces > 0 && says(i - 1, {"switch"}) && type(closing(i)) == T::LeftBrace)
+      markSwitch(i - 1);
+    else if (says(i - 1, {"any"}) && holdsType(i)) {
+      tokens.retype(i - 1, T::Any);
+      markTypeWord(i + 1);
+    }
+  }
+
+  void markFormals(size_t open) {
+    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+      if (type(at) == T::Const)
+        tokens.retype(at, T::ReadOnly);
+      else if (is(at - 1, {T::LeftParen, T::Comma, T::ReadOnly}) && type(at + 1) != T::LeftParen)
+        markTypeWord(at);
+      else if (type(at) == T::Ampersand && type(at + 1) == T::Lower &&
+               is(behindIndices(at + 2), {T::Comma, T::RightParen}))
+        tokens.retype(at, T::ByReference);
+  }
+
+  bool holdsType(size_t open) const {
+    if (type(open + 1) == T::SetType ||
+        (typeWord(text(open + 1)) != T::Lower && type(behindIndices(open + 2)) == T::RightParen))
+      return true;
+    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+      if (type(at) == T::DotDot)
+        return true;
+    return false;
+  }
+
+  void markSwitch(size_t i) {
+    tokens.retype(i, T::Switch);
+    size_t open = closing(i + 1), colonsDue = 0;
+    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+      if (says(at, {"case"}) || (says(at, {"default"}) && type(at + 1) == T::Colon)) {
+        tokens.retype(at, text(at) == "case" ? T::Case : T::Default);
+        colonsDue = 1;
+      } else if (colonsDue > 0 && type(at) == T::Question) {
+        ++colonsDue;
+      } else if (colonsDue > 0 && type(at) == T::Colon && --colonsDue == 0) {
+        tokens.retype(at, T::CaseColon);
+      }
+  }
+
+  SmallVector<size_t, 16> around; ///< The brackets that are open.
+  size_t braces = 0;              ///< So many of them are braces.
+  Part part = Part::Other;
+  StringSet<> types, subjects; ///< The types, components and invariants that are declared in lower case.
+  StringSet<> spawned;
+  bool includesFile = false; ///< Another file may declare more.
+  bool mayHaveCode = false;
+};
+
+} // namespace
+
+void markWordsOfC(TokenBuffer &tokens) {
+  CWordMarker(tokens).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,182 @@
+//===- Builtins.cpp - The code of the built-in calls ----------------------===//
+//
+// A condition variable counts its sleepers, and those of them that have been woken and have not noticed yet. Nobody
+// falls asleep while there are such, so a signal cannot go to a later thread. Since it knows no identities, it keeps
+// threads symmetric.
+//
+// A wait decides at its beginning whether it will need a signal. Others cannot tell that from a later decision, because
+// the thread may take any time to get the lock again. But a sleeper has no step, so a lost signal shows as a deadlock.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/IR/Passes/Builtins.h"
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+DataType threadType() {
+  static const DataType Handle = [] {
+    std::vector<std::string> handles{"none"};
+    while (handles.size() <= MaxThreads)
+      handles.push_back("thread" + std::to_string(handles.size()));
+    return DataType::enumeration("thread", std::move(handles));
+  }();
+  return Handle;
+}
+
+DataType condType(uint32_t sleepers) {
+  DataType count = DataType::positions(uint64_t(sleepers) + 1);
+  return DataType::record("cond", {"asleep", "woken"}, {count, count});
+}
+
+static DataType withElements(DataType arrays, DataType element) {
+  return arrays.isArray() ? DataType::array(withElements(arrays.element(), element), arrays.size()) : element;
+}
+
+VariableRef newMutexOrCond(Variable variable, uint32_t sleepers) {
+  variable.initial = leastOf(variable.type)->constant;
+  variable.isMutex = variable.type.innermost() == DataType::boolean();
+  variable.isCond = !variable.isMutex;
+  if (variable.isMutex)
+    variable.waiters = newMutexOrCond({"_waitersOf_" + variable.name, withElements(variable.type, condType(sleepers)),
+                                       variable.storage, variable.range},
+                                      sleepers);
+  return std::make_shared<const Variable>(std::move(variable));
+}
+
+ExprRef condOf(const ExprRef &mutex) {
+  return mutex->variable ? use(mutex->variable->waiters, mutex->range)
+                         : elementOf(condOf(mutex->operands[0]), mutex->operands[1]);
+}
+
+static ExprRef passValue(const ExprRef &value, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters) {
+  if (value->constant && !value->effects.has(Effects::Acts))
+    return value;
+  arguments.push_back(value);
+  return use(parameters.emplace_back(newVariable("argument", storedType(*value), Storage::Prefix)), value->range);
+}
+
+ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters) {
+  return mapIndices(place, [&](const ExprRef &index, DataType) { return passValue(index, arguments, parameters); });
+}
+
+namespace {
+
+class CallBuilder {
+public:
+  CallBuilder(StringRef name, SMRange range) : function{name, range} {}
+
+  /// These add an argument, and return what the body calls it.
+  ExprRef value(const ExprRef &argument) { return passValue(argument, arguments, function.parameters); }
+  ExprRef place(const ExprRef &argument) { return passPlace(argument, arguments, function.parameters); }
+
+  StmtRef returns(const ExprRef &result) {
+    function.result = storedType(*result);
+    return simple(Kind::Return, function.range, nullptr, result);
+  }
+
+  ExprRef finish(std::vector<StmtRef> steps) {
+    function.body = block(function.range, std::move(steps));
+    function.effects = EffectsOfLending;
+    Expr call{Op::Call, function.result.value_or(DataType()), arguments, function.range};
+    call.function = make(function);
+    return make(std::move(call));
+  }
+
+  Function function;
+
+private:
+  std::vector<ExprRef> arguments;
+};
+
+} // namespace
+
+ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, SMRange range) {
+  CallBuilder call("cas", range);
+  ExprRef target = call.place(place), isSame = temporary("same", DataType::boolean(), range);
+  StmtRef compare = assign(isSame, binary(Op::Equal, target, call.value(expected)), range);
+  StmtRef store = ifElse(range, isSame, assign(target, call.value(value), range), block(range));
+  return call.finish({atomic(range, {compare, store, call.returns(isSame)})});
+}
+
+ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, SMRange range) {
+  CallBuilder call("fetch", range);
+  ExprRef target = call.place(place), operand = call.value(value), old = temporary("old", storedType(*place), range);
+  return call.finish(
+      {atomic(range, {assign(old, target, range),
+                      assign(target, op ? binary(*op, old, operand, range) : operand, range), call.returns(old)})});
+}
+
+ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
+  CallBuilder reading("count", range), writing("count", range);
+  bool isShared = isSharedPlace(*place);
+  ExprRef target = (isShared ? reading : writing).place(place), old = temporary("old", storedType(*place), range);
+  StmtRef load = assign(old, isShared ? writing.value(target) : target, range);
+  StmtRef store = assign(target, binary(op, old, converted(number(1), old->type), range), range);
+  ExprRef write = writing.finish({atomic(range, {load, store, writing.returns(givesOld ? old : target)})});
+  return isShared ? reading.finish({reading.returns(write)}) : write;
+}
+
+ExprRef anyOf(const ExprRef &domain, SMRange range) {
+  CallBuilder call("any", range);
+  std::vector<ExprRef> bounds;
+  for (const ExprRef &bound : domain->operands)
+    bounds.push_back(call.value(bound));
+  ExprRef chosen = use(newVariable("any", memberType(*domain), Storage::Bound, range), range);
+  StmtRef choice = make(Stmt{Kind::Choose, range, {call.returns(chosen)}, {withOperands(domain, bounds)}, chosen});
+  return call.finish({atomic(range, {choice})});
+}
+
+static StmtRef addTo(const ExprRef &count, const ExprRef &more, SMRange range) {
+  return assign(count, binary(Op::Add, count, more, range), range);
+}
+
+static ExprRef isZero(const ExprRef &count) {
+  return binary(Op::Equal, count, number(0));
+}
+
+ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
+  CallBuilder call("wait", range);
+  ExprRef own = cond ? call.place(cond) : nullptr, lock = call.place(mutex), counts = own ? own : condOf(lock);
+  ExprRef asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
+  StmtRef release = block(
+      range, {simple(Kind::Assert, range, nullptr, lock), assume(isZero(woken)), assign(lock, truth(false), range)});
+  Stmt wakes = *atomic(range, {assume(negation(isZero(woken))), addTo(woken, number(-1), range)}, "is woken");
+  wakes.endsSleep = true;
+  StmtRef sleeps = atomic(range, {release, addTo(asleep, number(1), range)}, "releases the lock, and sleeps");
+  return call.finish(
+      {compound(Kind::Select, range,
+                {block(range, {sleeps, make(std::move(wakes))}),
+                 atomic(range, {release}, "releases the lock, and wakes without a signal")}),
+       atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again")});
+}
+
+ExprRef wake(const ExprRef &cond, bool wakesAll, SMRange range) {
+  CallBuilder call("wake", range);
+  ExprRef counts = call.place(cond), asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
+  StmtRef some = atomic(range, {assume(negation(isZero(asleep))), addTo(woken, wakesAll ? asleep : number(1), range),
+                                wakesAll ? assign(asleep, number(0), range) : addTo(asleep, number(-1), range)});
+  return call.finish({compound(Kind::Select, range, {some, atomic(range, {assume(isZero(asleep))}, "nobody waits")})});
+}
+
+ExprRef spawnOf(StringRef component, const ExprRef &parameters, ArrayRef<ExprRef> arguments, SMRange range) {
+  CallBuilder call("spawn", range);
+  Stmt spawn{.kind = Kind::Spawn, .range = range, .target = parameters, .text = component.str()};
+  for (const ExprRef &argument : arguments)
+    spawn.operands.push_back(call.value(argument));
+  call.function.result = threadType();
+  return call.finish({make(std::move(spawn))});
+}
+
+ExprRef joinOf(const ExprRef &handle, SMRange range) {
+  CallBuilder call("join", range);
+  return call.finish({simple(Kind::Join, range, nullptr, handle ? call.value(handle) : nullptr)});
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,390 @@
+//===- ThreadPlan.cpp - How many threads a component can start ------------===//
+//
+// The code runs on intervals for the component's own scalars, along all ways that these leave open. Shared variables
+// and messages have any value of their types. Each `spawn` gets as many threads as it has starts on one way. A loop
+// with a `spawn` goes round until nothing new comes of it, and any other forgets what it changes.
+//
+// An argument is fixed if it is known at each start, and if telling threads apart by it makes no more of them. If the
+// ways get too many, the run begins again without the variable that has the most values.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Passes/Builtins.h"
+
+#include "llvm/ADT/MapVector.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// Whether the bounds of its operands let a condition have this outcome.
+static bool mayGive(bool outcome, const Expr &e) {
+  if (e.constant)
+    return e.isSurely(outcome);
+  if (e.op == Op::Not)
+    return mayGive(!outcome, e.operand(0));
+  if (e.op == Op::And || e.op == Op::Or) {
+    bool first = mayGive(outcome, e.operand(0)), second = mayGive(outcome, e.operand(1));
+    return outcome == (e.op == Op::And) ? first && second : first || second;
+  }
+  if (!isComparison(e.op))
+    return true;
+  const std::optional<Interval> &a = e.operand(0).bounds, &b = e.operand(1).bounds;
+  if (!a || !b)
+    return true;
+  auto wants = [&](std::initializer_list<Op> holding) { return is_contained(holding, e.op) == outcome; };
+  return (a->low < b->high && wants({Op::Less, Op::LessEqual, Op::NotEqual})) ||
+         (a->high > b->low && wants({Op::Greater, Op::GreaterEqual, Op::NotEqual})) ||
+         (a->low <= b->high && b->low <= a->high && wants({Op::Equal, Op::LessEqual, Op::GreaterEqual}));
+}
+
+/// Looks through some code and all that it calls, and also notes the variables that it changes.
+static const Stmt *firstSpawnIn(const Stmt &code, DenseSet<const Variable *> &changed) {
+  const Stmt *found = nullptr;
+  auto note = [&](const Stmt &s) {
+    found = !found && s.kind == Kind::Spawn ? &s : found;
+    if (s.target && rootOf(*s.target))
+      changed.insert(rootOf(*s.target));
+  };
+  walk(code, {.statement = note, .entersCalls = true});
+  return found;
+}
+
+namespace {
+
+/// What earlier runs have learned.
+struct Coarsening {
+  DenseSet<const Variable *> untracked;
+  std::set<std::pair<const char *, size_t>> passed; ///< The arguments that are not fixed, by site and position.
+};
+
+class PlanRun {
+public:
+  PlanRun(Coarsening &learned, DiagnosticEngine &diagnostics) : learned(learned), diagnostics(diagnostics) {}
+
+  void run(const Unit &unit) {
+    Ways ways = run(*unit.body, startOf(unit));
+    std::vector<Ways> seen(unit.states.size());
+    std::vector<std::pair<uint32_t, Ways>> pending{{0, ways}};
+    for (size_t next = 0; next < pending.size() && !seen.empty(); ++next) {
+      uint32_t state = pending[next].first;
+      Ways fresh = state == ErrorTarget ? Ways() : add(seen[state], pending[next].second);
+      for (const State::Transition &step :
+           fresh.empty() ? ArrayRef<State::Transition>() : ArrayRef(unit.states[state].transitions))
+        pending.emplace_back(step.target, run(*step.action, fresh));
+    }
+    for (const auto &[site, spawn] : spawns)
+      if (status == Status::Complete)
+        passDifferences(*spawn);
+  }
+
+  enum class Status { Complete, Coarsened, Failed } status = Status::Complete;
+  std::vector<Thread> threads;
+
+private:
+  using Bounds = std::pair<DynamicAPInt, DynamicAPInt>;
+  using Values = std::map<const Variable *, Bounds>;
+  /// A site with fixed arguments, or a site with any.
+  using Start = std::pair<const char *, std::optional<std::vector<DynamicAPInt>>>;
+  using Counts = std::map<Start, size_t>;
+  using Ways = MapVector<Values, Counts, std::map<Values, unsigned>, std::vector<std::pair<Values, Counts>>>;
+
+  Ways startOf(const Unit &unit) {
+    DenseSet<const Variable *> arguments;
+    if (unit.start)
+      firstSpawnIn(*unit.start, arguments);
+    Values values;
+    for (const VariableRef &variable : stateVariablesOf(unit))
+      if (variable->initial && !arguments.contains(variable.get()))
+        store(values, *variable, literal(variable->type, *variable->initial));
+    Ways ways;
+    ways.insert({values, {}});
+    return ways;
+  }
+
+  /// Returns the ways that are new, or have more starts than before.
+  Ways add(Ways &all, const Ways &more) {
+    constexpr size_t MaxWays = 2048;
+    Ways fresh;
+    for (const auto &[values, counts] : more)
+      if (add(all, values, counts))
+        fresh[values] = all[values];
+    if (all.size() > MaxWays && status == Status::Complete)
+      untrackWidest(all);
+    return fresh;
+  }
+
+  static bool add(Ways &all, const Values &values, const Counts &counts) {
+    auto [entry, grows] = all.insert({values, counts});
+    for (const auto &[start, count] : counts)
+      grows |= std::exchange(entry->second[start], std::max(count, entry->second[start])) < count;
+    return grows;
+  }
+
+  void untrackWidest(const Ways &ways) {
+    std::map<const Variable *, std::set<Bounds>> seen;
+    for (const Values &values : make_first_range(ways))
+      for (const auto &[variable, bounds] : values)
+        seen[variable].insert(bounds);
+    size_t widest = 0;
+    for (const std::set<Bounds> &all : make_second_range(seen))
+      widest = std::max(widest, all.size());
+    for (const auto &[variable, all] : seen)
+      if (all.size() == widest)
+        learned.untracked.insert(variable);
+    status = Status::Coarsened;
+  }
+
+  /// The expression with the bounds that the values give it. A call that acts may have changed those.
+  static ExprRef narrowed(const ExprRef &e, const Values &values) {
+    Bindings known;
+    walk(*e, {.expression = [&](const Expr &part) {
+      auto entry = part.op == Op::Variable ? values.find(part.variable.get()) : values.end();
+      if (entry == values.end() || e->effects.has(Effects::Acts))
+        return;
+      if (const auto &[low, high] = entry->second; low == high)
+        known[entry->first] = literal(part.type, {Rational(low)});
+      else if (part.type == DataType())
+        known[entry->first] = use(newVariable({}, DataType::range(low, high), Storage::Bound));
+    }});
+    return substitute(e, known);
+  }
+
+  /// Returns false if the value cannot fit. Without a value, the variable can have any.
+  bool store(Values &values, const Variable &variable, const ExprRef &value) const {
+    values.erase(&variable);
+    DataType type = variable.type;
+    std::optional<Interval> all = value ? value->bounds : std::nullopt;
+    if (!all || !type.isScalar() || type == DataType::real() || variable.storage == Storage::Shared)
+      return true;
+    auto [low, high] = type.isFinite() ? Bounds(std::max(all->low, type.low()), std::min(all->high, type.high()))
+                                       : Bounds(all->low, all->high);
+    if (!learned.untracked.contains(&variable) && low >= INT32_MIN && high <= INT32_MAX)
+      values[&variable] = {low, high};
+    return low <= high;
+  }
+
+  /// Changes each way, and drops those for which `change` returns false.
+  static Ways changed(const Ways &ways, function_ref<bool(Values &)> change) {
+    Ways after;
+    for (const auto &[before, counts] : ways)
+      if (Values values = before; change(values))
+        add(after, values, counts);
+    return after;
+  }
+
+  static Ways where(const ExprRef &condition, bool outcome, const Ways &ways) {
+    return changed(ways, [&](Values &values) { return mayGive(outcome, *narrowed(condition, values)); });
+  }
+
+  /// Runs the calls within an expression.
+  Ways run(const Expr &e, Ways ways) {
+    if (!e.effects.has(Effects::Acts))
+      return ways;
+    bool isLazy = e.op == Op::And || e.op == Op::Or || e.op == Op::Conditional || isBinder(e.op);
+    ExprList parts = expressionsOf(e);
+    for (const ExprRef &part : parts)
+      if (!isLazy || &part == parts.begin())
+        ways = run(*part, std::move(ways));
+      else
+        for (bool repeats = true; repeats;)
+          repeats = !add(ways, run(*part, ways)).empty() && isBinder(e.op);
+    return e.function ? call(e, ways) : ways;
+  }
+
+  Ways call(const Expr &e, const Ways &ways) {
+    bool isSteady = none_of(e.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::Acts); });
+    SaveAndRestore outer(returned, Ways());
+    add(returned, run(*e.function->body, changed(ways, [&](Values &values) {
+          for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
+            if (!store(values, *parameter, isSteady ? narrowed(argument, values) : argument))
+              return false;
+          return true;
+        })));
+    return changed(returned, [&](Values &values) {
+      for (const VariableRef &parameter : e.function->parameters)
+        values.erase(parameter.get());
+      return true;
+    });
+  }
+
+  Ways loop(const Stmt &s, Ways ways) {
+    DenseSet<const Variable *> forgotten;
+    if (firstSpawnIn(s, forgotten))
+      forgotten.clear();
+    auto forget = [&](Values &values) {
+      std::erase_if(values, [&](const auto &entry) { return forgotten.contains(entry.first); });
+      return true;
+    };
+    SaveAndRestore outerBreak(broken, Ways()), outerContinue(continued, Ways());
+    Ways seen;
+    for (bool tests = s.kind == Kind::While; !ways.empty(); tests = true) {
+      if (tests) {
+        ways = run(s.child(0), add(seen, changed(ways, forget)));
+        add(broken, where(s.child(0).value(), false, ways));
+        ways = where(s.child(0).value(), true, ways);
+      }
+      add(continued, run(s.child(1), ways));
+      ways = run(s.child(2), std::exchange(continued, {}));
+    }
+    return broken;
+  }
+
+  Ways either(ArrayRef<StmtRef> branches, const Ways &ways) {
+    Ways after;
+    for (const StmtRef &branch : branches)
+      add(after, run(*branch, ways));
+    return after;
+  }
+
+  Ways assigned(const Stmt &s, const Ways &ways) const {
+    const Variable *variable = s.target ? rootOf(*s.target) : nullptr;
+    if (!variable || (s.kind == Kind::Declare && s.operands.empty() && variable->storage == Storage::Own))
+      return ways;
+    bool copies = is_contained({Kind::Declare, Kind::Assign, Kind::Switch}, s.kind) && !s.operands.empty();
+    ExprRef value = s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : copies ? s.value() : nullptr;
+    return changed(ways,
+                   [&](Values &values) { return store(values, *variable, value ? narrowed(value, values) : nullptr); });
+  }
+
+  Ways run(const Stmt &s, Ways ways) {
+    if (ways.empty() || status != Status::Complete)
+      return {};
+    for (const ExprRef &value : valuesOf(s))
+      ways = run(*value, std::move(ways));
+    ways = assigned(s, ways);
+    switch (s.kind) {
+    case Kind::Spawn:
+      for (auto &[values, counts] : ways)
+        spawn(s, values, counts);
+      return ways;
+    case Kind::If: {
+      ways = run(s.child(0), std::move(ways));
+      Ways after = run(s.child(1), where(s.child(0).value(), true, ways));
+      add(after, run(s.child(2), where(s.child(0).value(), false, ways)));
+      return after;
+    }
+    case Kind::While:
+    case Kind::DoWhile:
+      return loop(s, std::move(ways));
+    case Kind::Select:
+      return either(s.children, ways);
+    case Kind::Switch: {
+      SaveAndRestore outer(broken, Ways());
+      add(broken, either(s.children, ways));
+      return broken;
+    }
+    case Kind::Break:
+    case Kind::Continue:
+    case Kind::Return:
+      add(s.kind == Kind::Break ? broken : s.kind == Kind::Continue ? continued : returned, ways);
+      return {};
+    case Kind::Assume:
+    case Kind::Assert:
+    case Kind::Case:
+      ways = where(s.value(), true, ways);
+      [[fallthrough]];
+    default:
+      for (const StmtRef &child : s.children)
+        ways = run(*child, std::move(ways));
+      return ways;
+    }
+  }
+
+  void pass(const Stmt &spawn, size_t position) {
+    if (status == Status::Failed || !learned.passed.emplace(spawn.target->range.Start.getPointer(), position).second)
+      return;
+    const Variable &parameter = *spawn.target->operand(position).variable;
+    status = parameter.storage == Storage::Bound ? Status::Failed : Status::Coarsened;
+    if (status == Status::Failed)
+      diagnostics
+          .error(spawn.operands[position]->range,
+                 "'" + parameter.name + "' is a constant, and this argument depends on the run")
+          .note(parameter.range, "a parameter with a type, as in `int id`, can get any value");
+  }
+
+  /// Gives up the arguments in which the threads of a site differ, if no way starts all of them.
+  void passDifferences(const Stmt &spawn) {
+    SMLoc site = spawn.target->range.Start;
+    auto own = make_filter_range(threads, [&](const Thread &thread) { return thread.site.Start == site; });
+    if (range_size(own) == most[{site.getPointer(), std::nullopt}])
+      return;
+    for (const Thread &thread : own)
+      for (auto [position, value, first] : enumerate(thread.fixed, own.begin()->fixed))
+        if (value && value->number() != first->number())
+          pass(spawn, position);
+  }
+
+  void spawn(const Stmt &s, const Values &values, Counts &counts) {
+    const char *site = s.target->range.Start.getPointer();
+    spawns[site] = &s;
+    Thread thread{s.text, s.target->range, std::vector<ExprRef>(s.operands.size())};
+    std::vector<DynamicAPInt> numbers;
+    for (auto [position, argument, parameter] : enumerate(s.operands, s.target->operands)) {
+      Values passed;
+      bool fits = store(passed, *parameter->variable, narrowed(argument, values)) && !passed.empty();
+      if (!fits || !narrowed(argument, values)->constant)
+        pass(s, position);
+      else if (!learned.passed.contains({site, position}))
+        thread.fixed[position] =
+            literal(argument->type, {Rational(numbers.emplace_back(passed.begin()->second.first))});
+    }
+    auto isMost = [&](const Start &start) {
+      size_t count = ++counts[start];
+      return std::exchange(most[start], std::max(count, most[start])) < count;
+    };
+    if (isMost({site, numbers}))
+      threads.push_back(std::move(thread));
+    if (!isMost({site, std::nullopt}) || most[{site, std::nullopt}] <= MaxThreads || status != Status::Complete)
+      return;
+    status = Status::Failed;
+    diagnostics.error(s.range, "nothing keeps this `spawn` from starting more than " + Twine(MaxThreads) + " threads")
+        .note("let constants or ranges bound its loop, as in `for (int i = 0; i < 3; i++)`, with a counter that is not "
+              "shared")
+        .note("to serve for ever, start a few threads, and let each of them loop");
+  }
+
+  Coarsening &learned;
+  DiagnosticEngine &diagnostics;
+  Ways broken, continued, returned;
+  Counts most;
+  MapVector<const char *, const Stmt *> spawns;
+};
+
+} // namespace
+
+std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics) {
+  Coarsening learned;
+  for (const StmtRef &repeated : unit.restart ? statementsOf(unit) : unit.operations)
+    if (const Stmt *spawn = firstSpawnIn(*repeated, learned.untracked)) {
+      diagnostics
+          .error(spawn->range, Twine("this `spawn` would start another thread with each ") +
+                                   (unit.restart ? "restart" : "call of the operation") +
+                                   ", and nothing bounds their number")
+          .note("start a few threads in another component, and let them wait for their work");
+      return std::nullopt;
+    }
+  for (;;) {
+    PlanRun attempt(learned, diagnostics);
+    attempt.run(unit);
+    if (attempt.status == PlanRun::Status::Failed)
+      return std::nullopt;
+    if (attempt.status == PlanRun::Status::Coarsened)
+      continue;
+    if (attempt.threads.size() <= MaxThreads)
+      return std::move(attempt.threads);
+    diagnostics.error(attempt.threads[MaxThreads].site,
+                      "'" + unit.name + "' can start more than " + Twine(MaxThreads) + " threads");
+    return std::nullopt;
+  }
+}
+
+} // namespace tenon::ir
