@@ -399,7 +399,22 @@ std::vector<Answer> Checker::ask(const Question &question) {
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  return answer(question, lowering.theModel().findDefinition(question.system));
+  std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(question.system);
+  if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated)
+    return answer(question, definition);
+  // `check S expect violated;` wants any one of its parts to fail, so the first answers for all.
+  std::vector<Answer> all;
+  for (const Goal *part : lowering.theModel().goalsAbout(question.system)) {
+    if (part->range.Start != question.goal->range.Start || question.goal->kind != Goal::Kind::ErrorFree)
+      continue;
+    std::vector<Answer> own = answer(Question(options, *part), definition);
+    if (any_of(own, [](const Answer &one) { return one.verdict == Verdict::Violated; }))
+      return own;
+    llvm::move(own, std::back_inserter(all));
+  }
+  if (any_of(all, [](const Answer &one) { return one.verdict == Verdict::Unknown; }))
+    erase_if(all, [](const Answer &one) { return one.verdict == Verdict::Holds; });
+  return all;
 }
 
 std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {

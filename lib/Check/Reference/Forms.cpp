@@ -126,6 +126,13 @@ private:
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
+  /// Whether it is a constant or a parameter. The parameters of another component have no values here.
+  bool hasValue(StringRef name) const {
+    return !is_contained(locals, name) &&
+           (machine.file().source.constants.contains(name) ||
+            any_of(machine.instance->parameters, [&](const Variable &one) { return one.name->name == name; }));
+  }
+
   /// Whether it is a quantifier whose range is empty by numbers and constants alone.
   bool hasNoValues(const ast::Expr &e) const {
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
@@ -135,8 +142,7 @@ private:
       bool hasVariable = false;
       ast::walk(&bound, [&](ast::Node node) {
         const auto *name = node.as<ast::NameExpr>();
-        hasVariable |= (name && (!machine.file().mayBeConstant(name->name) || is_contained(locals, name->name))) ||
-                       node.is<ast::PathExpr, ast::CallExpr>();
+        hasVariable |= (name && !hasValue(name->name)) || node.is<ast::PathExpr, ast::CallExpr>();
         return !hasVariable;
       });
       if (hasVariable)

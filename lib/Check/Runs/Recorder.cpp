@@ -163,7 +163,7 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
       // Single flags of a set and places of a queue would tell people nothing.
-      if ((variable.item.isSet()) || belongsToQueue(whole->variable(), system.variables))
+      if (variable.item.isSet() || variable.isScratch || belongsToQueue(whole->variable(), system.variables))
         continue;
       std::string name = variable.name;
       if (whole != part) {

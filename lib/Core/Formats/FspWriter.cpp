@@ -18,7 +18,7 @@ namespace {
 
 /// A part of a label between dots: a name or a run of indices.
 struct LabelPart {
-  llvm::StringRef name;
+  std::string name;
   int64_t low = 0, high = 0;
   bool isIndex() const { return name.empty(); }
   friend bool operator==(const LabelPart &, const LabelPart &) = default;
@@ -46,7 +46,8 @@ static bool isKeyword(llvm::StringRef text) {
 }
 
 /// How FSP can spell a label, if it can.
-static std::optional<WrittenLabel> writtenForm(const LabelParts &label) {
+/// The name of a thread or of a member may be in upper case. With `quotes`, it is written so that it names no set.
+static std::optional<WrittenLabel> writtenForm(const LabelParts &label, bool quotes = false) {
   if (!label.tags.empty() || label.path.equals(PathPart("tau")))
     return std::nullopt;
   WrittenLabel parts;
@@ -55,6 +56,8 @@ static std::optional<WrittenLabel> writtenForm(const LabelParts &label) {
     int32_t index;
     if (isIdentifier(text, false) && !isKeyword(text))
       part.name = text;
+    else if (quotes && label.path.size() > 1 && isIdentifier(text, true))
+      part.name = "['" + text.str() + "]";
     else if (!text.getAsInteger(10, index) && std::to_string(index) == text)
       part.low = part.high = index;
     else
@@ -196,7 +199,7 @@ llvm::Error FspWriter::spellAlphabet() {
     llvm::StringRef text = lts.alphabet().text(a);
     if (text.starts_with("@") && isIdentifier(text.drop_front(), true))
       continue;
-    std::optional<WrittenLabel> parts = writtenForm(lts.alphabet().parts(a));
+    std::optional<WrittenLabel> parts = writtenForm(lts.alphabet().parts(a), /*quotes=*/true);
     if (!parts)
       return llvm::createStringError("the label '" + text.str() + "' cannot be written in FSP");
     spelling[a] = std::move(*parts);

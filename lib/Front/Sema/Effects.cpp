@@ -56,6 +56,7 @@ public:
       return;
     if (const auto *loop = node.as<ast::LoopStatement>())
       return visitLoop(*loop);
+    SaveAndRestore inside(isInSwitch, isInSwitch || node.is<ast::SwitchStatement>());
     if (const auto *locked = node.as<ast::SynchronizedStatement>())
       return visitLocked(*locked);
     const auto *claim = node.as<ast::ClaimStatement>();
@@ -69,13 +70,14 @@ public:
     if (node.is<ast::NameExpr, ast::PathExpr>())
       access(node.as<ast::Expr>()->range, /*writes=*/false);
     else if (const auto *called = node.as<ast::CallExpr>(); called && called->label)
-      call(*called->label);
+      call(*called->label, called->arguments);
     else if (const auto *item = node.as<ast::Declarator>())
       found.writes.insert(item->name.name);
     else if (const auto *step = node.as<ast::SimpleStatement>())
       perform(*step);
     else if (const auto *jump = node.as<ast::JumpStatement>())
-      found.jumps |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop;
+      found.jumps |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop &&
+                     !(isInSwitch && jump->word == ast::JumpStatement::Word::Break);
   }
 
   Effects found;
@@ -91,7 +93,7 @@ private:
   void perform(const ast::SimpleStatement &step) {
     using Kind = ast::SimpleStatement::Kind;
     if (step.kind == Kind::Call) {
-      call(*step.target);
+      call(*step.target, step.arguments);
     } else if (step.kind == Kind::Label) {
       found.acts = true;
     } else if (step.kind == Kind::Assign || step.kind == Kind::Step) {
@@ -160,11 +162,33 @@ private:
     return whole + ".";
   }
 
-  void call(const ast::LabelElement &callee) {
+  /// What is passed by reference may be changed.
+  void lend(const ast::Expr &argument) {
+    const auto *address = dyn_cast<ast::UnaryExpr>(&withoutParentheses(argument));
+    address ? lend(*address->operand) : access(withoutParentheses(argument).range, /*writes=*/true);
+  }
+
+  /// A built-in call without an object changes its first argument, or has to do with threads.
+  void callBuiltin(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+    StringRef name = callee.parts.back().name;
+    if (callee.form == ast::CallForm::Spawn || arguments.empty()) {
+      found.communicates |= name != "any";
+      found.waits |= name == "join" || name == "joinAll";
+    } else if (name != "any") {
+      lend(*arguments.front());
+    }
+  }
+
+  void call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
     const Symbol *symbol = finder.meanings.symbolAt(callee.parts.back().range);
     const ast::FunctionStatement *function = symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
     if (symbol && symbol->as<ast::MacroDefinition>())
       return;
+    if (!function && (callee.parts.size() == 1 || callee.parts.back().name == "join"))
+      return callBuiltin(callee, arguments);
+    for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
+      if (formal.isReference && !formal.isConst)
+        lend(*argument);
     if (!function || function->isOperation || is_contained(callers, function))
       return callOperation(callee.parts.drop_back(), callee.parts.back().name);
     SaveAndRestore inner(prefix, prefixFor(callee.parts.drop_back()));
@@ -177,9 +201,12 @@ private:
   void callOperation(ArrayRef<ast::LabelPart> parts, StringRef name) {
     OperationCall &made = found.calls.emplace_back(OperationCall{prefixFor(parts), name});
     const Symbol *root = parts.empty() ? nullptr : finder.meanings.symbolAt(parts.front().range);
-    made.isOfMutex = root && root->isMutex();
+    StringRef type = root && root->type ? root->type->name.name : "";
+    made.isOfMutex = (root && root->isMutex()) || type == ast::MutexWord;
+    made.isOfCond = type == ast::CondWord || (made.isOfMutex && name != MutexLock && name != MutexUnlock);
     for (const ast::Definition *definition : finder.system)
-      if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition); provider && !made.isOfMutex)
+      if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
+          provider && !made.isOfMutex && !made.isOfCond)
         for (const ast::FunctionStatement *operation : operationsOf(*provider))
           if (operation->name.name == name && !made.operation) {
             made.operation = operation;
@@ -204,7 +231,7 @@ private:
   std::vector<const ast::FunctionStatement *> callers;
   std::string prefix; ///< The calls within a function get the prefix with which it was called.
   size_t sharedReads = 0, exits = 0;
-  bool isInLoop = false, isInOperation = false;
+  bool isInLoop = false, isInSwitch = false, isInOperation = false;
 };
 
 Effects EffectFinder::of(ast::Node code) const {

@@ -207,11 +207,16 @@ private:
     bool isCallee = user.is<ast::CallExpr>() || (step && step->kind == Kind::Call);
     bool mayBeMutex = (isCallee && words.size() > 1) || user.is<ast::SynchronizedStatement>();
     const Symbol *variable = isPlace || mayBeMutex ? findVariable(words.front(), /*isWholeValue=*/false) : nullptr;
-    if (isPlace || (variable && variable->isMutex()))
+    bool isObject =
+        variable &&
+        (variable->isMutex() ||
+         (variable->type && is_contained({ast::ThreadWord, ast::MutexWord, ast::CondWord}, variable->type->name.name)));
+    if (isPlace || isObject)
       useVariable(variable, words);
     else
       for (const ast::Identifier &word : drop_end(words, isCallee && useFunction(label) ? 1 : 0))
-        useWord(word);
+        if (&word == &words.back() || !use(word, Component)) // The action of a thread begins with its name.
+          useWord(word);
   }
 
   /// Only a set that is used as a type defines its members.
@@ -251,7 +256,8 @@ private:
     } else if (const auto *label = node.as<ast::LabelElement>()) {
       useLabel(*label, user);
     } else if (const auto *set = node.as<ast::LabelSet>()) {
-      use(set->name, {Set, Range});
+      if (!use(set->name, {Set, Range, Component}) && members.contains(set->name.name))
+        useWord(set->name);
     } else if (const auto *type = node.as<ast::TypeName>()) {
       useType(*type);
     } else if (const auto *reference = node.as<ast::ReferenceBody>()) {

@@ -170,11 +170,8 @@ void Analyzer::addOtherGoals(const ast::GoalDefinition &definition) {
     if (bindGoal(definition, goal))
       model->goals.push_back(std::move(goal));
   }
-  for (Goal::Kind kind : {Goal::Kind::DeadlockFree, Goal::Kind::StuckFree}) {
-    Goal &goal = model->goals.emplace_back(first);
-    goal.kind = kind;
-    goal.method = {};
-  }
+  for (Goal::Kind kind : {Goal::Kind::DeadlockFree, Goal::Kind::StuckFree})
+    model->goals.emplace_back(first).kind = kind;
 }
 
 //===----------------------------------------------------------------------===//

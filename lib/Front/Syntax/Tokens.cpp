@@ -40,7 +40,10 @@ std::vector<TextToken> tokenize(llvm::StringRef text) {
   std::vector<TextToken> result;
   for (size_t i = 0; i < tokens.last(); ++i) {
     llvm::StringRef word = text.slice(tokens.at(i).begin, tokens.at(i).end);
-    if (!tokens.at(i).isMark())
+    if (tokens.at(i).type == TokenType::Postfix) // A piece of code has the same tokens within braces and by itself.
+      result.insert(result.end(),
+                    {{TextToken::Kind::Operator, word.take_front()}, {TextToken::Kind::Operator, word.take_back()}});
+    else if (!tokens.at(i).isMark())
       result.push_back({kindOf(tokens.at(i).type, word), word});
   }
   for (const ast::Comment &comment : comments)

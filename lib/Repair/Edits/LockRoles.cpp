@@ -208,6 +208,8 @@ void LockRoles::addProvider(const ast::ComponentDefinition &provider, const Effe
 }
 
 CallRole LockRoles::of(const OperationCall &call) const {
+  if (call.isOfCond)
+    return call.name == "wait" ? CallRole::Wait : CallRole::Wake;
   if (call.isOfMutex)
     return call.name == MutexLock ? CallRole::Take : CallRole::Release;
   if (!call.operation)

@@ -36,7 +36,7 @@ public:
   bool counts(const OperationCall &call) const { return counting.contains(call.operation); }
   /// Whether two operations store to the same variables.
   bool changesTheSame(const OperationCall &one, const OperationCall &other) const {
-    return written.at(one.operation) == written.at(other.operation);
+    return one.isOfCond || written.at(one.operation) == written.at(other.operation);
   }
   /// Whether a call may change what a `later` one returns or leaves behind, apart from who waits. Prefixes that differ
   /// in a computed index may name one provider.

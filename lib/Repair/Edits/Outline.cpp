@@ -365,7 +365,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
   } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
     for (const ast::SwitchStatement::Case &one : dispatch->cases)
       if (!one.body->items.empty())
-        addBody(one.body, scope);
+        addRow(one.body->items, scope, /*lacksBraces=*/false);
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
     addBody(unfair->body, scope);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

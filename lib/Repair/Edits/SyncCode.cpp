@@ -48,9 +48,12 @@ std::vector<OperationCall> SyncCode::plainCalls() const {
   StringSet<> seen;
   for (const ast::Definition *definition : words.system)
     for (const OperationCall &call : roles.callsIn(*definition)) {
-      if (!seen.insert(providerKeyOf(call)).second)
+      if (!seen.insert(providerKeyOf(call) + (call.isOfCond ? "cond" : "")).second)
         continue;
-      if (call.isOfMutex)
+      if (call.isOfCond) {
+        plain.emplace_back(call).name = call.isOfMutex ? "notify" : "signal";
+        plain.emplace_back(call).name = call.isOfMutex ? "notifyAll" : "broadcast";
+      } else if (call.isOfMutex)
         for (StringRef name : {MutexLock, MutexUnlock})
           plain.emplace_back(call).name = name;
       if (call.provider)

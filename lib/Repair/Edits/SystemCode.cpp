@@ -94,7 +94,7 @@ WrittenStep SystemCode::describe(const Outline::Step &step) const {
     found.kind = isa_and_nonnull<ast::AtomicStatement>(step.core) ? StepForm::Kind::Atomic : StepForm::Kind::Jump;
   if (found.simple && found.simple->place)
     found.target = found.simple->place->parts.front().name;
-  if (found.simple && !found.stores) {
+  if (found.simple && !found.stores && found.simple->target->form == ast::CallForm::Plain) {
     const ast::LabelPart &last = lastWordIn(*found.simple->target);
     found.prefix = labelPrefixOf(*found.simple->target);
     found.rest = oneLineOf(between(last.range.Start.getPointer(), step.plain.end()));

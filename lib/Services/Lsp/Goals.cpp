@@ -460,6 +460,11 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
       find_if(goals, [&](const Goal &one) { return definitionAt(snapshot.parsed, one.range) == number; });
   if (goal == goals.end() || goal->kind == Goal::Kind::Interface)
     return failed("there is no goal there that a repair could be for");
+  // Of the goals that `check S;` stands for, the first that fails is meant.
+  for (const Goal *part = goal; goal->isPart && part != goals.end() && part->range.Start == goal->range.Start; ++part)
+    if (any_of(workspace->ask(workspace->question(*part)),
+               [](const Answer &one) { return one.verdict == Verdict::Violated; }))
+      return repairModel(snapshot, *workspace, RepairTask::of(*part));
   return repairModel(snapshot, *workspace, RepairTask::of(*goal));
 }
 

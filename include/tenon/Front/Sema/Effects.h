@@ -24,6 +24,7 @@ struct OperationCall {
   const ast::FunctionStatement *operation = nullptr;  ///< Null for a mutex, and where the system has no provider.
   const ast::ComponentDefinition *provider = nullptr; ///< Null in the same cases.
   bool isOfMutex = false;
+  bool isOfCond = false; ///< It waits on a condition variable or signals one, perhaps that of a mutex.
 };
 
 /// What some code may do, with the functions that it calls. An element or a field counts as its whole variable.

@@ -28,6 +28,8 @@ std::string randomMeeting(uint64_t seed);
 /// The same for choices, sets, arrays and loops that are too large to be written out, and for conditions over them.
 std::string randomWideData(uint64_t seed);
 
+/// The same for `spawn`, condition variables, references, the built-in calls and the forms of C.
+std::string randomThreads(uint64_t seed);
 /// The same for compositions. The leaves are tiny, and the names of their actions, channels and prefixes collide.
 std::string randomComposition(uint64_t seed);
 

@@ -85,6 +85,30 @@ TEST(Translation, HasTheRunsOfMeetings) {
   compareRuns(randomMeeting, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfSpawnedThreads) {
+  compareRuns(randomThreads, systemsToTry(200));
+}
+
+/// The reductions treat starts and joins in a way of their own.
+TEST(Translation, HasCertifiedVerdictsOnSpawnedThreads) {
+  CheckOptions options = optionsFor();
+  options.certify = true;
+  options.review = false;
+  uint64_t wanted = systemsToTry(400) / 10, fromSource = 0;
+  for (uint64_t seed = 0; seed < wanted; ++seed) {
+    LoweredText small(randomThreads(seed));
+    if (std::optional<BehaviorComparison> comparison = compareAll(small); !comparison || !comparison->isComplete)
+      continue;
+    std::string source = randomThreads(seed) + "check S using reduced;\n";
+    LoweredText text(source);
+    for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
+      EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " of seed " << seed << ":\n" << source;
+      fromSource += answer.certified == true && !answer.isAfterTranslation;
+    }
+  }
+  EXPECT_GT(fromSource, wanted);
+}
+
 TEST(Translation, HasTheRunsOfWideData) {
   compareRuns(randomWideData, systemsToTry(400) / 8);
 }
