@@ -2,6 +2,7 @@
 
 #include "tenon/Lower/SystemGraph.h"
 
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ViewedSteps.h"
 #include "tenon/Lower/WholeSystem.h"
@@ -98,7 +99,7 @@ Lts ExploredSystem::withEnd(const Lts &whole) const {
 }
 
 Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings) {
-  assert(!findInfiniteVariable(system.variables));
+  assert(FiniteStates::canEnumerate(system));
   StepPlan plan = planSteps(system, {});
   plan.namesSteps = true;
   auto steps = std::make_shared<const CompiledSteps>(system, std::move(plan), /*stopsAtViolation=*/true);
@@ -282,7 +283,7 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
 
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
                          const GraphView &view, const Budget &budget) {
-  assert(!findInfiniteVariable(programs->variables) && !programs->monitor);
+  assert(FiniteStates::canEnumerate(*programs) && !programs->monitor);
   ViewedSteps steps(*programs, system, model, view);
   auto build = [&](StateGraph states) {
     return GraphBuilder(programs, steps, view).run(std::move(states), system.name);

@@ -1,12 +1,15 @@
 //===- NetworkLowering.cpp - Leaves and rules to networks -----------------===//
 
 #include "AmongChannels.h"
+#include "CounterRanges.h"
 #include "SharedAccesses.h"
 #include "SystemChannels.h"
 #include "SystemMemory.h"
 
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Lower/WrittenOut.h"
 #include "tenon/Support/Advice.h"
 #include "llvm/ADT/IntEqClasses.h"
@@ -230,12 +233,31 @@ static std::optional<Network> undividedNetwork(std::shared_ptr<const ProgramSyst
   return only;
 }
 
+static void reportUnbounded(const SystemModel &system, const std::string &why, DiagnosticEngine &diagnostics) {
+  diagnostics.error(system.range, "'" + system.name + "' has no transition system: " + why)
+      .note("`check` decides deadlock and properties of any data");
+}
+
+/// Whether each part has finitely many states by itself, once its counters have their ranges.
+static bool boundParts(ProgramSystem &parts, const SystemModel &system) {
+  for (auto [leaf, part] : zip(system.leaves, parts.components))
+    if (leaf.component)
+      boundCounters(part, *leaf.component, *parts.terms);
+  return all_of(parts.components, [](const Program &part) {
+    return !findInfiniteVariable(part.variables) && all_of(part.transitions, [](const ProgramTransition &step) {
+      return all_of(step.action.inputs, [](const StepInput &input) { return smallDomainOf(input.type()).has_value(); });
+    });
+  });
+}
+
 Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system, ChannelValues outer) {
   outer.remove_if([&](const auto &entry) { return channelsOf(system.name).find(entry.first) != nullptr; });
   if (auto cached = dataCache.find(system.name); cached != dataCache.end() && outer.empty())
     return cached->second;
-  if (any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.component && !checkFinite(*leaf.component); }))
+  if (std::string why = whyUnbounded(system, *this); !why.empty()) {
+    reportUnbounded(system, why, diagnostics);
     return std::nullopt;
+  }
   if (!system.isFlat || !outer.empty())
     return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
   // By itself a buffer or provider takes every value, and can have far more states than the system that it is in. So
@@ -313,8 +335,10 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   std::string progress = std::to_string(result->expanded) + " states of the graph";
   if (result->limit != Budget::Limit::States)
     return LoweringFailure{result->limit, budget.describe(result->limit), progress};
+  std::string infinite = whyInfinite(system);
   return LoweringFailure{Budget::Limit::States,
                          "'" + system.name + "' has too many states for a graph, or too many steps in one state" +
+                             (infinite.empty() ? "" : "; perhaps " + infinite) +
                              optionAdvice("; --max-states raises the limit"),
                          progress};
 }
@@ -357,7 +381,11 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   if (!system.isFlat)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
-  if (extend)
+  // An integer that takes few values in the whole system may take any in a part.
+  std::string infinite = whyInfinite(system);
+  if (!infinite.empty() && boundParts(*programs, system))
+    infinite.clear();
+  if (extend && infinite.empty())
     extend(*programs);
   if (LoweredInPlace copied = writeOutParts(*programs, *this, limits); !copied)
     return copied.failure();
@@ -371,7 +399,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     return extend || !outer.empty() ? made : dataCache[system.name] = made;
   };
   auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
-  if (Error obstacle = cutIntoProviders(*programs, system, isChannel)) {
+  if (Error obstacle =
+          infinite.empty() ? cutIntoProviders(*programs, system, isChannel) : createStringError(infinite)) {
     std::string reason = indivisibleSystems[system.name] = toString(std::move(obstacle));
     if (!mayStayWhole)
       return LoweringFailure{Budget::Limit::States, reason, {}, /*isIndivisible=*/true};

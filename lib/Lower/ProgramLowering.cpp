@@ -4,6 +4,7 @@
 
 #include "ComponentBuilder.h"
 #include "ConditionReasons.h"
+#include "CounterRanges.h"
 #include "DataTerms.h"
 
 #include "tenon/Core/Program/Choices.h"
@@ -13,6 +14,7 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Lower/WrittenOut.h"
 
@@ -182,10 +184,12 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!result)
     return result;
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
-    if (!leaf.component &&
-        !channels.checkValues(program, /*isMonitor=*/false, *result, leaf.range, lowering.theDiagnostics()))
+    if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, *result, leaf.range, lowering))
       return std::nullopt;
     channels.followValues(program, *result->terms);
+    // The reductions for threads need the ranges of their counters.
+    if (leaf.component && !leaf.component->shared.empty())
+      boundCounters(program, *leaf.component, *result->terms);
   }
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
@@ -232,19 +236,6 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
   return found == all.end() ? nullptr : *found;
 }
 
-bool Lowering::checkFinite(const ComponentModel &component) {
-  const VariableModel *variable = findInfinite(component);
-  if (variable)
-    diagnostics
-        .error(component.range, (component.isBuffer ? "buffer '" : "component '") + component.declaredName +
-                                    "' has no transition system: its data has too many values")
-        .note(variable->range, (variable->isScratch ? "this" : "'" + variable->name + "'") + " is of type " +
-                                   toString(variable->type.innermost()) + "; at most 65536 values can be enumerated")
-        .note(
-            "give it a range (`0..9`) or a few bits (`bits[4]`); `check` decides deadlock and properties of any data");
-  return !variable;
-}
-
 /// A scratch variable is known by the expression whose value it holds.
 static std::string shownName(const VariableModel &variable, const SystemLeaf &leaf) {
   bool isShared = llvm::is_contained(llvm::make_pointer_range(leaf.component->shared), &variable);
@@ -262,14 +253,7 @@ std::string tenon::whyInfinite(const SystemModel &system) {
 std::string tenon::whyNotExplicit(const SystemModel &system) {
   if (std::string infinite = whyInfinite(system); !infinite.empty())
     return infinite;
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (!leaf.component)
-      continue;
-    bool rejects = leaf.component->rejects;
-    if (rejects)
-      return "'" + leaf.name + "' does not accept everywhere";
-  }
-  return {};
+  return whyRejecting(system);
 }
 
 std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId label) {
@@ -376,7 +360,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
                             bound     ? bound->range
                             : process ? process->name.range
                                       : system.range,
-                            lowering.theDiagnostics()))
+                            lowering))
     return std::nullopt;
   auto namesValue = [&](LabelId label) { return channels.names().suffixOf(label).has_value(); };
   auto mayReject = [](const Program &part) {

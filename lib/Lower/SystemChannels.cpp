@@ -11,6 +11,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 using namespace llvm;
 
@@ -56,7 +57,7 @@ static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext
 }
 
 bool SystemChannels::checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, SMRange where,
-                                 DiagnosticEngine &diagnostics) const {
+                                 Lowering &lowering) const {
   constexpr uint64_t MaxNamedValues = 256;
   TermContext terms;
   for (LabelId label : program.events) {
@@ -67,12 +68,12 @@ bool SystemChannels::checkValues(const Program &program, bool isMonitor, const P
       return any_of(part.events, [&](LabelId event) { return labels.plain(event) == label; });
     };
     const ChannelModel &channel = *suffix->channel;
-    if (suffix->isWhole() ? countValues(messageOf(channel, terms)) <= MaxNamedValues || whyInfinite(system).empty() ||
-                                isTarget(program.name)
+    if (suffix->isWhole() ? countValues(messageOf(channel, terms)) <= MaxNamedValues || isTarget(program.name) ||
+                                whyUnbounded(system, lowering).empty()
                           : !isMonitor || any_of(parts.components, hasAction))
       continue;
     StringRef name = labels.text(suffix->name), kind = channel.isOperation() ? "operation" : "channel";
-    diagnostics
+    lowering.theDiagnostics()
         .error(where, "'" + program.name + "' has the label '" + labels.text(label) + "', but " +
                           (suffix->isWhole()
                                ? (kind + " '" + name + "' has more than " + Twine(MaxNamedValues) + " values").str()

@@ -29,7 +29,7 @@ public:
   /// False, with an error at `where`, if a process or property names a value of a channel that has too many, or a
   /// property names a part of a message that is no action of the system's `parts` either.
   bool checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, llvm::SMRange where,
-                   DiagnosticEngine &diagnostics) const;
+                   Lowering &lowering) const;
 
   /// Makes each label `ch.v` of a program an event `ch` that picks this value. Where it has `ch`, too, that stands for
   /// the other values; otherwise these pass it by. Its own reads and writes stay as they are.

@@ -8,6 +8,7 @@
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/Behavior.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Output.h"
@@ -41,7 +42,7 @@ struct Side {
 
   bool isInfinite() const {
     const SystemModel *data = file->model().findSystem(name);
-    return data && !whyInfinite(*data).empty();
+    return data && !whyUnbounded(*data, file->workspace->lowering()).empty();
   }
 };
 

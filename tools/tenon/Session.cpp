@@ -8,6 +8,7 @@
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
@@ -297,7 +298,7 @@ ExitCode Session::undecided(const std::string &reason, StringRef what) const {
 
 void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  if (std::string why = system && whyInfinite(*system).empty() ? whyNotExplicit(*system) : ""; !why.empty())
+  if (std::string why = system ? whyRejecting(*system) : ""; !why.empty() && whyUnbounded(*system, lowering).empty())
     lowering.theDiagnostics().warning(Warning::DroppedAcceptance, system->range,
                                       why + ", which a transition system cannot say: all runs count");
 }

@@ -15,6 +15,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 
@@ -460,6 +461,11 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     return checkContract(question, definition);
   if (kind == CheckKind::Stuck)
     return checkStuck(question, definition);
+  if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
+    for (StringRef side : {StringRef(question.system), StringRef(question.property)})
+      if (const SystemModel *data = lowering.theModel().findSystem(side))
+        if (std::string obstacle = whyUnbounded(*data, lowering); !obstacle.empty())
+          return addUnknown(question, kind, "", std::move(obstacle));
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
   if (kind == CheckKind::Simulation) {

@@ -15,7 +15,9 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/FormulaInvariant.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 #include "tenon/IR/Code/Expr.h"
 #include "tenon/Lower/VariableTypes.h"
@@ -321,6 +323,39 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   return live;
 }
 
+/// Gives a formula for which isInvariantFormula() holds to the engines for safety, which need no graph.
+static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionModel &assertion, Lowering &lowering,
+                                         function_ref<Answer(const ProgramSystem &)> decideSafety) {
+  const SystemModel &data = *lowering.theModel().findSystem(asked.system);
+  Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
+  if (!programs)
+    return programs.failure();
+  auto ask = [&](Monitor::Role role) {
+    ProgramSystem watchedPrograms = *programs;
+    watchInvariantFormula(watchedPrograms, data, assertion, role, lowering);
+    Answer answer = decideSafety(watchedPrograms);
+    if (answer.counterexample)
+      answer.counterexample = unwatchedRun(*answer.counterexample, std::make_shared<const ProgramSystem>(*programs));
+    return answer;
+  };
+  Answer result = ask(Monitor::Role::Invariant);
+  // A run to ERROR breaks an invariant, but no formula.
+  if (result.counterexample && !result.counterexample->condition) {
+    result = ask(Monitor::Role::Target);
+    if (result.verdict == Verdict::Holds)
+      (result = Answer()).reason = ReachesError;
+  }
+  if (result.counterexample) {
+    result.counterexample->condition.reset();
+    result.reason.clear();
+  }
+  result.kind = CheckKind::Ltl;
+  result.property = assertion.name.text;
+  if (result.certified == true)
+    noteSourceCheck(result, std::nullopt);
+  return result;
+}
+
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
@@ -330,6 +365,19 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   std::optional<std::vector<ir::ExprRef>> conditions =
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
+  const SystemModel *source = conditions ? model.findSystem(system) : nullptr;
+  if (std::string obstacle = source ? whyUnbounded(*source, lowering) : ""; !obstacle.empty()) {
+    if (!isInvariantFormula(*assertion.formula, model))
+      return addUnknown(asked, CheckKind::Ltl, assertion.name.text, std::move(obstacle));
+    Lowered<Answer> result = decideAsInvariant(asked, assertion, lowering, [&](const ProgramSystem &programs) {
+      Task task = taskFor(asked, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false});
+      task.programs = &programs;
+      task.engines = options.engines.get();
+      return safetyResult(task, decide(task), /*isDeadlock=*/false);
+    });
+    return result ? add(asked, std::move(*result))
+                  : addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
+  }
   if (!conditions ||
       (asked.meaning.fair == Choice::Fair && model.hasData(system) &&
        !FormulaOverSteps(model, *assertion.formula).isSafety() && refusesUnfair(asked, assertion.name.text, lowering)))
@@ -441,7 +489,7 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   if (assertion && lowering.reportDeferred(assertion->deferredErrors))
     return;
   const SystemModel *data = model.findSystem(question.system);
-  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
+  if (std::string obstacle = data && !assertion ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
     return addUnknown(question, kindOf(question), "", std::move(obstacle));
   auto parts = [&] { return networkOf(definition); };
   if (assertion)
@@ -464,9 +512,12 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   const SystemModel &data = *model.findSystem(question.system);
   Verdict deadlock = results[0].verdict;
   bool isUnsafe = results[1].verdict == Verdict::Violated;
-  std::string obstacle = whyInfinite(data);
+  // Where only a search shows that the data is finite, nothing is looked for that the file does not ask for.
+  std::string byTypes = whyInfinite(data);
+  bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
+  std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
   bool isFinite = obstacle.empty(), hasParts = known || (isFinite && takesParts(question, lowering, options));
-  bool wantsWarning = isFinite && options.review && deadlock == Verdict::Holds && !isUnsafe;
+  bool wantsWarning = byTypes.empty() && options.review && deadlock == Verdict::Holds && !isUnsafe;
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
@@ -497,7 +548,9 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
     explored = decideOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true});
   if (!system && isFinite)
     obstacle = isUnsafe ? SettledByError : system.failure().reason;
-  if (!system && model.progressTests.empty())
+  if (!byTypes.empty() && model.progressTests.empty())
+    results[1].notes.push_back("progress of every action was not checked: " + byTypes);
+  else if (!system && model.progressTests.empty())
     results[1].notes.push_back(
         "progress of every action was not checked: " +
         (obstacle.empty() || (isUnsafe && isFinite) ? "the product was not explored" : obstacle));
@@ -528,9 +581,10 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
                             const std::string &obstacle) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  // A formula has a graph of its own.
-  bool takesFormulas = system || (data && whyInfinite(*data).empty() && !takesParts(question, lowering, options));
   auto check = [&](const AssertionModel &assertion) {
+    // A formula has a graph of its own.
+    bool takesFormulas =
+        system || (data && (!whyUnbounded(*data, lowering).empty() || !takesParts(question, lowering, options)));
     bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
     if (!takesFormulas)
       addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
@@ -548,7 +602,8 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
   if (!tests.empty() && refusesUnfair(question, tests.front()->name, lowering))
     return;
   // It is the purpose of a controller that some actions do not happen.
-  if (!tests.empty() || (model.progressTests.empty() && (system || !data) && model.specs.empty())) {
+  if (!tests.empty() ||
+      (model.progressTests.empty() && (!data || (system && whyInfinite(*data).empty())) && model.specs.empty())) {
     if (system)
       checkProgress(question, *system, tests, &known);
     else

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/SourceRuns.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 using namespace llvm;
 
@@ -11,14 +12,14 @@ namespace tenon {
 
 /// The interpreter is slow and keeps all its states. It gives up early where the data may have no end, and where
 /// nobody has asked for a certificate.
-static size_t maxStatesFor(const SystemModel &system, const CheckOptions &options) {
+static size_t maxStatesFor(const SystemModel &system, Lowering &lowering, const CheckOptions &options) {
   constexpr size_t ManyStates = 500'000, FewStates = 20'000;
-  return whyInfinite(system).empty() && options.maxCertifiedMoves == UINT64_MAX ? ManyStates : FewStates;
+  return options.maxCertifiedMoves == UINT64_MAX && whyUnbounded(system, lowering).empty() ? ManyStates : FewStates;
 }
 
 SourceCertifier::SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering,
                                  const CheckOptions &options)
-    : system(system), question(question), lowering(lowering), maxStates(maxStatesFor(system, options)) {}
+    : system(system), question(question), lowering(lowering), maxStates(maxStatesFor(system, lowering, options)) {}
 
 void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed) {
   answer.certified = isConfirmed.value_or(true);

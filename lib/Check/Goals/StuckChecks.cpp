@@ -5,6 +5,7 @@
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 using namespace llvm;
 
@@ -12,7 +13,7 @@ namespace tenon {
 
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
-  if (std::string obstacle = data ? whyInfinite(*data) : ""; !obstacle.empty())
+  if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
     return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
   auto isViolated = [this](const LiveSystem &part) {
     return searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found.has_value();

@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 #include "llvm/ADT/Sequence.h"
 
@@ -159,7 +160,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
                      composite->control != ControlKind::None))
     return createStringError("'" + system + "' is no composition of parts");
   if (const SystemModel *data = model.findSystem(system)) {
-    if (std::string why = whyNotExplicit(*data); !why.empty())
+    if (std::string why = whyRejecting(*data); !why.empty())
       return createStringError(why);
     Lowered<Network> parts = lowering.extendedNetwork(*data, [](ProgramSystem &) {});
     if (parts.failure().isIndivisible)
@@ -225,7 +226,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
     return LoweringFailure();
   Lowered<Network> network;
   if (any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.component != nullptr; })) {
-    if (std::string why = whyNotExplicit(*system); !why.empty())
+    if (std::string why = whyRejecting(*system); !why.empty())
       return createStringError(why);
     std::optional<LabelId> closed;
     network = lowering.extendedNetwork(*system, [&](ProgramSystem &programs) {

@@ -32,7 +32,7 @@ private:
   bool enterBefore(const Open &open, const BlockGraph::Edge &edge);
   bool isInitial(Term states); ///< Or not known.
   bool giveUp(StringRef why) {
-    reason = (why + " " + Twine(depth) + " steps before a violation").str();
+    reason = (why + " at depth " + Twine(depth)).str();
     return false;
   }
   EngineAnswer proof() const;
@@ -74,11 +74,11 @@ bool BackwardSearch::enter(uint32_t node, Term states, unsigned steps) {
   if (answer == SmtAnswer::Unsatisfiable)
     return true;
   if (answer == SmtAnswer::Unknown)
-    return giveUp("a query was too hard,");
+    return giveUp("a query was too hard");
   if (node == 0 && isInitial(states))
-    return giveUp("an initial state may be");
+    return giveUp("no proof: the initial states are not ruled out");
   if (++setCount > maxSets)
-    return giveUp("too many sets of states,");
+    return giveUp("too many sets of states");
   depth = std::max(depth, steps);
   found[node].push_back(states);
   open.push_back({node, states, steps});
@@ -96,7 +96,7 @@ bool BackwardSearch::enterBefore(const Open &last, const BlockGraph::Edge &edge)
   if (!inputs.empty()) {
     Projection projection = project(smt, inputs, states, MaxModels, budget);
     if (!projection.complete)
-      return giveUp("a quantifier could not be eliminated,");
+      return giveUp("a quantifier could not be eliminated");
     if (!projection.part)
       return true;
     states = projection.part;

@@ -20,9 +20,14 @@ bool hasCompoundSteps(const ProgramSystem &system) {
   });
 }
 
+bool startsThreads(const ProgramSystem &system) {
+  return any_of(system.components, std::mem_fn(&Program::isSpawned));
+}
+
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
     : system(source), options(std::move(wanted)),
-      opening(all_of(system.variables, smallDomainOf) && hasCompoundSteps(system) ? 2'000 : 50'000),
+      opening((all_of(system.variables, smallDomainOf) || startsThreads(system)) && hasCompoundSteps(system) ? 2'000
+                                                                                                             : 50'000),
       listLength(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};

@@ -86,6 +86,8 @@ private:
 /// Whether the system has buffers, operations or atomic blocks. Finite data in these makes large terms, on which the
 /// solvers are rarely faster than single states.
 bool hasCompoundSteps(const ProgramSystem &system);
+/// A system with `spawn` mostly has many orders of steps and few values, also if its numbers are of the type `int`.
+bool startsThreads(const ProgramSystem &system);
 
 /// What the values are at each place, by listing all states of a system that a FiniteSearch has exhausted without
 /// reducing. Nullopt if the budget ends.

@@ -130,7 +130,7 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
   answer.reason = limit == Budget::Limit::None ? "no engine could decide it" : budget.describe(limit);
   if (found.verdict == Verdict::Violated) {
     leaveUnconfirmed(answer, Verdict::Violated, "a shortest run was not found");
-    ending = "a violation exists";
+    ending = "no proof, and no run to show";
   }
   if (found.limit == Budget::Limit::None && !ending.empty())
     budget.progress({.text = ending});
@@ -196,7 +196,7 @@ ProgramAnswer SolverProofs::analyzeIntervals() {
     facts = analysis.facts();
     if (all_of(analysis.openViolations(), [&](uint32_t node) { return factsExclude(node, limits); }))
       return {Verdict::Holds, lemmasOfFacts(facts), ""};
-    return {Verdict::Unknown, lemmasOfFacts(facts), "a violation is within the bounds"};
+    return {Verdict::Unknown, lemmasOfFacts(facts), "the bounds that it finds are too wide for a proof"};
   });
   takeFacts(found.lemmas);
   return answerOf(ProgramEngine::Intervals, found);

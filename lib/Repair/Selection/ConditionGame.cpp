@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -541,7 +542,7 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
   result.isComplete = true;
   // No site takes the work of all others, least of all where the states may never end.
   const SystemModel *data = base.theModel().findSystem(aims.front().system);
-  uint64_t share = maxWork / (data && !whyInfinite(*data).empty() ? 32 : 4);
+  uint64_t share = maxWork / (data && !whyUnbounded(*data, base.lowering()).empty() ? 32 : 4);
   std::vector<GameWinner> winners;
   WrittenCode code(words.text);
   size_t leastLost = SIZE_MAX; // By a winner that is not partial.

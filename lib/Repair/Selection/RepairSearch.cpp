@@ -12,6 +12,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
@@ -196,7 +197,13 @@ private:
             }));
   }
 
-  bool isUnbounded(StringRef system) const {
+  bool isUnbounded(StringRef system) {
+    const SystemModel *data = original.theModel().findSystem(system);
+    return data && !whyUnbounded(*data, original.lowering()).empty();
+  }
+
+  /// An edit can let any `int` grow, and then a solver runs, which only a clock stops.
+  bool mayNeedSolver(StringRef system) const {
     const SystemModel *data = original.theModel().findSystem(system);
     return data && !whyInfinite(*data).empty();
   }
@@ -316,7 +323,7 @@ private:
                                                     base == &original ? GameWork : GameWork / 4);
     work += computed.work;
     // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
-    words.guessesConditions = !computed.isComplete || options.allows || isUnbounded(question.system);
+    words.guessesConditions = !computed.isComplete || options.allows || mayNeedSolver(question.system);
     for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
       for (ModelEdit &edit : *edits) {
         edit.familiarity = edits == &computed.beaten ? -1 : 0;
@@ -595,10 +602,10 @@ private:
 
   void prove(Revision &revision, bool isPatient) override {
     // A clock also counts what else the machine does.
-    double seconds = (isPatient ? 4 : isUnbounded(question.system) ? 2 : 1) * ProofSeconds;
+    double seconds = (isPatient ? 4 : mayNeedSolver(question.system) ? 2 : 1) * ProofSeconds;
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
     SaveAndRestore distance(revision.distance);
-    proveWithin(revision, Allowance(budget, seconds, isUnbounded(question.system)));
+    proveWithin(revision, Allowance(budget, seconds, mayNeedSolver(question.system)));
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
   }
@@ -686,7 +693,7 @@ private:
   /// Nobody has asked for these, so they get little work.
   void compareSystem(Revision &revision, const std::string &system) {
     bool isAsked = system == question.system, isSampled = isUnbounded(system);
-    Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, isSampled);
+    Allowance allowance(budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, mayNeedSolver(system));
     LoadedModel loaded(revision.repair.text, file, settings.sema, allowance);
     uint64_t effort = isSampled || !isAsked ? 8 * ShortWork : ProofWork;
     std::optional<Behavior> behavior = regret.weigh(revision, system, loaded.lowering(), effort, isAsked, work);

@@ -5,6 +5,7 @@
 #include "GoodRuns.h"
 
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -72,7 +73,8 @@ std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef fil
                                                const RepairSettings &settings, const Budget &budget) {
   const SystemModel *data = model.theModel().findSystem(question.system);
   std::vector<SmallInstance> instances = smallerInstances(model, question.system, settings);
-  if (instances.empty() || (data && !whyInfinite(*data).empty()) || canBeComparedWhole(model, question.system))
+  if (instances.empty() || (data && !whyUnbounded(*data, model.lowering()).empty()) ||
+      canBeComparedWhole(model, question.system))
     return std::nullopt;
   // If the smallest instance is too large, so are the others.
   if (LoadedModel least(model.text(), file, instances.back().settings.sema, budget);

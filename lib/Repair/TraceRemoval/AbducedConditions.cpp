@@ -6,6 +6,7 @@
 #include "RepairTarget.h"
 #include "TraceBlocking.h"
 
+#include "tenon/Lower/UnboundedData.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -17,7 +18,7 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
   const SystemModel *data = loaded.theModel().findSystem(question.system);
   std::optional<RepairTarget> target = data ? expectedToStdOptional(targetOf(loaded, question)) : std::nullopt;
   // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
-  if (!target || (!target->extended.empty() && whyInfinite(*data).empty()))
+  if (!target || (!target->extended.empty() && whyUnbounded(*data, loaded.lowering()).empty()))
     return {};
   const ProgramSystem &system = target->system;
   uint32_t position = target->copies.front();

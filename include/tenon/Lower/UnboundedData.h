@@ -1,0 +1,20 @@
+//===- tenon/Lower/UnboundedData.h - Integers without a range -------------===//
+
+#ifndef TENON_LOWER_UNBOUNDEDDATA_H
+#define TENON_LOWER_UNBOUNDEDDATA_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// Explains why the states of the whole system cannot be listed, in a phrase that names a variable. The result is empty
+/// if they can. Unlike whyInfinite(), it admits integers of any type that take few values in this system. That takes a
+/// short search, whose result the lowering keeps. Such a system has a graph, and a network of one component.
+std::string whyUnbounded(const SystemModel &system, Lowering &lowering);
+
+/// A phrase about the first component with states that do not accept. It is empty if there is none.
+std::string whyRejecting(const SystemModel &system);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_UNBOUNDEDDATA_H

@@ -1,0 +1,137 @@
+//===- GrowingValues.cpp - Numbers without end ----------------------------===//
+//
+// Two orders take turns. A random search in depth gets through long rounds of a loop. The other one stays near the
+// states in which a value was new, and so keeps to a loop that most steps would end.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Core/CompiledSteps/GrowingValues.h"
+
+#include "PackedLayout.h"
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/Search/Walkable.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/Support/Allocator.h"
+
+#include <queue>
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class GrowthSearch {
+public:
+  explicit GrowthSearch(const ProgramSystem &system);
+  std::optional<GrowingVariable> run(const Budget &budget);
+
+private:
+  struct Watched {
+    VariableId variable;
+    DenseSet<int64_t> values{};
+    int64_t magnitude = 0;
+    size_t lastNews = 0; ///< The number of the last state that gave it a new value.
+  };
+  struct State {
+    const uint64_t *words;
+    int age; ///< The steps since a value was new.
+    bool isExpanded = false;
+  };
+
+  void add(ArrayRef<uint64_t> words, int age);
+  State &takeNext(bool goesDeep);
+
+  CompiledSteps steps;
+  PackedLayout layout;
+  std::vector<Watched> watched;
+  BumpPtrAllocator memory;
+  DenseSet<uint64_t> known; ///< The hashes of the states.
+  std::vector<State> states;
+  std::vector<uint32_t> deepest;
+  std::priority_queue<std::pair<int, uint32_t>> youngest;
+  size_t lastNews = 0, mostValues = 0;
+};
+
+} // namespace
+
+GrowthSearch::GrowthSearch(const ProgramSystem &system)
+    : steps(system, planSteps(system, {}), /*stopsAtViolation=*/false), layout(system, /*listLength=*/0, {}, {}) {
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!smallDomainOf(variable))
+      watched.push_back({static_cast<VariableId>(id)});
+}
+
+void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
+  uint64_t hash = 0;
+  for (uint64_t word : words)
+    hash = scramble(hash + word + 1);
+  if (!known.insert(hash >> 1).second)
+    return;
+  words = words.copy(memory);
+  for (Watched &each : watched)
+    for (const BitField &cell : layout.cellsOf(each.variable))
+      // A variable that is forgotten has its least value.
+      if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
+        each.magnitude = std::max(each.magnitude, std::abs(value));
+        lastNews = each.lastNews = states.size();
+        mostValues = std::max<size_t>(mostValues, each.values.size());
+        age = 0;
+      }
+  deepest.push_back(states.size());
+  youngest.emplace(-age, states.size());
+  states.push_back({words.data(), age});
+}
+
+GrowthSearch::State &GrowthSearch::takeNext(bool goesDeep) {
+  while (true) {
+    State &state = states[goesDeep ? deepest.back() : youngest.top().second];
+    goesDeep ? deepest.pop_back() : youngest.pop();
+    if (!std::exchange(state.isExpanded, true))
+      return state;
+  }
+}
+
+std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
+  constexpr size_t MaxValues = 1 << 14, FewValues = 256, LeastStates = 30'000, MaxStates = 1 << 20, MaxWords = 1 << 24;
+  constexpr size_t Turn = 256, Patience = 2;
+  constexpr Work WorkOfSuccessor = 200;
+  if (watched.empty())
+    return std::nullopt;
+  size_t words = layout.words(), room = std::min(MaxStates, MaxWords / words);
+  std::unique_ptr<NextState::Generator> generator = steps.generator();
+  SuccessorBuffer successors(words);
+  std::minstd_rand random;
+  WorkMeter meter(budget);
+  add(std::vector<uint64_t>(words), 0);
+  for (size_t done = 0; mostValues <= MaxValues && states.size() < room && !steps.isIncomplete(); ++done) {
+    if (done == states.size() ||
+        states.size() > LeastStates + std::min(Patience * lastNews, MaxStates / FewValues * mostValues) ||
+        !meter.spend(WorkOfSuccessor * successors.size()))
+      return std::nullopt;
+    State state = takeNext(done / Turn % 2 == 0);
+    successors.clear();
+    generator->expand(state.words, successors);
+    for (size_t i = 0, first = random(); i < successors.size(); ++i)
+      if (size_t chosen = (first + i) % successors.size(); !successors.isError(chosen))
+        add({successors.vector(chosen), words}, state.age + 1);
+  }
+  bool overflows = steps.isIncomplete();
+  // A scratch variable has the values of one that people know.
+  const Watched &worst = *std::ranges::max_element(watched, {}, [&](const Watched &each) {
+    int64_t weight = overflows ? each.magnitude + 1 : each.values.size();
+    return layout.variables[each.variable].isScratch ? weight : 2 * weight;
+  });
+  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNews < states.size()))
+    return std::nullopt;
+  return GrowingVariable{worst.variable, worst.values.size(), overflows};
+}
+
+std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {
+  return GrowthSearch(system).run(budget);
+}
+
+} // namespace tenon

@@ -1,0 +1,150 @@
+//===- CounterRanges.cpp - Ranges that a program shows --------------------===//
+//
+// This is an analysis of intervals for one variable at a time. At the head of a loop, a bound that moves is widened to
+// the next number that the guards suggest.
+//
+//===----------------------------------------------------------------------===//
+
+#include "CounterRanges.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/FiniteValues.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+static std::optional<SmallDomain> domainWithin(const TermBounds &bounds) {
+  ProgramVariable type;
+  type.sort = Sort::integer();
+  type.low = bounds.low;
+  type.high = bounds.high;
+  return bounds.low && bounds.high ? smallDomainOf(type) : std::nullopt;
+}
+
+static SmallDomain hullOf(SmallDomain a, SmallDomain b) {
+  return {std::min(a.low, b.low), std::max(a.high, b.high)};
+}
+
+namespace {
+
+class CounterAnalysis {
+public:
+  CounterAnalysis(const Program &program, VariableId id, TermContext &terms)
+      : program(program), id(id), terms(terms), reached(program.locations.size()), growths(reached.size()) {}
+  std::optional<SmallDomain> run();
+
+private:
+  void addThresholds(Term term);
+  bool take(const ProgramTransition &step);
+  void reach(Location location, SmallDomain values, bool goesBack);
+
+  const Program &program;
+  VariableId id;
+  TermContext &terms;
+  std::vector<std::optional<SmallDomain>> reached;
+  std::vector<unsigned> growths;
+  std::set<int64_t> thresholds;
+  std::set<Location> pending;
+  SmallDomain all;
+};
+
+} // namespace
+
+void CounterAnalysis::addThresholds(Term term) {
+  if (!term || !is_contained(variablesOf(term), id))
+    return;
+  RangeSimplifier intervals(program.variables, terms);
+  for (Term part : subtermsOf(term))
+    if (auto values = part->sort().kind == SortKind::Int ? domainWithin(intervals.bounds(part)) : std::nullopt)
+      for (int64_t bound : {values->low, values->high})
+        thresholds.insert({bound - 1, bound, bound + 1});
+}
+
+void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack) {
+  if (std::optional<SmallDomain> before = reached[location]) {
+    values = hullOf(values, *before);
+    if (values.size() == before->size())
+      return;
+    if (auto above = thresholds.lower_bound(values.high);
+        goesBack && values.high > before->high && above != thresholds.end())
+      values.high = *above;
+    if (auto above = thresholds.upper_bound(values.low);
+        goesBack && values.low < before->low && above != thresholds.begin())
+      values.low = *std::prev(above);
+    growths[location] += goesBack;
+  }
+  reached[location] = values;
+  pending.insert(location);
+}
+
+/// Returns false if the variable has no small bounds after the step.
+bool CounterAnalysis::take(const ProgramTransition &step) {
+  const ProgramAction &action = step.action.general();
+  Term value = terms.variable(id, Sort::integer());
+  RangeSimplifier intervals(program.variables, terms);
+  intervals.assume(value, {DynamicAPInt(reached[step.from]->low), DynamicAPInt(reached[step.from]->high)});
+  for (Term guard : {action.guard, action.guardAfter})
+    if (guard && !intervals.assume(guard))
+      return true;
+  for (const ProgramAction::Store &store : action.stores)
+    if (store.variable == id)
+      value = store.value;
+  std::optional<SmallDomain> values = domainWithin(intervals.bounds(value));
+  if (!values)
+    return false;
+  all = hullOf(all, *values);
+  if (step.to != ErrorLocation)
+    reach(step.to, *values, step.to <= step.from);
+  return true;
+}
+
+std::optional<SmallDomain> CounterAnalysis::run() {
+  constexpr unsigned MaxGrowths = 12;
+  Term initial = program.variables[id].initial;
+  std::optional<SmallDomain> first = initial ? domainWithin(boundsOf(initial, program.variables)) : SmallDomain();
+  if (!first)
+    return std::nullopt;
+  for (const ProgramTransition &step : program.transitions) {
+    addThresholds(step.action.general().guard);
+    for (const ProgramAction::Store &store : step.action.general().stores)
+      addThresholds(store.variable == id ? store.value : nullptr);
+  }
+  for (reach(program.initial, all = *first, /*goesBack=*/false); !pending.empty();) {
+    Location at = pending.extract(pending.begin()).value();
+    if (growths[at] > MaxGrowths ||
+        !all_of(program.from(at), [&](const ProgramTransition &step) { return take(step); }))
+      return std::nullopt;
+  }
+  return domainWithin({DynamicAPInt(all.low), DynamicAPInt(all.high)});
+}
+
+void boundCounters(Program &program, const ComponentModel &source, TermContext &terms) {
+  constexpr size_t MaxEffort = 100'000;
+  size_t effort = 0;
+  std::vector<BitVector> live;
+  // No goal can name a local variable, so its first value matters only if the program reads it.
+  auto startsUnseen = [&](VariableId id) {
+    if (!source.variables[id].isLocal)
+      return false;
+    if (live.empty())
+      live = liveVariables(program, program.variables.size());
+    return !live[program.initial][id];
+  };
+  for (auto [id, variable] : enumerate(program.variables)) {
+    if (variable.sort.kind != SortKind::Int || variable.low || variable.isShared)
+      continue;
+    if (program.isShared || program.initial == ErrorLocation || (effort += program.transitions.size()) > MaxEffort)
+      return;
+    if (!variable.initial && !startsUnseen(id))
+      continue;
+    if (std::optional<SmallDomain> values = CounterAnalysis(program, id, terms).run()) {
+      variable.low = DynamicAPInt(values->low);
+      variable.high = DynamicAPInt(values->high);
+    }
+  }
+}
+
+} // namespace tenon
