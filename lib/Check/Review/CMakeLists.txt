@@ -1,1 +1,1 @@
-tenon_add_library(Review OPTIMIZE 1 DEPENDS Support Sema Lts Search Program Ltl Lower Runs Certify Goals)
+tenon_add_library(Review OPTIMIZE 1 DEPENDS Support Syntax Formulas Sema Lts Search Program Ltl Lower Runs Certify Goals)

@@ -81,21 +81,36 @@ static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   std::vector<OpenEnd> ends = openEndsOf(actions, model);
   bool looksOpen = any_of(ends, [&](const OpenEnd &end) { return drivesSystem(end, actions, model); });
+  // Whoever writes `spawn` thinks of a whole program, which has no environment.
+  bool hasThreads = any_of(actions.participants, [](const Participant &who) { return who.leaf.parent.has_value(); });
   for (const OpenEnd &end : ends) {
     StringRef name = actions.nameOf(end.use.part->label);
     auto isSame = [&](const Diagnostic &other) {
       return other.range.Start == end.channel->range.Start && other.name == warningName(Warning::OpenChannel);
     };
-    if ((looksOpen && !end.channel->buffer) || lone.contains(name) || any_of(diagnostics.all(), isSame) ||
-        isOnlyNamed(end, actions, lowering))
+    bool isExcused = (looksOpen && !end.channel->buffer) || lone.contains(name);
+    if ((isExcused && !hasThreads) || any_of(diagnostics.all(), isSame) || isOnlyNamed(end, actions, lowering))
       continue;
     std::string channel = end.channel->buffer ? end.use.who->leaf.name : actions.describe(end.use.part->label);
-    diagnostics
-        .warning(Warning::OpenChannel, end.channel->range,
-                 "in " + actions.system + ", only the environment " + (end.isInput ? "writes to" : "reads from") +
-                     " channel '" + channel + "'")
-        .note(end.isInput ? "it sends any value at any time, so no reader waits in vain; is a `!` missing?"
-                          : "it takes every value at any time, so no writer waits in vain; is a `?` missing?");
+    std::string text = "in " + actions.system + ", only the environment " + (end.isInput ? "writes to" : "reads from") +
+                       " channel '" + channel + "'";
+    StringRef effect = end.isInput ? "it sends any value at any time, so no reader waits in vain; is a `!` missing?"
+                                   : "it takes every value at any time, so no writer waits in vain; is a `?` missing?";
+    if (hasThreads && end.isInput &&
+        is_contained(end.use.who->leaf.component->writes, model.findChannel(end.channel->label))) {
+      text = "in " + actions.system + ", only " + end.use.who->leaf.name + " uses channel '" + channel +
+             "', so the environment takes the other end";
+      effect = "it is always ready, so neither `!` nor `?` waits in vain; is a `spawn` missing?";
+    }
+    Diagnostic &finding = hasThreads ? diagnostics.remark(Warning::OpenChannel, end.channel->range, text)
+                                     : diagnostics.warning(Warning::OpenChannel, end.channel->range, text);
+    finding.note(effect);
+    if (hasThreads && end.channel->buffer)
+      finding.note("this can hide a deadlock; to keep the environment out, declare it as a `shared channel`");
+    else if (hasThreads)
+      finding.note("this can hide a deadlock; to keep the environment out, let another thread name the channel, as in "
+                   "`if (false) " +
+                   end.channel->name + "!VALUE;`");
   }
 }
 

@@ -10,9 +10,15 @@
 #include "CoveredChannels.h"
 #include "LoneActions.h"
 #include "LooseEnds.h"
+#include "MissingThreads.h"
+#include "OwnCopies.h"
+#include "PlainActions.h"
 #include "ShortNames.h"
+#include "SingleBranches.h"
+#include "TrivialGoals.h"
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
+#include "UnusedProperties.h"
 
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
@@ -64,6 +70,12 @@ Review::Subject &Review::subjectOf(StringRef system) {
       actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
   warnOfLooseEnds(actions, subject->lone, lowering);
   remarkOnCoveredChannels(actions.participants, system, lowering);
+  remarkOnOwnCopies(actions, lowering);
+  remarkOnJointActions(actions, lowering);
+  remarkOnSingleCopies(actions, lowering);
+  remarkOnPlainActions(actions, lowering);
+  if (subjects.size() == 1)
+    remarkOnSingleBranches(lowering);
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
@@ -81,6 +93,19 @@ Review::Subject &Review::subjectOf(StringRef system) {
       warnOfAbsentActions(watcher, actions);
   }
   return *subject;
+}
+
+void Review::warnWithoutAnswer(const Question &question) {
+  warnOfUnasked(question, nullptr);
+  remarkOnGoals(question, {});
+}
+
+void Review::remarkOnGoals(const Question &question, ArrayRef<Answer> results) {
+  // Whoever asks a question beside the file's goals has chosen what to check.
+  bool isOfFile = question.goal || (!question.aim && lowering.theModel().goals.empty() && !options.each);
+  if (isOfFile && !question.assumption && !std::exchange(hasSoughtUnused, true))
+    remarkOnUnusedProperties(question.system, lowering);
+  remarkOnTrivialGoals(question, results, lowering);
 }
 
 void Review::warnOfUnasked(const Question &question, Answer *result) {
@@ -408,6 +433,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   // The searches for other faults would only run into the same limit again.
   subject.isSearched |= any_of(results, std::mem_fn(&Answer::isUnlowered));
   warnOfUnasked(question, &results.front());
+  remarkOnGoals(question, results);
   for (Answer &result : results) {
     annotate(result, subject);
     if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)

@@ -84,7 +84,9 @@ warning = client.diagnostics(URI)[0]
 expect("COUNT" in warning["message"] and warning["range"]["start"]["line"] == 7, warning)
 client.replace(URI, MODEL)
 expect(client.diagnostics(URI) == [])
-expect([d["message"].split("\n")[0] for d in client.diagnostics(DATA_URI)] == ["in Pair, Client does {ack, enc} alone"],
+expect([d["message"].split("\n")[0] for d in client.diagnostics(DATA_URI)] ==
+       [f"in Pair, each prefix has its own copy of channel '{c}', so no value passes between {c} and s.{c}"
+        for c in ("enc", "ack")] + ["in Pair, Client does {ack, enc} alone"],
        client.diagnostics(DATA_URI))
 
 

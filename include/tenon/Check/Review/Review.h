@@ -26,7 +26,7 @@ public:
   void warnAbout(llvm::StringRef system) override { subjectOf(system); }
   /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
   /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
-  void warnWithoutAnswer(const Question &question) override { warnOfUnasked(question, nullptr); }
+  void warnWithoutAnswer(const Question &question) override;
 
   /// Reviews the results of one question:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
@@ -55,6 +55,8 @@ private:
   Subject &subjectOf(llvm::StringRef system);
   /// `result` is the first answer to the question, or null.
   void warnOfUnasked(const Question &question, Answer *result);
+  /// Remarks on what the goals leave out, and on goals that ask next to nothing. There may be no results.
+  void remarkOnGoals(const Question &question, llvm::ArrayRef<Answer> results);
   /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
   /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
@@ -74,6 +76,7 @@ private:
   const CheckOptions &options;
   std::map<std::string, std::unique_ptr<Subject>> subjects;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
+  bool hasSoughtUnused = false;
 };
 
 /// This is the EngineTable::makeReviewer of the product.

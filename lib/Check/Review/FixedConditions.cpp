@@ -1,0 +1,111 @@
+//===- FixedConditions.cpp - Conditions that need no search ---------------===//
+
+#include "FixedConditions.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// How many subterms may be evaluated for one condition.
+constexpr uint64_t MaxEvaluated = 20'000;
+
+/// A bound on the number of subterms that one evaluation visits.
+static uint64_t evaluationCost(Term term) {
+  if (term->hasWideArithmetic()) // A power can be of any size.
+    return UINT64_MAX;
+  std::vector<Term> parts = subtermsOf(term);
+  uint64_t cost = parts.size();
+  for (Term part : parts) {
+    cost = SaturatingAdd(cost, part->sort().length);
+    if (!isBinder(part->op()))
+      continue;
+    const auto &[least, most] = part->operand(0)->range();
+    if (!least || !most || *most - *least > int64_t(MaxEvaluated))
+      return UINT64_MAX;
+    if (*most > *least)
+      cost = SaturatingMultiply<uint64_t>(cost, int64_t(*most - *least) + 1);
+  }
+  return cost;
+}
+
+/// If an integer is only compared with constants, then these and their neighbors stand for all its values.
+static std::set<Rational> borderValues(Term variable, Term condition) {
+  std::set<Rational> values;
+  for (Term part : subtermsOf(condition)) {
+    if (!is_contained(part->operands(), variable))
+      continue;
+    if (!is_contained({TermOp::Equal, TermOp::Less, TermOp::LessEqual}, part->op()))
+      return {};
+    Term other = part->operand(part->operand(0) == variable ? 1 : 0);
+    if (!isConstant(other))
+      return {};
+    for (int64_t step : {-1, 0, 1})
+      values.insert(other->constant() + Rational(DynamicAPInt(step)));
+  }
+  return values;
+}
+
+/// The values to try for a variable, or for each element of an array. There are none if they would be too many.
+static std::vector<Rational> valuesToTry(Term variable, const ProgramVariable &type, Term condition) {
+  std::vector<Rational> values;
+  if (type.sort.kind == SortKind::Int)
+    for (const Rational &value : borderValues(variable, condition))
+      values.push_back(type.low ? std::clamp(value, *type.low, *type.high) : value);
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  if (std::optional<SmallDomain> domain = smallDomainOf(type);
+      values.empty() && domain && domain->size() < MaxEvaluated)
+    for (int64_t value = domain->low; value <= domain->high; ++value)
+      values.emplace_back(DynamicAPInt(value));
+  return values;
+}
+
+static bool isAlwaysWithin(uint64_t &allowance, bool value, Term condition, const ProgramSystem &system) {
+  if (condition->op() == TermOp::Not)
+    return isAlwaysWithin(allowance, !value, condition->operand(0), system);
+  if (condition->op() == (value ? TermOp::And : TermOp::Or))
+    return all_of(condition->operands(), [&](Term part) { return isAlwaysWithin(allowance, value, part, system); });
+  uint64_t cost = evaluationCost(condition), rows = 1;
+  if (cost > allowance)
+    return false;
+  std::map<VariableId, std::vector<Rational>> tried;
+  std::map<VariableId, DataValue> state;
+  for (Term variable : variableTermsOf(condition)) {
+    VariableId id = variable->variable();
+    tried[id] = valuesToTry(variable, system.variables[id], condition);
+    state[id] = {variable->sort(), std::vector<Rational>(std::max<uint64_t>(variable->sort().length, 1))};
+    for (size_t i = 0; i < state[id].elements.size(); ++i)
+      if (rows *= tried[id].size(); rows == 0 || rows * cost > allowance)
+        return false;
+  }
+  allowance -= rows * cost;
+  for (uint64_t row = 0; row < rows; ++row) {
+    uint64_t digits = row;
+    for (const auto &[id, values] : tried)
+      for (Rational &element : state[id].elements) {
+        element = values[digits % values.size()];
+        digits /= values.size();
+      }
+    if ((evaluate(condition, [&](VariableId id) { return state[id]; }).scalar().numerator != 0) != value)
+      return false;
+  }
+  return true;
+}
+
+bool isAlways(bool value, Term condition, const ProgramSystem &system) {
+  uint64_t allowance = MaxEvaluated;
+  return isAlwaysWithin(allowance, value, condition, system);
+}
+
+bool isInitially(bool value, Term condition, const ProgramSystem &system) {
+  return evaluationCost(condition) <= MaxEvaluated &&
+         isAlways(value,
+                  system.terms->substitute(condition, [&](VariableId id) { return system.variables[id].initial; }),
+                  system);
+}
+
+} // namespace tenon

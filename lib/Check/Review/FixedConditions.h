@@ -1,0 +1,19 @@
+//===- FixedConditions.h - Conditions that need no search -----------------===//
+
+#ifndef TENON_LIB_CHECK_REVIEW_FIXEDCONDITIONS_H
+#define TENON_LIB_CHECK_REVIEW_FIXEDCONDITIONS_H
+
+#include "tenon/Core/Program/ProgramSystem.h"
+
+namespace tenon {
+
+/// Whether a condition has this value for all values of its variables' types. It tries a few thousand at most, and is
+/// false if that does not settle it.
+bool isAlways(bool value, Term condition, const ProgramSystem &system);
+
+/// Whether the initializers of its variables give a condition this value.
+bool isInitially(bool value, Term condition, const ProgramSystem &system);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_REVIEW_FIXEDCONDITIONS_H

@@ -1,0 +1,114 @@
+//===- MissingThreads.cpp - Fewer threads than it seems -------------------===//
+
+#include "MissingThreads.h"
+
+#include "tenon/Lower/StateNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+/// The components that have their remark.
+struct RemarkedComponents : DenseSet<const char *> {};
+/// The operands of all composites whose prefix ends in an index, by the word in front of that index.
+struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBodyModel *>>> {};
+} // namespace
+
+/// Whether a copy of the participant does this action with it, and nothing shows that this is intended.
+static bool isJointBySlip(const Participant &who, const Participant::Part &part, const SystemActions &actions) {
+  const ComponentModel &component = *who.leaf.component;
+  ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
+  LabelPath written = actions.pathOf(part.written);
+  if (uses.size() < 2 || part.isChannel || !part.isDone ||
+      (component.crash && is_contained(component.crash->labels, part.written)) ||
+      actions.pathOf(part.label) != LabelPath(joinedPath(who.leaf.prefix, written)) ||
+      any_of(uses,
+             [](const auto &use) { return use.part->isChannel || use.part->role != Participant::Part::Role::Plain; }))
+    return false;
+  // Copies with different arguments pick their partners by an index, as neighbors in a ring do.
+  bool hasIndex = any_of(written, std::mem_fn(&PathPart::isNumber));
+  return any_of(uses, [&](const SystemActions::Use &use) {
+    const SystemLeaf &other = use.who->leaf;
+    return use.who != &who && other.component && other.definition == who.leaf.definition && use.part->isDone &&
+           other.prefix == who.leaf.prefix && use.part->written == part.written &&
+           (!hasIndex || other.component->name == component.name);
+  });
+}
+
+void remarkOnJointActions(const SystemActions &actions, Lowering &lowering) {
+  auto &remarked = lowering.memo<RemarkedComponents>();
+  for (const Participant &who : actions.participants) {
+    const ComponentModel *component = who.leaf.component;
+    if (!component || component->isBuffer || remarked.contains(component->range.Start.getPointer()))
+      continue;
+    std::vector<LabelId> joint;
+    for (const Participant::Part &part : who.parts)
+      if (isJointBySlip(who, part, actions))
+        joint.push_back(part.written);
+    if (joint.empty())
+      continue;
+    remarked.insert(component->range.Start.getPointer());
+    const std::string &name = who.leaf.definition;
+    lowering.theDiagnostics()
+        .remark(Warning::JointAction, who.leaf.range,
+                "in " + actions.system + ", the copies of " + name + " wait for each other at " +
+                    actions.describe(joint) + ", and do " + (joint.size() > 1 ? "each" : "it") + " as one step")
+        .note("for each to act alone, start them with `spawn`, or give them prefixes, as in `t[1..2]:" + name + "`");
+  }
+}
+
+static void collectIndexedOperands(const CompositeBodyModel *body, IndexedOperands &operands) {
+  if (!body)
+    return;
+  using Kind = LabelPattern::Part::Kind;
+  if (ArrayRef parts = body->prefix ? body->prefix->parts.take_back(2) : ArrayRef<LabelPattern::Part>();
+      parts.size() == 2 && parts[0].kind == Kind::Text && parts[1].kind == Kind::Index)
+    (*operands)[parts[0].text].push_back(body);
+  for (const CompositeBodyModel::Branch &branch : body->branches)
+    collectIndexedOperands(branch.body, operands);
+  collectIndexedOperands(body->otherwise, operands);
+  for (const CompositeBodyModel *operand : body->operands)
+    collectIndexedOperands(operand, operands);
+  // The body of a `forall` is left out, because its author knows how to make copies.
+}
+
+/// The words that have the same number behind them in all prefixes of the system. The others have 0.
+static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
+  MapVector<StringRef, int64_t> indices;
+  for (const Participant &who : actions.participants)
+    for (LabelPath rest = who.leaf.prefix; rest.size() > 1; rest = rest.drop_front())
+      if (std::optional<int64_t> number = rest[1].number())
+        if (int64_t &known = indices.insert({rest[0].text(), *number}).first->second; known != *number)
+          known = 0;
+  return indices;
+}
+
+void remarkOnSingleCopies(const SystemActions &actions, Lowering &lowering) {
+  auto &operands = lowering.memo<IndexedOperands>();
+  if (!operands) {
+    operands.emplace();
+    for (const CompositeModel &composite : lowering.theModel().composites)
+      collectIndexedOperands(composite.body, operands);
+  }
+  for (auto [word, number] : soleIndices(actions)) {
+    if (number < 2)
+      continue;
+    std::vector<const CompositeBodyModel *> namesakes = std::exchange((*operands)[word], {});
+    if (namesakes.empty() || any_of(namesakes, [&](const CompositeBodyModel *body) {
+          return body->prefix->parts.back().index.kind != IndexPattern::Kind::Expression ||
+                 quoteOf(body->prefix->range) != quoteOf(namesakes.front()->prefix->range);
+        }))
+      continue;
+    const CompositeBodyModel &body = *namesakes.front();
+    bool isComponent = body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Component;
+    lowering.theDiagnostics()
+        .remark(Warning::SingleCopy, body.prefix->range,
+                "`" + quoteOf(body.prefix->range) + ":` makes one copy, which has the index " + Twine(number))
+        .note("for " + Twine(number) + " copies, write `" + word + "[1.." +
+              quoteOf(body.prefix->parts.back().index.range) + "]:`" +
+              (isComponent ? ", or start each with `spawn`" : ""));
+  }
+}
+
+} // namespace tenon

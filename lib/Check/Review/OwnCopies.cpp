@@ -1,0 +1,129 @@
+//===- OwnCopies.cpp - What prefixes keep apart ---------------------------===//
+
+#include "OwnCopies.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A declared channel under one prefix.
+struct ChannelCopy {
+  SmallPtrSet<const Participant *, 2> users;
+  bool isRead = false, isWritten = false;
+  LabelId label = 0;
+
+  bool connects() const { return isRead && isWritten && users.size() > 1; }
+};
+
+struct ChannelCopies {
+  std::map<std::string, ChannelCopy> byPrefix;
+  bool isWired = false; ///< A relabelling or a process shows that the author knows of the copies.
+};
+
+/// The declarations and operands that have their remark.
+struct RemarkedCopies : DenseSet<const char *> {};
+
+} // namespace
+
+/// The copies of each channel. The two ends of a buffer count as the channel that leads into it.
+static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const SystemActions &actions,
+                                                                       const Model &model) {
+  MapVector<const ChannelModel *, ChannelCopies> channels;
+  for (const Participant &who : actions.participants)
+    for (const Participant::Part &part : who.parts) {
+      std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
+      if (!number || who.leaf.component->isBuffer || model.channels[*number].isOperation())
+        continue;
+      const ChannelModel &end = model.channels[*number];
+      ChannelCopies &copies = channels[end.buffer ? &model.channels[end.buffer->reads.front()] : &end];
+      LabelPath name = actions.pathOf(part.label), written = actions.pathOf(part.written);
+      copies.isWired |= !endsWith(name, written);
+      if (copies.isWired)
+        continue;
+      ChannelCopy &copy = copies.byPrefix[sourceName(name.drop_back(written.size()))];
+      if (std::exchange(copy.label, part.label) != part.label)
+        copies.isWired = any_of(actions.usesOf(part.label), [](const auto &use) { return !use.who->leaf.component; });
+      copy.users.insert(&who);
+      copy.isRead |= binary_search(who.leaf.component->reads, *number);
+      copy.isWritten |= binary_search(who.leaf.component->writes, *number);
+    }
+  return channels;
+}
+
+static void remarkOnOwnChannels(const SystemActions &actions, Lowering &lowering) {
+  for (const auto &[channel, copies] : copiesOfChannels(actions, lowering.theModel())) {
+    auto loose = find_if(copies.byPrefix, [](const auto &copy) { return !copy.second.connects(); });
+    if (copies.isWired || loose == copies.byPrefix.end())
+      continue;
+    auto other = find_if(copies.byPrefix, [&](const auto &copy) {
+      return copy.second.users != loose->second.users &&
+             ((loose->second.isRead && copy.second.isWritten) || (loose->second.isWritten && copy.second.isRead));
+    });
+    if (other == copies.byPrefix.end() ||
+        !lowering.memo<RemarkedCopies>().insert(channel->range.Start.getPointer()).second)
+      continue;
+    const std::string &name = channel->name;
+    auto under = [&](const std::string &prefix) { return prefix.empty() ? name : prefix + "." + name; };
+    lowering.theDiagnostics()
+        .remark(Warning::OwnCopy, channel->range,
+                "in " + actions.system + ", each prefix has its own copy of channel '" + name +
+                    "', so no value passes between " + under(loose->first) + " and " + under(other->first))
+        .note("for the threads to meet on it, declare it as a `shared channel`, or start them with `spawn`");
+  }
+}
+
+/// The only caller of a provider, if the provider stands under that caller's prefix. Otherwise null.
+static const Participant *soleCallerOf(const Participant &provider, const SystemActions &actions) {
+  const Participant *caller = nullptr;
+  for (const Participant::Part &part : provider.parts)
+    for (const SystemActions::Use &use : actions.usesOf(part.label)) {
+      if (use.who == &provider)
+        continue;
+      if (use.part->role != Participant::Part::Role::Call || (caller && caller != use.who))
+        return nullptr;
+      caller = use.who;
+    }
+  return caller && !caller->leaf.prefix.empty() && startsWith(provider.leaf.prefix, caller->leaf.prefix) ? caller
+                                                                                                         : nullptr;
+}
+
+static void remarkOnOwnProviders(const SystemActions &actions, Lowering &lowering) {
+  // The key is the provider's definition, and the prefix by which its caller knows it.
+  std::map<std::pair<StringRef, std::string>, const Participant *> firstCallers;
+  for (const Participant &who : actions.participants) {
+    const ComponentModel *component = who.leaf.component;
+    // Copies that use shared variables are connected by those.
+    if (!component || component->operations.empty() || !component->shared.empty())
+      continue;
+    const Participant *caller = soleCallerOf(who, actions);
+    if (!caller)
+      continue;
+    std::string inner = sourceName(LabelPath(who.leaf.prefix).drop_front(caller->leaf.prefix.size()));
+    const Participant *first = firstCallers.try_emplace({who.leaf.definition, inner}, caller).first->second;
+    if (first->leaf.prefix == caller->leaf.prefix ||
+        !lowering.memo<RemarkedCopies>().insert(component->range.Start.getPointer()).second)
+      continue;
+    std::string one = sourceName(first->leaf.prefix), two = sourceName(caller->leaf.prefix);
+    std::string provider = (inner.empty() ? "" : inner + ":") + who.leaf.definition;
+    lowering.theDiagnostics()
+        .remark(Warning::OwnCopy, who.leaf.range,
+                "in " + actions.system + ", each prefix has its own copy of " + who.leaf.definition +
+                    ", so the calls of " + one + " have no effect on " + two)
+        .note("for the threads to use the same one, compose it once and start them with `spawn`, or share it among all "
+              "their prefixes, as in `{" +
+              one + ", " + two + "}::" + provider + "`");
+  }
+}
+
+void remarkOnOwnCopies(const SystemActions &actions, Lowering &lowering) {
+  remarkOnOwnChannels(actions, lowering);
+  remarkOnOwnProviders(actions, lowering);
+}
+
+} // namespace tenon

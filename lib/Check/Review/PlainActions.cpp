@@ -1,0 +1,85 @@
+//===- PlainActions.cpp - Actions that look like calls --------------------===//
+
+#include "PlainActions.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// How to write what a call of this name does in other languages. It is empty if the name is not known.
+static StringRef adviceForCall(StringRef word) {
+  std::string name = word.lower();
+  llvm::erase(name, '_');
+  return StringSwitch<StringRef>(name)
+      .Cases("wait", "await", "condwait", "pthreadcondwait",
+             "to wait as in a monitor, write `m.wait();` while holding a `shared mutex m;`, or `c.wait(m);` with a "
+             "`shared cond c;`")
+      .Cases("notify", "notifyone", "notifyall",
+             "to wake threads as in a monitor, write `m.notify();` or `m.notifyAll();` with a `shared mutex m;`")
+      .Cases("signal", "signalall", "broadcast", "pthreadcondsignal", "pthreadcondbroadcast",
+             "to wake threads, write `c.signal();` or `c.broadcast();` with a `shared cond c;`")
+      .Cases("lock", "unlock", "rlock", "runlock", "acquire", "release", "pthreadmutexlock", "pthreadmutexunlock",
+             "to keep other threads out, write `m.lock();` and `m.unlock();` with a `shared mutex m;`")
+      .Cases("semwait", "sempost", "`include <semaphore>` has a Semaphore with the operations `down()` and `up()`")
+      .Cases("join", "joinall", "pthreadjoin",
+             "to wait for threads, write `joinAll();`, or `t.join();` after `thread t = spawn Worker;`")
+      .Cases("spawn", "fork", "pthreadcreate", "to start a thread, name its component, as in `spawn Worker;`")
+      .Cases("panic", "abort", "fatal", "error", "throw", "unreachable",
+             "to make it an error to get here, write `assert(false);`")
+      .Cases("exit", "halt", "pthreadexit", "to end the thread, write `return;` in its component")
+      .Cases("sleep", "yield",
+             "other threads can run between any two steps; to wait for a condition, write `when (ready) proceed;`")
+      .Cases("cas", "exchange", "fetchadd",
+             "to change a variable in one step, write `cas(x, old, new)`, `exchange(x, v)` or `fetchAdd(x, n)`")
+      .Default("");
+}
+
+namespace {
+/// The words in the labels of processes, properties, formulas, compositions and goals.
+struct WordsOutsideCode : std::optional<DenseSet<StringRef>> {};
+/// The components and actions that have their remark.
+struct RemarkedActions : DenseSet<std::pair<const char *, StringRef>> {};
+} // namespace
+
+static bool isNamedOutsideCode(StringRef word, Lowering &lowering) {
+  auto &words = lowering.memo<WordsOutsideCode>();
+  if (!words) {
+    words.emplace();
+    for (const ast::Definition *definition : lowering.theModel().source.definitions)
+      if (!isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+        ast::walk(definition, [&](ast::Node node) {
+          if (const auto *label = node.as<ast::LabelElement>())
+            for (const ast::LabelPart &part : label->parts)
+              words->insert(part.name);
+          return true;
+        });
+  }
+  return words->contains(word);
+}
+
+void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering) {
+  for (const Participant &who : actions.participants) {
+    const ComponentModel *component = who.leaf.component;
+    if (!component || component->isBuffer || component->isAutomaton)
+      continue;
+    auto isStranger = [&](const SystemActions::Use &use) { return use.who->leaf.definition != who.leaf.definition; };
+    for (const Participant::Part &part : who.parts) {
+      if (part.isChannel || !part.isDone)
+        continue;
+      StringRef word = actions.pathOf(part.written).back().text(), advice = adviceForCall(word);
+      if (advice.empty() || any_of(actions.usesOf(part.label), isStranger) || isNamedOutsideCode(word, lowering) ||
+          !lowering.memo<RemarkedActions>().insert({component->range.Start.getPointer(), word}).second)
+        continue;
+      lowering.theDiagnostics()
+          .remark(Warning::PlainAction, placeOfAction(who, part.written, lowering.theModel()),
+                  "'" + word + "' is a plain action here, which only gives a step its name")
+          .note(advice);
+    }
+  }
+}
+
+} // namespace tenon

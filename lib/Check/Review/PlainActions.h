@@ -1,0 +1,16 @@
+//===- PlainActions.h - Actions that look like calls ----------------------===//
+
+#ifndef TENON_LIB_CHECK_REVIEW_PLAINACTIONS_H
+#define TENON_LIB_CHECK_REVIEW_PLAINACTIONS_H
+
+#include "SystemActions.h"
+
+namespace tenon {
+
+/// Remarks on statements such as `wait;` that have the name of a well-known call, and that nothing else takes part in
+/// or names. The text is read once for each model.
+void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_REVIEW_PLAINACTIONS_H

@@ -1,0 +1,173 @@
+//===- TrivialGoals.cpp - Goals that ask next to nothing ------------------===//
+
+#include "TrivialGoals.h"
+
+#include "FixedConditions.h"
+#include "Tautologies.h"
+#include "UnusedProperties.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Goals that follow each other are often about one system, so its variables are kept.
+struct LastVariables {
+  const SystemModel *of = nullptr;
+  std::optional<ProgramSystem> system;
+};
+
+/// The formulas that others are built from.
+struct Subformulas : std::optional<DenseSet<StringRef>> {};
+
+class TrivialGoals {
+public:
+  TrivialGoals(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
+
+  void review(StringRef property, bool mayHold) {
+    if (const AssertionModel *assertion = model.findAssertion(property)) {
+      if (assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)))
+        reviewAssertion(*assertion, mayHold);
+    } else if (const ObserverModel *observer = model.findObserver(property)) {
+      if (mayHold && !observer->conditions.empty())
+        reviewConditions(*observer);
+    } else if (const ProcessModel *process = model.findProcess(property)) {
+      if (mayHold && question.aim == Goal::Kind::Satisfies && process->modifiers.property)
+        reviewProperty(*process);
+    }
+  }
+
+private:
+  Diagnostic &remark(SMRange place, const Twine &text) {
+    return lowering.theDiagnostics().remark(Warning::TrivialGoal, place, text);
+  }
+
+  bool isSubformula(StringRef name) {
+    auto &names = lowering.memo<Subformulas>();
+    if (!names) {
+      names.emplace();
+      for (const ast::Definition *definition : model.source.definitions)
+        if (isa<ast::FormulaDefinition>(definition))
+          for (StringRef part : definitionsNamedBy(*definition))
+            names->insert(part);
+    }
+    return !model.specs.empty() || names->contains(name);
+  }
+
+  /// Whether `test` finds that a condition is defined and has this value.
+  bool has(decltype(isAlways) test, bool value, const UnboundConstraint *condition) {
+    const SystemModel *data = condition ? model.findSystem(question.system) : nullptr;
+    if (!data)
+      return false;
+    auto &last = lowering.memo<LastVariables>();
+    if (std::exchange(last.of, data) != data) {
+      std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
+      last.system = std::move(system);
+    }
+    if (!last.system)
+      return false;
+    auto [known, isNew] = lowered.try_emplace(condition);
+    ProgramAction &action = known->second;
+    if (isNew) {
+      DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+      BoundObserver observer;
+      ObserverTransition &step = observer.states.emplace_back().transitions.emplace_back();
+      step.constraint = bindCondition(*condition, *data, unheard);
+      if (step.constraint)
+        action = lowerMonitor(observer, *data, *last.system).program.transitions.front().action;
+    }
+    return action.guard && (!action.defined || test(true, action.defined, *last.system)) &&
+           test(value, action.guard, *last.system);
+  }
+
+  void reviewConditions(const ObserverModel &observer) {
+    const UnboundConstraint *condition = observer.conditions.front().get();
+    if (observer.isInvariant && has(isAlways, true, condition))
+      remark(observer.range, "'" + observer.name + "' is true for all values that its variables can have, whatever " +
+                                 question.system + " does")
+          .note("an invariant has to rule some values out; a value that leaves its range is an error without one");
+    else if (!observer.isInvariant && has(isInitially, true, condition))
+      remark(question.range(),
+             "this target is true in the first state, so " + question.system + " reaches it without a step")
+          .note(
+              "add to the condition what is true only later; if it is to be true in every state, write an `invariant`");
+  }
+
+  void reviewProperty(const ProcessModel &process) {
+    if (LtsRef property = lowering.process(process, {}); property && !property->hasError())
+      remark(process.name.range,
+             "'" + process.name.text + "' allows its actions in any order, so no system can violate it")
+          .note("a property sees only the actions that it names; to forbid another, add it with `+ {...}`");
+  }
+
+  void reviewAssertion(const AssertionModel &assertion, bool mayHold) {
+    using Op = TemporalFormula::Op;
+    const TemporalFormula &formula = *assertion.formula;
+    auto conditionOf = [&](uint32_t fluent) { return model.fluents[fluent].condition.get(); };
+    auto isFixed = [&](uint32_t fluent, bool value) { return has(isAlways, value, conditionOf(fluent)); };
+    auto isAtFirst = [&](uint32_t fluent, bool value) { return has(isInitially, value, conditionOf(fluent)); };
+    SMRange place = assertion.name.range;
+    std::string name = "'" + assertion.name.text.str() + "'";
+    bool isWorthTrying = mayHold && isShortFormula(formula);
+    if (isWorthTrying && isTautology(formula, isFixed, lowering.theBudget())) {
+      remark(place, name + " is true of every run, whatever " + question.system + " does")
+          .note("it follows from its own form and from the types of any variables; is a name or an operator wrong?");
+    } else if (isPropositional(formula)) {
+      if (any_of(fluentsOf(formula), conditionOf))
+        remark(place, name + " has no temporal operator, so it tests only the first state")
+            .note("to test every state, write `invariant " + assertion.name.text +
+                  " = CONDITION;`, or put `[]` in front of the formula");
+      else
+        remark(place, name + " has no temporal operator, so it tests only the first step")
+            .note("put `[]` in front of the formula for `always`, or `<>` for `eventually`");
+    } else if (isWorthTrying && isSettledAtOnce(formula, true, isAtFirst)) {
+      remark(place, "the first state makes " + name + " true, whatever " + question.system + " does afterwards")
+          .note("to ask it of every state, put `[]` in front of the formula");
+    } else if (mayHold && formula.op == Op::Implies && formula.lhs->op == Op::Action &&
+               formula.rhs->op == Op::Eventually) {
+      remark(place, name + " looks for the action in front of `->` only at the start of a run")
+          .note("to ask it of every step, put `[]` in front of the formula");
+    }
+  }
+
+  const Question &question;
+  Lowering &lowering;
+  const Model &model = lowering.theModel();
+  std::map<const UnboundConstraint *, ProgramAction> lowered;
+};
+
+} // namespace
+
+void remarkOnTrivialGoals(const Question &question, ArrayRef<Answer> results, Lowering &lowering) {
+  if (question.expectation == Expectation::Vacuous || question.expectation == Expectation::Violated)
+    return;
+  if (question.aim == Goal::Kind::Refines) {
+    if (question.goal && question.system == question.property)
+      lowering.theDiagnostics()
+          .remark(Warning::TrivialGoal, question.range(), "every system refines itself")
+          .note("name the specification behind `refines`");
+    return;
+  }
+  TrivialGoals goals(question, lowering);
+  for (const Answer &result : results)
+    if (!result.vacuous)
+      goals.review(question.aim ? question.property : result.property, result.verdict == Verdict::Holds);
+  if (!results.empty())
+    return;
+  if (question.aim)
+    return goals.review(question.property, /*mayHold=*/true);
+  const Model &model = lowering.theModel();
+  for (const AssertionModel &assertion : model.assertions)
+    if (!assertion.constraint)
+      goals.review(assertion.name.text, /*mayHold=*/true);
+  for (const ObserverModel *invariant : invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
+    goals.review(invariant->name, /*mayHold=*/true);
+}
+
+} // namespace tenon
