@@ -132,8 +132,8 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
   static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
                                      "fluent",  "assert",     "import",  "include",     "property", "deterministic",
                                      "minimal", "constraint", "compose", "ltl_property"};
-  static const StringSet<> Contextual = {"component", "observer", "channel", "struct",
-                                         "operation", "given",    "shared",  "invariant"};
+  static const StringSet<> Contextual = {"component", "observer", "channel",   "struct", "operation",
+                                         "given",     "shared",   "invariant", "enum"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
   bool isGoalWord =
@@ -201,7 +201,8 @@ private:
     return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
   }
   void enter(const TextToken &token) {
-    if ((token.text == "component" || token.text == "struct") && token.kind == TextToken::Kind::Keyword)
+    if ((token.text == "component" || token.text == "struct" || token.text == "enum") &&
+        token.kind == TextToken::Kind::Keyword)
       inComponent = true;
     if (token.text == "{" || token.text == "(" || token.text == "[")
       ++depth;
@@ -411,6 +412,7 @@ void Completer::offerDefinitions() {
                             "shared bool flag = false;",
                             "invariant I = a.x <= b.y;",
                             "struct Packet { 0..9 id; }",
+                            "enum Kind { DATA, ACK }",
                             "operation bool swap(int, int);",
                             "given component C { … }",
                             "observer P = …",
@@ -511,6 +513,12 @@ void Completer::offer(Place place) {
              '5');
     return addWords({"when", "if", "then", "else", "idle", "atomic"});
   case Place::Component:
+    if (word(0) == "spawn")
+      return addKinds({SymbolKind::Component});
+    if (word(0) == ".")
+      addWords({"lock", "unlock", "wait", "signal", "broadcast", "notify", "notifyAll", "join"});
+    addWords(
+        {"spawn", "thread", "joinAll", "cas", "exchange", "fetchAdd", "any", "switch", "case", "default", "const"});
     addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
     addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
@@ -528,7 +536,7 @@ void Completer::offer(Place place) {
     return offerCondition();
   case Place::Type:
     addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
-    return addWords({"int", "real", "bool", "bits", "mutex"});
+    return addWords({"int", "real", "bool", "bits", "mutex", "cond"});
   case Place::Values:
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');

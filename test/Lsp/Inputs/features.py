@@ -327,7 +327,7 @@ component Guest { 0..1 side = 0; synchronized (door[side]) side = 1; door[side].
 client.open("file:///models/locks.fsp", LOCKS)
 expect(renamed("door", "gate", LOCKS, "file:///models/locks.fsp") == LOCKS.replace("door", "gate"))
 expect(renamed("side", "way", LOCKS, "file:///models/locks.fsp") == LOCKS.replace("side", "way"))
-expect({"synchronized", "door"} <= set(labels(LOCKS + "component New { @@")))
+expect({"synchronized", "door", "spawn", "switch"} <= set(labels(LOCKS + "component New { @@")))
 expect("mutex" in labels(LOCKS + "shared @@"))
 
 # Distributed protocols.

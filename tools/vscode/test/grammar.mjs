@@ -101,6 +101,18 @@ const checks = [
   ['check S reaches [x == 1] expect violated;', 'reaches', 'keyword.control.goal.fsp'],
   ['check S reaches [x == 1] expect violated;', 'violated', 'constant.language.fsp'],
   ['check S reaches t.fair;', 'fair', 'variable.other.fsp'],
+  ['component main { thread t = spawn Worker(1); }', 'spawn', 'keyword.control.fsp'],
+  ['component main { thread t = spawn Worker(1); }', 'thread', 'storage.type.fsp'],
+  ['component C { spawn; }', 'spawn', 'variable.other.fsp'],
+  ['component C(int id) { }', 'int', 'storage.type.fsp'],
+  ['component C { switch (x) { case 1: a; default: b; } }', 'default', 'keyword.control.fsp'],
+  ['component C { x = any(bool); }', 'any', 'support.function.fsp'],
+  ['shared cond ready;', 'cond', 'storage.type.fsp'],
+  ['enum Kind { DATA, ACK };', 'enum', 'keyword.declaration.fsp'],
+  ['#define N 2', '#define', 'keyword.declaration.fsp'],
+  ['const int N = 2;', 'int', 'storage.type.fsp'],
+  ['check main;', 'check', 'keyword.control.goal.fsp'],
+  ['P = (enum -> spawn -> P).', 'enum', 'variable.other.fsp'],
   // Words of goals and components are names in FSP.
   ['P = (shared -> invariant -> reaches -> P).', 'shared', 'variable.other.fsp'],
   ['P = (shared -> invariant -> reaches -> P).', 'invariant', 'variable.other.fsp'],
@@ -123,8 +135,10 @@ assert.equal(scopeOf(after, 'while'), 'variable.other.fsp');
 const lexer = fs.readFileSync(path.join(here, '../../../grammar/TenonLexer.g4'), 'utf8');
 const reserved = [...lexer.matchAll(/^[A-Z]\w*\s*: '([a-z]+)' ;$/gm)].map((match) => match[1]);
 assert.ok(reserved.length > 20 && reserved.includes('deterministic'), String(reserved));
-// A token that ends in Mark has no text, and one that ends in Word stands for several words. SetEnd and SizeOf are signs.
-const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !/Mark|Word|SetEnd|SizeOf/.test(name))
+// A token that ends in Mark has no text, and one that ends in Word stands for several words.
+// The others are signs, or further uses of `const`.
+const noWord = /Mark|Word|SetEnd|SizeOf|ByReference|Postfix|CaseColon|TypedConst|ReadOnly/;
+const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !noWord.test(name))
   .map((name) => name.trim().toLowerCase().replace(/type$/, ''));
 assert.ok(contextual.includes('deadlockfree') && contextual.includes('bits'), String(contextual));
 const known = new Set(grammarText.match(/[a-z]\w*/g).map((word) => word.toLowerCase().replace('_', '')));

@@ -10,7 +10,7 @@ const reserved = new Set(`const property range if then else forall when set prog
 const contextual = new Set(`component struct channel shared observer invariant given check repair interface satisfies refines simulates
   reaches deadlockfree errorfree stuckfree using expect holds violated vacuous fair int real bool bits void while for in do select or break
   continue return accept reject assume atomic idle operation buffer lossy duplicating reordering controllerSpec ltl_property def
-  mutex synchronized choose unfair durable contract assumes guarantees`.split(/\s+/));
+  mutex synchronized choose unfair durable contract assumes guarantees spawn thread cond enum switch case any`.split(/\s+/));
 
 const language = StreamLanguage.define({
   name: 'fsp',
@@ -23,6 +23,7 @@ const language = StreamLanguage.define({
     }
     if (stream.match(/^\/\/.*/)) return 'comment';
     if (stream.match(/^"[^"]*"?/)) return 'string';
+    if (stream.match(/^(#define\b|default(?=\s*:(\s|$)))/)) return 'keyword';
     if (stream.match(/^\d\w*/)) return 'number';
     if (stream.match(/^(STOP|END|ERROR)\b/)) return 'atom';
     if (stream.match(/^[A-Z]\w*/)) return 'typeName';
