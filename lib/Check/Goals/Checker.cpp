@@ -22,6 +22,11 @@ using namespace llvm;
 
 namespace tenon {
 
+static void reportNothingToCheck(DiagnosticEngine &diagnostics) {
+  diagnostics.error(SMRange(), "there is nothing to check: the model has no process or component")
+      .note("no function runs by itself, not even `main`: write `component Main { … }` and `check Main;`");
+}
+
 namespace {
 
 /// This is collectUses() for process bodies: `PP;R` runs a composite.
@@ -385,11 +390,13 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
-  if (all.empty() && !lowering.theDiagnostics().hasErrors())
-    lowering.theDiagnostics().error(SMRange(),
-                                    any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict))
-                                        ? "the model has only controllers; add a composition of one with its plant"
-                                        : "there is nothing to check: the model has no process");
+  if (all.empty() && !lowering.theDiagnostics().hasErrors()) {
+    if (any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
+      lowering.theDiagnostics().error(SMRange(),
+                                      "the model has only controllers; add a composition of one with its plant");
+    else
+      reportNothingToCheck(lowering.theDiagnostics());
+  }
   return all;
 }
 
@@ -592,11 +599,11 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
 void Checker::checkDefaults(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   auto reportEmpty = [&] {
-    SMRange where = definition && definition->kind == DefinitionKind::Composite
-                        ? model.composites[definition->index].name.range
-                        : SMRange();
-    lowering.theDiagnostics().error(where, definition ? "'" + question.system + "' is composed of nothing"
-                                                      : "there is nothing to check: the model has no process");
+    if (!definition)
+      return reportNothingToCheck(lowering.theDiagnostics());
+    SMRange where =
+        definition->kind == DefinitionKind::Composite ? model.composites[definition->index].name.range : SMRange();
+    lowering.theDiagnostics().error(where, "'" + question.system + "' is composed of nothing");
   };
   // DEFAULT leaves out the components of the library that nobody calls, and there may be no others.
   if (const SystemModel *system = definition ? nullptr : model.findSystem(question.system);

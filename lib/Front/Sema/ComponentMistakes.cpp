@@ -2,6 +2,7 @@
 
 #include "ComponentChecker.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -62,7 +63,9 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
                                        "'; declare it `shared`, outside of the components, if both are to use it");
       return;
     }
-  if (meant.empty())
+  if (StringRef advice = foreignAdvice(WordUse::Value, name); !advice.empty())
+    error.note(advice);
+  else if (meant.empty())
     error.note("declare it: " + (what == "array" ? "`int " + name.str() + "[4];`, with its length"
                                                  : suggestedDeclaration(name, type.value_or(DataType()))));
 }
@@ -94,15 +97,23 @@ void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
 void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   const ast::LabelPart &name = callee.parts.back();
   std::string lack = ("no function named '" + name.name + "' in component '" + definition.name.name + "'").str();
-  if (name.kind != ast::LabelPart::Kind::Name)
-    diagnostics.error(callee.range, "only a function or an operation can be called, by its name");
-  else if (name.name == "min" || name.name == "max")
+  StringRef object = callee.parts.front().name, advice = foreignAdvice(WordUse::Call, name.name);
+  if (callee.parts.size() > 1 && analyzer.findChannel(object) && name.name != "close") {
+    diagnostics.error(callee.range, "'" + object + "' is a channel, which has no calls")
+        .note("`" + object + "!1;` sends, and `" + object + "?v;` receives into a declared variable");
+  } else if (name.kind != ast::LabelPart::Kind::Name) {
+    diagnostics.error(callee.range, "only a function or an operation can be called, by its name")
+        .note("such a name begins with a lower-case letter; a component is started with `spawn Worker(1);`");
+  } else if (name.name == "min" || name.name == "max") {
     diagnostics.error(name.range, lack)
         .note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
-  else
-    diagnostics.wrongName(
+  } else {
+    Diagnostic &error = diagnostics.wrongName(
         name.range, lack + ", and nobody offers such an operation",
         nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
+    if (!advice.empty())
+      error.note(advice);
+  }
 }
 
 } // namespace tenon

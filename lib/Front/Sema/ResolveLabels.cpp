@@ -2,6 +2,8 @@
 
 #include "Analyzer.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -190,17 +192,23 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
     }
   }
   auto variables = map_range(scope.all(), std::mem_fn(&Scope::Variable::name));
-  if (use == UpperUse::Value && (fluents.contains(name) || invariants.contains(name)))
+  bool isValue = use == UpperUse::Value;
+  if (isValue && (fluents.contains(name) || invariants.contains(name))) {
     diagnostics
         .error(range, "'" + name + "' is " + (fluents.contains(name) ? "a fluent" : "an invariant") +
                           ", which has no value here")
         .note("write its condition again; only formulas can name fluents");
-  else if (use == UpperUse::Value)
-    diagnostics.wrongName(range, "no constant or parameter named '" + name + "'",
-                          nearestName(diagnostics, name, variables, constants.keys(), ranges.keys(), sets.keys()));
-  else
-    diagnostics.wrongName(range, "no range or set named '" + name + "'",
-                          nearestName(diagnostics, name, ranges.keys(), sets.keys()));
+    return;
+  }
+  Diagnostic &error = isValue ? diagnostics.wrongName(range, "no constant or parameter named '" + name + "'",
+                                                      nearestName(diagnostics, name, variables, constants.keys(),
+                                                                  ranges.keys(), sets.keys()))
+                              : diagnostics.wrongName(range, "no range or set named '" + name + "'",
+                                                      nearestName(diagnostics, name, ranges.keys(), sets.keys()));
+  // A model in plain FSP has no use for advice about code.
+  StringRef advice = foreignAdvice(isValue ? WordUse::Value : WordUse::Type, name);
+  if (!advice.empty() && error.meant.empty() && !componentDefinitions.empty())
+    error.note(advice);
 }
 
 //===----------------------------------------------------------------------===//

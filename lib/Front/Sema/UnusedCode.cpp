@@ -8,6 +8,8 @@
 #include "ComponentPorts.h"
 #include "StatementChecker.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
+
 #include "tenon/Front/Sema/Effects.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -71,14 +73,20 @@ public:
 
   void reportUnknown(const ast::Identifier &name, StringRef what, const ExprChecker &,
                      std::optional<DataType>) override {
-    diagnostics.error(name.range, "no " + what + " named '" + name.name + "'");
+    reportMissing(name, what, WordUse::Value);
   }
 
   void reportUnknownFunction(const ast::LabelElement &callee) override {
-    reportUnknown({callee.parts.back().name, callee.parts.back().range}, "function or operation", values, {});
+    reportMissing({callee.parts.back().name, callee.parts.back().range}, "function or operation", WordUse::Call);
   }
 
 private:
+  void reportMissing(const ast::Identifier &name, StringRef what, WordUse use) {
+    Diagnostic &error = diagnostics.error(name.range, "no " + what + " named '" + name.name + "'");
+    if (StringRef advice = foreignAdvice(use, name.name); !advice.empty())
+      error.note(advice);
+  }
+
   void bindParameters(ArrayRef<ast::Parameter> parameters) {
     for (const ParameterModel &parameter : analyzer.resolveParameters(parameters))
       analyzer.environment.push_back(parameter.defaultValue);

@@ -537,7 +537,8 @@ const Expr *AstBuilder::path(P::DataOperandContext *rule, llvm::SMRange where) {
     return call;
   }
   if (steps.empty()) {
-    auto *name = context.create<NameExpr>(root);
+    // The name that recovery puts in for a missing value has no text.
+    auto *name = context.create<NameExpr>(root.name.empty() ? Identifier{"_", root.range} : root);
     name->isDeclaredType = !name->mayNameType() && token(rule->name).type == TokenType::Upper;
     return name;
   }

@@ -2,7 +2,6 @@
 
 #include "SyntaxErrors.h"
 
-#include "tenon/Support/Portable.h"
 #include "llvm/ADT/STLExtras.h"
 
 namespace tenon {
@@ -10,7 +9,11 @@ namespace tenon {
 bool SyntaxErrorReporter::component() {
   if (inside(P::RuleChannelDefinition))
     return channelDefinition();
-  if (foreignWord() || habitOfC() || bareGuard() || protocolWord() || misplacedConstruct())
+  if (within({P::RuleEnumDefinition, P::RuleEnumerator})) {
+    error(at, "unexpected " + quoted(at) + " in an enumeration").note("write `enum Kind { DATA, ACK }`");
+    return true;
+  }
+  if (bareGuard() || protocolWord() || misplacedConstruct())
     return true;
   if (type(at - 1) == T::Question && inside(P::RuleOperation)) {
     error(at, "expected a variable after `?`, found " + quoted(at));
@@ -24,53 +27,6 @@ bool SyntaxErrorReporter::component() {
   if (type(first) != T::Component || inside(P::RuleStatement) ||
       (within({P::RuleComponentDefinition, P::RuleBlock}) && wants(T::RightBrace)))
     return reservedVariable() || unclosedBraces() || missingSemicolon() || noStatement() || statement();
-  return false;
-}
-
-/// What to write for a word of Promela or C; empty for other words.
-llvm::StringRef SyntaxErrorReporter::foreignAdvice(llvm::StringRef word) {
-  return WordSwitch<llvm::StringRef>(word)
-      .on({"enum", "mtype"}, "a set is an enumeration: `set Kind = {data, ack}`, and then `Kind k = ack;`")
-      .on({"typedef", "record"}, "a record is `struct Packet { 0..9 id; bool last; }`")
-      .on({"chan"}, "a channel is declared outside of components: `channel c : int buffer 3;`")
-      .on({"proctype", "active"}, "a process with variables is `component P { … }`")
-      .on({"ltl", "never"}, "a formula is `assert Served = [](ask -> <>enter)`, and a goal `check S satisfies Served;`")
-      .on({"inline"}, "a function is `void f(int x) { … }`")
-      .on({"d_step"}, "`atomic { … }` is one step")
-      .on({"goto"}, "use a loop with `break` and `continue`, or the automaton form")
-      .otherwise("");
-}
-
-bool SyntaxErrorReporter::foreignWord() {
-  size_t i = at != first && inside(P::RuleStatement) ? at - 1 : at;
-  bool begins = i == first || (i != at && is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen}));
-  bool declares =
-      isUpper(i + 1) || is(i + 1, {T::Lower, T::Struct, T::LeftBrace, T::LeftBracket}) || type(i + 2) == T::LeftBrace;
-  if (!begins || !declares || beginsLine(i + 1) || foreignAdvice(text(i)).empty())
-    return false;
-  error(i, "Tenon has no " + quoted(i)).note(foreignAdvice(text(i)));
-  return true;
-}
-
-/// `f(void)` and `++x;`
-bool SyntaxErrorReporter::habitOfC() {
-  if (!hasStatements(type(first)))
-    return false;
-  if (text(at) == "void" && type(at - 1) == T::LeftParen && type(at + 1) == T::RightParen) {
-    error(at, "an empty list of parameters is written `()`");
-    return true;
-  }
-  // A statement can begin with the bound of a range, so the parser takes `++` for two signs and stops behind `x`.
-  size_t i = at;
-  auto isStep = [&] { return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && adjacent(i); };
-  while (i > first && !isStep() && !is(i - 1, {T::Semicolon, T::LeftBrace, T::RightBrace}))
-    --i;
-  if (isStep() && type(i + 2) == T::Lower && !is(i - 1, {T::Lower, T::Integer}) && !beginsLine(i + 2)) {
-    std::string sign = (text(i) + text(i)).str();
-    error(i, "`" + sign + "` stands behind its variable, as in `x" + sign + "`")
-        .note("it is a statement, and cannot stand within an expression");
-    return true;
-  }
   return false;
 }
 
@@ -110,20 +66,8 @@ bool SyntaxErrorReporter::protocolWord() {
 }
 
 bool SyntaxErrorReporter::misplacedConstruct() {
-  if (at == first && llvm::is_contained({"int", "bool", "real", "byte"}, text(at)) && type(at + 1) == T::Lower &&
-      type(at + 2) != T::LeftParen) {
-    error(at, "a variable must be declared in a component, or as `shared`")
-        .note("write `shared " + (text(at) == "byte" ? "0..255" : text(at)) + " " + text(at + 1) +
-              " …` for one that all components use");
-  } else if (at == first && beginsLine(at) && text(at + 1) == "..") {
-    error(at, "a variable must be declared in a component, or as `shared`")
-        .note("put `shared` before its range for one that all components use");
-  } else if (size_t word = at == first ? at : at - 1; type(word) == T::Lower && text(word) == "mutex" &&
-                                                      type(word + 1) == T::Lower && !beginsLine(word + 1) &&
-                                                      (at == first || hasStatements(type(first)))) {
-    error(word, "a mutex must be `shared`").note("write `shared mutex " + text(word + 1) + ";` outside of components");
-  } else if (inside(P::RuleStatement) && text(at - 1) == "synchronized" &&
-             (isUpper(at) || is(at, {T::Lower, T::Integer})) && !beginsLine(at)) {
+  if (inside(P::RuleStatement) && text(at - 1) == "synchronized" && (isUpper(at) || is(at, {T::Lower, T::Integer})) &&
+      !beginsLine(at)) {
     error(at, "expected `(` or `{` after `synchronized`, found " + quoted(at))
         .note("it begins a statement: `synchronized (m) { … }`");
   } else if (type(at) == T::Or && is(at + 1, {T::Crash, T::Restart}) && type(first) != T::Component) {
@@ -195,13 +139,10 @@ bool SyntaxErrorReporter::bareGuard() {
 }
 
 void SyntaxErrorReporter::unknownType(size_t i) {
-  llvm::StringRef word = text(i);
-  bool isWhole = llvm::is_contained({"unsigned", "char", "byte", "long", "short", "integer", "uint", "int32_t"}, word);
+  llvm::StringRef advice = foreignAdvice(WordUse::Type, text(i));
   error(i, "unknown type " + quoted(i))
-      .note(word == "float" || word == "double" ? "a number with a fraction is a `real`"
-            : word == "boolean"                 ? "the type of `true` and `false` is `bool`"
-            : isWhole ? "a number with a fixed number of bits is `bits[N]`, any other whole number `int`"
-                      : "the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records");
+      .note(advice.empty() ? "the types are `int`, `real`, `bool`, `bits[N]`, ranges such as `0..3`, sets and records"
+                           : advice);
   retype(i, T::IntType);
 }
 
@@ -286,12 +227,19 @@ bool SyntaxErrorReporter::missingSemicolon() {
   if (at == first || !(inside(P::RuleStatement) || inside(P::RuleStructDefinition)) ||
       (!open.empty() && type(open.back()) == T::LeftParen))
     return false;
-  bool starts =
-      is(at, {T::Lower,  T::While,  T::For,    T::If,     T::Do,        T::Select,      T::Break,    T::Continue,
-              T::Return, T::Accept, T::Assume, T::Assert, T::IntType,   T::RealType,    T::BoolType, T::BitsType,
-              T::Upper,  T::When,   T::Atomic, T::Idle,   T::Operation, T::Synchronized});
+  // Before the name that begins the next line, `++` is read as a sum and a sign.
+  for (size_t i = at, begin = phraseAtError().begin; i > begin + 2; --i)
+    if (beginsLine(i) && is(i - 1, {T::Plus, T::Minus}) && type(i - 2) == type(i - 1) && adjacent(i - 2)) {
+      error(placeAfter(i - 1), "expected `;` at the end of the statement");
+      insert(i, T::Semicolon);
+      return true;
+    }
+  bool starts = is(at, {T::Lower,        T::While,    T::For,    T::If,     T::Do,      T::Select,  T::Break,
+                        T::Continue,     T::Return,   T::Accept, T::Assume, T::Assert,  T::IntType, T::RealType,
+                        T::BoolType,     T::BitsType, T::Upper,  T::When,   T::Atomic,  T::Idle,    T::Operation,
+                        T::Synchronized, T::Spawn,    T::Switch, T::Case,   T::Default, T::ReadOnly});
   bool ends = is(at - 1, {T::Lower, T::Upper, T::Integer, T::Decimal, T::RightParen, T::RightBracket, T::Break,
-                          T::Continue, T::Return, T::Accept});
+                          T::Continue, T::Return, T::Accept, T::Postfix});
   bool isName = isUpper(at) || type(at) == T::Lower;
   bool isNext = (starts && beginsLine(at)) || type(at) == T::RightBrace || (starts && !isName);
   if (!ends || !isNext)
@@ -336,14 +284,15 @@ bool SyntaxErrorReporter::noStatement() {
 bool SyntaxErrorReporter::statement() {
   bool inParentheses = !open.empty() && type(open.back()) == T::LeftParen;
   if (type(at) == T::Equal && (inside(P::RuleDataExpr) || inParentheses) && type(at + 1) != T::Greater) {
-    error(at, "values are compared with `==`, not with `=`");
+    corrections.propose(place(at), "", "values are compared with `==`, not with `=`");
     retype(at, T::EqualEqual);
     return true;
   }
   if (within({P::RuleStatement, P::RuleFunctionTail}) && wants(T::LeftParen) &&
-      is(at - 1, {T::If, T::When, T::While, T::For, T::Assume, T::Assert})) {
+      is(at - 1, {T::If, T::When, T::While, T::Assume, T::Assert})) {
     error(at, "expected `(` after " + quoted(at - 1) + ", found " + quoted(at))
-        .note("a condition stands in parentheses: `" + text(at - 1) + " (x > 0)`");
+        .note("a condition stands in parentheses: `" + text(at - 1) +
+              (is(at - 1, {T::Assume, T::Assert}) ? "(x > 0);`" : " (x > 0)`"));
     return true;
   }
   if (type(at) == T::Else && within({P::RuleStatement, P::RuleComponentDefinition})) {
@@ -376,9 +325,7 @@ bool SyntaxErrorReporter::statement() {
   }
   bool begins = is(at - 1, {T::LeftBrace, T::RightBrace, T::Semicolon});
   if (begins && is(at, {T::Upper, T::Next, T::Until, T::WeakUntil}) && type(at + 1) == T::Equal) {
-    error(at, "the name of a variable must begin with a lower-case letter")
-        .note("write `" + uncapitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Lower);
+    correct(at, at + 1, uncapitalized(text(at)), "the name of a variable must begin with a lower-case letter");
     return true;
   }
   if (type(at) == T::Lower && type(at - 1) == T::Lower) {
@@ -393,9 +340,9 @@ bool SyntaxErrorReporter::statement() {
   bool afterType = is(at - 1, {T::IntType, T::RealType, T::BoolType, T::BitsType}) ||
                    llvm::is_contained({"int", "real", "bool", "bits"}, text(at - 1));
   if (isUpper(at) && (afterType || (within({P::RuleDeclarator}) && wants(T::Lower)))) {
-    error(at, "the name of a variable must begin with a lower-case letter")
-        .note("write `" + uncapitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Lower);
+    if (afterType && type(at - 1) == T::Lower) // The word is a type only before a name in lower case.
+      retype(at - 1, T::IntType);
+    correct(at, at + 1, uncapitalized(text(at)), "the name of a variable must begin with a lower-case letter");
     return true;
   }
   return false;

@@ -17,6 +17,58 @@ bool SyntaxErrorReporter::conditionSlips() {
   return unmarkedDefinition() || conditionOperator() || conditionEnd() || goalWords() || targetSlips();
 }
 
+size_t SyntaxErrorReporter::conditionEndFrom(size_t i) const {
+  while (!atEnd(i) && type(i) != T::Semicolon && !endsDefinition(i) && !isDefinitionStart(tokens, i))
+    i = behind(i);
+  return i;
+}
+
+/// Gives the definition that begins at token `keyword` as an invariant.
+Diagnostic &SyntaxErrorReporter::adviseInvariant(Diagnostic &found, size_t keyword) {
+  bool isNamed = is(keyword + 2, {T::Equal, T::Colon});
+  size_t body = keyword + (isNamed ? 3 : 1);
+  body += type(body) == T::Always || text(body) == "always";
+  std::string head = "invariant " + (isNamed ? text(keyword + 1).str() : "Safe") + " = ";
+  advise(found, head + text(body, conditionEndFrom(body)) + ";", "invariant Safe = x <= 1;",
+         " for a condition that holds in every state");
+  if (isNamed && type(keyword) == T::Assert)
+    found.note("within a formula, a condition stands in brackets: `[]([x == 1] -> <>[x == 0])`");
+  return found;
+}
+
+/// `property P = x == 0;`, `assert A = x == 0;`, `assert(x == 0);`
+bool SyntaxErrorReporter::conditionAsProperty() {
+  auto compares = [&](size_t i) {
+    return is(i, {T::EqualEqual, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual});
+  };
+  size_t keyword = first;
+  if (at == first && previous == T::Assert && compares(at)) {
+    while (keyword > 0 && type(keyword) != T::Assert)
+      --keyword;
+    adviseInvariant(error(at, "values cannot be compared in a formula"), keyword);
+  } else if (type(first) == T::Assert && at == first + 1 && is(at, {T::LeftParen, T::Lower, T::Bang}) &&
+             type(at + 1) != T::Equal) {
+    adviseInvariant(error(first, "outside of components, `assert` defines a formula with a name"), first);
+  } else if (type(first) == T::Property) {
+    bool isCondition = type(first + 3) == T::Bang;
+    for (size_t i = first + 2, end = conditionEndFrom(i); i < end; ++i) {
+      if (is(i, {T::Arrow, T::If, T::When}) && !is(first + 3, {T::Always, T::Eventually}))
+        return false;
+      isCondition |= compares(i) || is(i, {T::AmpAmp, T::Always, T::Eventually}) ||
+                     (type(i) == T::Lower && type(i + 1) == T::Semicolon);
+    }
+    if (!isCondition || type(first + 1) == T::BarBar)
+      return false;
+    adviseInvariant(error(first, "a `property` is a process that gives the allowed orders of actions"), first)
+        .note("a formula about runs is `assert Served = [](ask -> <>enter)`");
+  } else {
+    return false;
+  }
+  resumeAt = conditionEndFrom(first + 1 + (type(first) == T::Property));
+  resumeAt += is(resumeAt, {T::Semicolon, T::Dot});
+  return true;
+}
+
 /// A definition whose first word has not become a keyword, because what follows it is wrong.
 bool SyntaxErrorReporter::unmarkedDefinition() {
   if (inside(P::RuleStatement) && type(at - 1) == T::Lower &&
@@ -33,9 +85,8 @@ bool SyntaxErrorReporter::unmarkedDefinition() {
     if (isUpper(i) && is(i + 1, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket}) && !beginsLine(i) &&
         (isUpper(i - 1) || is(i - 1, {T::Integer, T::IntType, T::RealType, T::BoolType, T::Mutex, T::RightBracket,
                                       T::RightParen, T::Comma}))) {
-      error(i, "the name of a variable must begin with a lower-case letter")
-          .note("write `" + text(i).take_front().lower() + text(i).drop_front() + "` instead of `" + text(i) + "`");
-      retype(i, T::Lower);
+      correct(i, i + 1, text(i).take_front().lower() + text(i).drop_front().str(),
+              "the name of a variable must begin with a lower-case letter");
       retype(first, T::Shared);
       return true;
     }
@@ -47,7 +98,7 @@ bool SyntaxErrorReporter::unmarkedDefinition() {
   } else if (text(at) == "invariant" && isUpper(at + 1) && type(at + 2) != T::Dot) {
     error(at + 2, "expected `=` and a condition after " + quoted(at + 1) + ", found " + quoted(at + 2));
   } else if (text(at) == "invariant" && type(at + 1) != T::Equal) {
-    error(at + 1, "an invariant has a name").note("write `invariant Safe = …;`");
+    adviseInvariant(error(at + 1, "an invariant has a name"), at);
   } else if (text(at) == "shared" && type(at + 1) == T::Lower && type(at + 2) == T::Lower) {
     unknownType(at + 1);
     retype(at, T::Shared);
@@ -77,8 +128,7 @@ bool SyntaxErrorReporter::conditionOperator() {
     return type(i) == left && type(i + 1) == right && adjacent(i);
   };
   auto replaces = [&](size_t i, size_t count, llvm::StringRef meant) {
-    error(llvm::SMRange(place(i).Start, place(i + count - 1).End),
-          "write `" + meant + "` instead of `" + text(i, i + count) + "`");
+    correct(i, i + count, meant);
     return true;
   };
   if (is(at, {T::Always, T::Eventually}) || (is(at, {T::Until, T::WeakUntil}) && !beginsLine(at)) ||
@@ -103,8 +153,11 @@ bool SyntaxErrorReporter::conditionOperator() {
     return replaces(at, 2, "||");
   if (type(at) == T::Hash && !wants(T::Lower))
     return replaces(at, 1, "!=");
-  if (type(at) == T::Backslash && (text(at + 1) == "A" || text(at + 1) == "E"))
-    return replaces(at, 2, text(at + 1) == "A" ? "forall [i:0..1] (…)" : "exists [i:0..1] (…)");
+  if (type(at) == T::Backslash && (text(at + 1) == "A" || text(at + 1) == "E")) {
+    error({place(at).Start, place(at + 1).End}, llvm::Twine("write `") + (text(at + 1) == "A" ? "forall" : "exists") +
+                                                    " [i:0..1] (…)` instead of `" + text(at, at + 2) + "`");
+    return true;
+  }
   if ((text(at) == "and" || text(at) == "or") && !wants(T::Lower))
     return replaces(at, 1, text(at) == "and" ? "&&" : "||");
   if (text(at - 1) == "not" && (type(at) == T::Lower || isUpper(at)))
@@ -167,7 +220,8 @@ void SyntaxErrorReporter::reportGoalWord(size_t i) {
   error(i, (isFirst ? "expected the name of a system, `deadlockfree`, `errorfree` or `stuckfree`, found "
                     : "expected `satisfies`, `reaches`, `refines` or `simulates`, found ") +
                quoted(i) + meant)
-      .note("a check is written `check S satisfies P;`, `check S reaches a;`, `check P refines Q;`, `check Q simulates "
+      .note("a check is written `check S;`, `check S satisfies P;`, `check S reaches a;`, `check P refines Q;`, `check "
+            "Q simulates "
             "P;`, `check errorfree S;` or `check deadlockfree S;`");
 }
 
@@ -188,6 +242,9 @@ bool SyntaxErrorReporter::goalWords() {
     if (!is(first + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates}))
       return false;
     reportGoalWord(first + 1);
+  } else if (type(first) == T::Check && at == first + 2 && isUpper(first + 1) &&
+             (atEnd(at) || type(at) == T::Dot || isDefinitionStart(tokens, at))) {
+    error(placeAfter(at - 1), "expected `;` at the end of the goal");
   } else if (type(first) == T::Check && at == first + 2 && isUpper(first + 1)) {
     reportGoalWord(at);
   } else if (type(at - 1) == T::Fair) {

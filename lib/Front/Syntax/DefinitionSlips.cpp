@@ -39,7 +39,8 @@ bool SyntaxErrorReporter::topLevelOperator() {
   bool formula = previous == T::Assert || previous == T::Constraint || previous == T::LtlProperty;
   if (formula && is(at, {T::BarBar, T::AmpAmp, T::Arrow, T::Iff, T::Until, T::WeakUntil, T::Bar, T::Ampersand})) {
     error(at, "a formula with the operator " + quoted(at) + " must stand in parentheses")
-        .note("write `" + unterminatedKind(previous) + " A = (… " + text(at) + " …)`");
+        .note("they also say how far a `[]` or `<>` reaches, as in `" + unterminatedKind(previous) + " A = [](… " +
+              text(at) + " …)`");
     return true;
   }
   bool value = previous == T::Const || previous == T::Range || previous == T::Fluent;
@@ -62,10 +63,7 @@ bool SyntaxErrorReporter::strayToken() {
   llvm::StringRef kind = unterminatedKind(previous);
   switch (type(at)) {
   case T::Semicolon:
-    if (kind.empty())
-      error(at, "`;` is not needed after a definition");
-    else
-      endsByItself(at, kind);
+    error(at, "`;` ends no definition here");
     erase(at);
     return true;
   case T::Dot:
@@ -92,9 +90,7 @@ bool SyntaxErrorReporter::strayToken() {
     return false;
   case T::Lower:
     if (is(at + 1, {T::Equal, T::LeftBracket}) || (type(at + 1) == T::LeftParen && isUpper(at + 2))) {
-      error(at, "the name of a process must begin with an upper-case letter")
-          .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-      retype(at, T::Upper);
+      correct(at, at + 1, capitalized(text(at)), "the name of a process must begin with an upper-case letter");
       return true;
     }
     if (isUpper(at + 1) && (text(at) == "component" || text(at) == "struct")) {
@@ -134,12 +130,9 @@ bool SyntaxErrorReporter::definitionStart() {
     return false;
   if (topLevelOperator())
     return true;
-  bool isComponent = text(at) == "component" && is(at + 2, {T::LeftBrace, T::LeftParen});
-  bool isObserver = text(at) == "observer" && is(at + 2, {T::Equal, T::LeftParen});
-  if ((isComponent || isObserver) && type(at + 1) == T::Lower) {
-    error(at + 1, "the name of " + std::string(isComponent ? "a component" : "an observer") +
-                      " must begin with an upper-case letter")
-        .note("write `" + capitalized(text(at + 1)) + "` instead of `" + text(at + 1) + "`");
+  if (text(at) == "observer" && type(at + 1) == T::Lower && is(at + 2, {T::Equal, T::LeftParen})) {
+    correct(at + 1, at + 2, capitalized(text(at + 1)), "the name of an observer must begin with an upper-case letter");
+    retype(at, T::Observer);
     return true;
   }
   if (!strayToken())
@@ -163,9 +156,7 @@ bool SyntaxErrorReporter::modifiers() {
     return true;
   }
   if (type(at) == T::Lower) {
-    error(at, "the name of a process must begin with an upper-case letter")
-        .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Upper);
+    correct(at, at + 1, capitalized(text(at)), "the name of a process must begin with an upper-case letter");
     return true;
   }
   Diagnostic &found = error(at, "expected the name of a process after " + quoted(at - 1) + ", found " + quoted(at));
@@ -260,6 +251,9 @@ bool SyntaxErrorReporter::definitionEnd() {
   }
   switch (type(at)) {
   case T::Semicolon:
+    error(at, "only the name of a process can stand before the `;` of a sequence")
+        .note("local processes are separated by `,`");
+    return true;
   case T::Colon:
     error(at, "a definition ends with `.`, not with " + quoted(at));
     retype(at, T::Dot);
@@ -329,10 +323,13 @@ bool SyntaxErrorReporter::header() {
     insert(at - 1, T::Equal);
     return true;
   }
+  if (type(at) == T::Lower && (rules[0] == P::RuleConstDefinition || rules[0] == P::RuleStructDefinition)) {
+    error(at, "the definition of " + noun + " is not complete")
+        .note(rules[0] == P::RuleConstDefinition ? "write `const int N = 2;`" : "write `struct Packet { int id; }`");
+    return true;
+  }
   if (type(at) == T::Lower && !isGoalStart(tokens, at)) {
-    error(at, "the name of " + noun + " must begin with an upper-case letter")
-        .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Upper);
+    correct(at, at + 1, capitalized(text(at)), "the name of " + noun + " must begin with an upper-case letter");
     return true;
   }
   if (rules[0] == P::RuleLocalProcess && type(at - 1) == T::Comma) {
@@ -400,14 +397,19 @@ bool SyntaxErrorReporter::goal() {
   if (wants(T::Upper) || (at == first + 1 && type(first) == T::Check)) {
     if (type(at) == T::Lower && is(at + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates, T::For, T::In,
                                             T::Semicolon, T::Expect, T::Using, T::Fair})) {
-      error(at, "the name of a process must begin with an upper-case letter, unlike " + quoted(at));
+      error(at,
+            "no component or invariant is named " + quoted(at) + ", and other names begin with an upper-case letter");
       retype(at, T::Upper);
       return true;
     }
     Diagnostic &wrong =
         error(at, "expected the name of a process or property after " + quoted(at - 1) + ", found " + quoted(at));
-    if (type(at - 1) == T::Satisfies && is(at, {T::Always, T::Eventually, T::Bang, T::LeftParen}))
-      wrong.note("a formula gets a name first: `assert NAME = ...` beside the processes, then `satisfies NAME;`");
+    if (type(at - 1) == T::Satisfies && is(at, {T::Always, T::Eventually}))
+      wrong.note("a formula gets a name first: `assert NAME = " + text(at) +
+                 "…` beside the processes, then `satisfies NAME;`");
+    else if (type(at - 1) == T::Satisfies && is(at, {T::Lower, T::Bang, T::LeftParen}))
+      wrong.note(
+          "a condition gets a name first: `invariant NAME = …;` or `assert NAME = [](…)`, then `satisfies NAME;`");
     return true;
   }
   if (wants(T::Holds)) {

@@ -109,19 +109,15 @@ bool SyntaxErrorReporter::misspeltComparison() {
     return false;
   // The first half may be an operator of its own, so that only the second does not fit.
   for (auto [begin, end] : {std::pair(at, at + 2), std::pair(at - 1, at + 1), std::pair(at, at + 1)}) {
-    std::string written = text(begin, end);
-    auto [meant, meantType] = WordSwitch<std::pair<llvm::StringRef, size_t>>(written)
-                                  .on({"=<", "= <", "< ="}, {"<=", T::LessEqual})
-                                  .on({"=>", "= >", "> ="}, {">=", T::GreaterEqual})
-                                  .on({"=!", "! =", "<>", "/=", "~=", "!=="}, {"!=", T::NotEqual})
-                                  .on({"===", "= ="}, {"==", T::EqualEqual})
-                                  .otherwise({});
+    llvm::StringRef meant = WordSwitch<llvm::StringRef>(text(begin, end))
+                                .on({"=<", "= <", "< ="}, "<=")
+                                .on({"=>", "= >", "> ="}, ">=")
+                                .on({"=!", "! =", "<>", "/=", "~=", "!=="}, "!=")
+                                .on({"===", "= ="}, "==")
+                                .otherwise({});
     if (meant.empty() || atEnd(end - 1))
       continue;
-    error(tokens.range(tokens.at(begin).begin, tokens.at(end - 1).end),
-          "write `" + meant + "` instead of `" + written + "`");
-    erase(begin + 1, end - begin - 1);
-    retype(begin, meantType);
+    correct(begin, end, meant);
     return true;
   }
   return false;
@@ -158,7 +154,7 @@ bool SyntaxErrorReporter::equalsInExpression() {
     compares = true;
   if (!compares)
     return false;
-  error(at, "values are compared with `==`, not with `=`");
+  corrections.propose(place(at), "", "values are compared with `==`, not with `=`");
   retype(at, T::EqualEqual);
   return true;
 }
@@ -200,7 +196,8 @@ bool SyntaxErrorReporter::unaryOperators() {
 bool SyntaxErrorReporter::labelSlips() {
   bool afterDot = within({P::RuleLabelTail}) && at > first && type(at - 1) == T::Dot;
   if (type(at) == T::Integer && afterDot) {
-    error(at, "a number in a label is an index: write `[" + text(at) + "]` instead of `." + text(at) + "`");
+    corrections.propose(place(at), "",
+                        "a number in a label is an index: write `[" + text(at) + "]` instead of `." + text(at) + "`");
     erase(at - 1);
     insert(at - 1, T::LeftBracket);
     insert(at + 1, T::RightBracket);
@@ -218,7 +215,7 @@ bool SyntaxErrorReporter::labelSlips() {
   if (!afterDot && !atLabel && !atAlternative)
     return false;
   if (type(at) == T::Integer) {
-    error(at, "a label cannot begin with a number").note("an index may: write `[" + text(at) + "]`");
+    corrections.propose(place(at), "a label cannot begin with a number", "an index may: write `[" + text(at) + "]`");
     retype(at, T::Lower);
     return true;
   }
@@ -258,9 +255,7 @@ bool SyntaxErrorReporter::indexSlips() {
     if (!wants(T::RightBracket) && !wanted.isEmpty())
       return false;
     if (isUpper(at - 1) && open.back() + 1 == at - 1) {
-      error(at - 1, "the name of a variable must begin with a lower-case letter")
-          .note("write `" + uncapitalized(text(at - 1)) + "` instead of `" + text(at - 1) + "`");
-      retype(at - 1, T::Lower);
+      correct(at - 1, at, uncapitalized(text(at - 1)), "the name of a variable must begin with a lower-case letter");
       return true;
     }
     error(at, "a range is written with `..`, not with `:`");
@@ -366,18 +361,16 @@ bool SyntaxErrorReporter::relabelSlips() {
 bool SyntaxErrorReporter::formulaSlips() {
   if (!inside(P::RuleFormulaDefinition))
     return false;
-  const char *aboutVariables =
-      "a fluent in brackets is true where its condition on variables is: write `fluent F = [C.x == 1]`, and then `F`";
   for (size_t i = 0; type(at) == T::Dot && i + 1 < tokens.last(); ++i)
     if (type(i) == T::Component && text(i + 1) == text(at - 1)) {
-      error(at - 1, "a formula names actions and fluents, not the variables of '" + text(at - 1) + "'")
-          .note(aboutVariables);
+      adviseInvariant(error(at - 1, "a formula names actions and fluents, not the variables of '" + text(at - 1) + "'"),
+                      first);
       return true;
     }
   if (within({P::RuleFormulaAtom}) && wants(T::RightParen)) {
     if (is(at, {T::Ampersand, T::Bar})) {
       std::string twice = text(at).str() + text(at).str();
-      error(at, "in a formula, write `" + twice + "` instead of " + quoted(at));
+      corrections.propose(place(at), "", "in a formula, write `" + twice + "` instead of " + quoted(at));
       retype(at, type(at) == T::Bar ? T::BarBar : T::AmpAmp);
       return true;
     }
@@ -388,8 +381,7 @@ bool SyntaxErrorReporter::formulaSlips() {
     }
     if (is(at, {T::EqualEqual, T::Equal, T::NotEqual, T::Less, T::LessEqual, T::Greater, T::GreaterEqual, T::Plus,
                 T::Minus})) {
-      error(at, "values cannot be compared in a formula")
-          .note(aboutVariables)
+      adviseInvariant(error(at, "values cannot be compared in a formula"), first)
           .note("`rigid (i == 1)` makes a formula of a constant or an index");
       return true;
     }

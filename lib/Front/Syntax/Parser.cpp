@@ -18,7 +18,7 @@ class SourceParser {
 public:
   SourceParser(TokenBuffer &buffer, AstContext &context, DiagnosticEngine &engine, SourceFile &result)
       : tokens(buffer), diagnostics(engine), file(result), parser(&buffer), builder(buffer, context, engine),
-        reporter(buffer, engine) {
+        corrections(buffer, engine), reporter(buffer, engine, corrections) {
     parser.removeErrorListeners();
     parser.setBuildParseTree(false);
     parser.setErrorHandler(std::make_shared<StopAtError>());
@@ -41,6 +41,7 @@ public:
       } else {
         size_t wrongEnd = tokens.at(error.token).end;
         recover(begin, previous);
+        corrections.abandon();
         tokens.reportSigns(std::max(wrongEnd, tokens.current().begin), /*asErrors=*/true, diagnostics);
       }
       previous = tokens.at(begin).type;
@@ -100,10 +101,16 @@ private:
         tokens.seek(begin);
         return;
       }
-      if (tryDefinition(begin, antlr4::atn::PredictionMode::LL))
-        return;
+      if (tryDefinition(begin, antlr4::atn::PredictionMode::LL) || trySemicolonAsStop(begin))
+        return corrections.confirm();
+      if (!corrections.stoppedAt(error.token, hasStatements(tokens.at(begin).type)))
+        break;
     }
     tokens.seek(reporter.resynchronize(begin, error.token));
+  }
+
+  static bool isInCode(const SyntaxErrorFound &found) {
+    return llvm::is_contained(found.rules, size_t{grammar::TenonParser::RuleStatement});
   }
 
   /// A `;` may end any definition, and so take the place of a full stop. The grammar does not say so, because within a
@@ -113,7 +120,11 @@ private:
     size_t at = first.token;
     while (at > begin && tokens.at(at).type != TokenType::Semicolon)
       --at;
-    if (at == begin || (at + 1 < tokens.last() && !isDefinitionStart(tokens, at + 1)))
+    // No sequence goes on with a word in lower case and more, so that is a definition with a slip of its own.
+    bool beforeSlip = tokens.at(at + 1).type == TokenType::Lower &&
+                      (isWord(tokens.at(at + 2).type) || tokens.at(at + 2).type == TokenType::Equal);
+    if (at == begin ||
+        (at + 1 < tokens.last() && !isDefinitionStart(tokens, at + 1) && !(beforeSlip && !isInCode(first))))
       return false;
     tokens.retype(at, TokenType::Dot);
     if (tryDefinition(begin, antlr4::atn::PredictionMode::LL))
@@ -141,6 +152,7 @@ private:
   SourceFile &file;
   grammar::TenonParser parser;
   AstBuilder builder;
+  Corrections corrections;
   SyntaxErrorReporter reporter;
   SyntaxErrorFound error{0, {}, {}};
   unsigned errors = 0;

@@ -46,9 +46,7 @@ bool SyntaxErrorReporter::prefixWithoutParentheses() {
     error(at, "expected a process (a name, `(` or `if`) after " + quoted(at - 1) + ", found " + quoted(at));
     return true;
   }
-  error(at, "the name of a process must begin with an upper-case letter")
-      .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-  retype(at, T::Upper);
+  correct(at, at + 1, capitalized(text(at)), "the name of a process must begin with an upper-case letter");
   return true;
 }
 
@@ -73,8 +71,9 @@ bool SyntaxErrorReporter::guardWithoutWhen() {
     if (is(i, {T::Arrow, T::Dot, T::Equal}))
       return false;
   llvm::StringRef guard = tokens.source().slice(tokens.at(at).begin, tokens.at(close).end);
-  error(tokens.range(tokens.at(at).begin, tokens.at(close).end), "a condition in front of an action needs `when`")
-      .note("write `when " + guard + " " + text(close + 1) + "`");
+  corrections.propose(tokens.range(tokens.at(at).begin, tokens.at(close).end),
+                      "a condition in front of an action needs `when`",
+                      "write `when " + guard + " " + text(close + 1) + "`");
   insert(at, T::When);
   return true;
 }
@@ -148,7 +147,8 @@ bool SyntaxErrorReporter::composedLikeProcess() {
   }
   if (!isComposed)
     return false;
-  error(name, "the name of a composition needs `||` in front of it").note("write `||" + text(name) + " = (…)`");
+  corrections.propose(place(name), "the name of a composition needs `||` in front of it",
+                      "write `||" + text(name) + " = (…)`");
   insert(name, T::BarBar);
   return true;
 }
@@ -326,9 +326,7 @@ bool SyntaxErrorReporter::reference() {
     return true;
   }
   if (type(at) == T::Lower) {
-    error(at, "the name of a process must begin with an upper-case letter")
-        .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Upper);
+    correct(at, at + 1, capitalized(text(at)), "the name of a process must begin with an upper-case letter");
     return true;
   }
   error(at, "expected the name of a process after " + quoted(at - 1) + ", found " + quoted(at));
@@ -359,13 +357,13 @@ std::string SyntaxErrorReporter::asComposite() const {
     end = (is(end, {T::LeftParen, T::LeftBrace, T::LeftBracket}) ? bracketEnd(end) : end) + 1;
   std::string operands;
   size_t operand = body;
-  for (size_t i = body; i < end; ++i) {
-    if (is(i, {T::Arrow, T::Equal}))
-      return "give each process a name, and the composition too: `||NAME = (… || …).`";
+  for (size_t i = body; i < end; ++i)
     if (type(i) == T::Bar)
       operands += text(std::exchange(operand, i + 1), i) + " || ";
-  }
-  return "write `||" + text(name, body) + " (" + operands + text(operand, end) + (type(end) == T::Dot ? ").`" : ")`");
+  std::string composite = "||" + text(name, body) + " (" + operands + text(operand, end) + ")";
+  if (!Corrections::parses(composite + "."))
+    return "give each process a name, and the composition too: `||NAME = (… || …).`";
+  return "write `" + composite + (type(end) == T::Dot ? ".`" : "`");
 }
 
 /// `{a,b}:c:P`: several labels in front are those of processes that share P, a single one is the start of a prefix.
@@ -465,9 +463,8 @@ bool SyntaxErrorReporter::composite() {
       return true;
     }
     if (type(before) == T::Lower && is(before - 1, {T::LeftParen, T::BarBar, T::Equal, T::Colon, T::ColonColon})) {
-      error(before, "the name of a process must begin with an upper-case letter")
-          .note("write `" + capitalized(text(before)) + "` instead of `" + text(before) + "`");
-      retype(before, T::Upper);
+      correct(before, before + 1, capitalized(text(before)),
+              "the name of a process must begin with an upper-case letter");
       return true;
     }
     size_t label = before;
@@ -488,9 +485,7 @@ bool SyntaxErrorReporter::composite() {
     return true;
   }
   if (type(at) == T::Lower) {
-    error(at, "the name of a process must begin with an upper-case letter")
-        .note("write `" + capitalized(text(at)) + "` instead of `" + text(at) + "`");
-    retype(at, T::Upper);
+    correct(at, at + 1, capitalized(text(at)), "the name of a process must begin with an upper-case letter");
     return true;
   }
   if (at > first && is(before, {T::BarBar, T::Bar}) && is(at, {T::RightParen, T::BarBar})) {

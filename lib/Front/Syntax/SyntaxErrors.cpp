@@ -162,10 +162,11 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   rules = found.rules;
   wanted = found.wanted;
   mended = false;
+  resumeAt = 0;
 
   // The order matters: what is certain comes first.
-  bool known =
-      wordAtFullStop() || contractSlips() || specSlips() || conditionSlips() || misspeltComparison() || component();
+  bool known = wordAtFullStop() || conditionAsProperty() || foreignForm() || contractSlips() || specSlips() ||
+               conditionSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||
@@ -175,7 +176,7 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
           alternativeEnd() || unclosedFluent() || brackets() || clauseOrder() || definitionEnd();
   if (!known)
     fallback();
-  return mended || dropLocalProcess();
+  return mended || (!resumeAt && dropLocalProcess());
 }
 
 /// Where one of several local processes cannot be read, the others still can: its body becomes a reference.
@@ -194,18 +195,21 @@ bool SyntaxErrorReporter::dropLocalProcess() {
       return false;
     ++end;
   }
+  corrections.abandon(tokens.at(body).begin);
   erase(body, end - body);
   insert(body, T::Upper);
   return true;
 }
 
 size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
+  if (resumeAt > begin)
+    return resumeAt;
   begin += type(begin) == T::Given;
   // The name of a component that lacks its braces does not begin a process.
   if (text(begin) == "component")
     i = std::max(i, begin + 2);
-  bool endsAtSemicolon = isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::Shared});
-  if (hasStatements(type(begin))) {
+  bool endsAtSemicolon = isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::Shared, T::TypedConst});
+  if (hasStatements(type(begin)) || type(begin) == T::Enum) {
     bool isClosed;
     size_t end = componentEnd(begin, isClosed);
     if (!isClosed || !is(end, {T::Equal, T::Or, T::Semicolon}))
@@ -219,6 +223,18 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
       return i;
   }
   return i;
+}
+
+void SyntaxErrorReporter::correct(size_t begin, size_t end, llvm::StringRef meant, const llvm::Twine &problem) {
+  corrections.propose({place(begin).Start, place(end - 1).End}, problem,
+                      "write `" + meant + "` instead of `" + text(begin, end) + "`");
+  erase(begin + 1, end - begin - 1);
+  retype(begin, Corrections::typeOf(meant));
+}
+
+void SyntaxErrorReporter::advise(Diagnostic &found, llvm::StringRef definition, llvm::StringRef example,
+                                 llvm::StringRef purpose) {
+  found.note("write `" + (Corrections::parses(definition) ? definition : example) + "`" + purpose);
 }
 
 void SyntaxErrorReporter::erase(size_t i, size_t count) {
@@ -240,6 +256,10 @@ std::string SyntaxErrorReporter::text(size_t begin, size_t end) const {
       row += (i == begin || adjacent(i - 1) ? "" : " ") + text(i).str();
   }
   return row;
+}
+
+bool SyntaxErrorReporter::isWord(size_t i) const {
+  return !text(i).empty() && (llvm::isAlpha(text(i).front()) || text(i).front() == '_');
 }
 
 std::string SyntaxErrorReporter::quoted(size_t i) const {

@@ -10,10 +10,12 @@
 #ifndef TENON_LIB_FRONT_SYNTAX_SYNTAXERRORS_H
 #define TENON_LIB_FRONT_SYNTAX_SYNTAXERRORS_H
 
+#include "Corrections.h"
 #include "TenonParser.h"
 #include "TokenBuffer.h"
 
 #include "tenon/Front/Syntax/ByteStream.h"
+#include "tenon/Front/Syntax/ForeignWords.h"
 
 #include "llvm/ADT/SmallVector.h"
 
@@ -45,7 +47,8 @@ llvm::StringRef unterminatedKind(size_t kind);
 
 class SyntaxErrorReporter {
 public:
-  SyntaxErrorReporter(TokenBuffer &buffer, DiagnosticEngine &engine) : tokens(buffer), diagnostics(engine) {}
+  SyntaxErrorReporter(TokenBuffer &buffer, DiagnosticEngine &engine, Corrections &proposed)
+      : tokens(buffer), diagnostics(engine), corrections(proposed) {}
 
   /// Reports the error `found` in the definition that begins at token `begin`; `previous` is the type of the first
   /// token of the definition before it (0 if there is none). Returns whether the tokens were mended, so that the
@@ -132,6 +135,9 @@ private:
 
   // ConditionSlips.cpp
   bool conditionSlips();
+  bool conditionAsProperty();
+  size_t conditionEndFrom(size_t i) const;
+  Diagnostic &adviseInvariant(Diagnostic &found, size_t keyword);
   bool unmarkedDefinition();
   bool isInCondition() const;
   bool conditionOperator();
@@ -139,6 +145,30 @@ private:
   void reportGoalWord(size_t i);
   bool goalWords();
   bool targetSlips();
+
+  // ForeignForms.cpp
+  /// The tokens of a statement or a definition, up to its `;` or its block.
+  struct Phrase {
+    size_t begin, end;
+  };
+  bool foreignForm();
+  Phrase phraseAtError() const;
+  void skipPhrase(Phrase phrase);
+  bool foreignHead(Phrase phrase);
+  bool foreignSign(Phrase phrase);
+  bool foreignType(Phrase phrase);
+  bool foreignImport();
+  bool foreignConstant(Phrase phrase);
+  bool foreignControl(Phrase phrase);
+  bool misplacedOutside(Phrase phrase);
+  bool misplacedInside(Phrase phrase);
+  bool lacks(size_t i, const llvm::Twine &what, const llvm::Twine &advice);
+  /// The token behind this one, or behind the brackets that it opens.
+  size_t behind(size_t i) const;
+  bool opensBlock(size_t i) const;
+  bool isPointerSign(size_t i, Phrase phrase) const;
+  bool isOwnTypeWord(size_t i) const;
+  bool isVariableDeclaration(size_t i) const;
 
   // UnknownKeywords.cpp
   bool followsModifier(size_t i) const;
@@ -149,9 +179,6 @@ private:
 
   // ComponentSlips.cpp
   bool component();
-  static llvm::StringRef foreignAdvice(llvm::StringRef word);
-  bool foreignWord();
-  bool habitOfC();
   bool misplacedConstruct();
   bool protocolWord();
   bool reservedVariable();
@@ -175,6 +202,7 @@ private:
   size_t type(size_t i) const { return tokens.at(i).type; }
   bool is(size_t i, std::initializer_list<size_t> types) const { return llvm::is_contained(types, type(i)); }
   bool isUpper(size_t i) const { return is(i, {T::Upper, T::Next, T::Until, T::WeakUntil}); }
+  bool isWord(size_t i) const;
   bool atEnd(size_t i) const { return type(i) == antlr4::Token::EOF; }
   bool adjacent(size_t i) const { return tokens.at(i).end == tokens.at(i + 1).begin; }
   bool wants(size_t t) const { return wanted.contains(t); }
@@ -200,13 +228,20 @@ private:
   Diagnostic &error(size_t i, const llvm::Twine &message) { return diagnostics.error(place(i), message); }
   Diagnostic &error(llvm::SMRange where, const llvm::Twine &message) { return diagnostics.error(where, message); }
 
+  /// Adds a note that gives `definition` if it parses, and otherwise the `example`.
+  static void advise(Diagnostic &found, llvm::StringRef definition, llvm::StringRef example,
+                     llvm::StringRef purpose = {});
+
   // Mending.
+  /// Proposes the token `meant` for those from `begin` up to `end`, and puts it there.
+  void correct(size_t begin, size_t end, llvm::StringRef meant, const llvm::Twine &problem = "");
   void insert(size_t i, size_t t) { tokens.insert(i, t), mended = true; }
   void erase(size_t i, size_t count = 1);
   void retype(size_t i, size_t t) { tokens.retype(i, t), mended = true; }
 
   TokenBuffer &tokens;
   DiagnosticEngine &diagnostics;
+  Corrections &corrections;
 
   size_t first = 0;    ///< Of the definition.
   size_t at = 0;       ///< The token that does not fit.
@@ -215,6 +250,7 @@ private:
   antlr4::misc::IntervalSet wanted;
   llvm::SmallVector<size_t, 16> open; ///< The brackets around `at`, outermost first.
   bool mended = false;
+  size_t resumeAt = 0; ///< The next definition, if a rule knows where this one ends.
 };
 
 } // namespace tenon

@@ -205,8 +205,8 @@ bool SyntaxErrorReporter::needsBraces(size_t begin, llvm::StringRef more) {
   size_t end = labelListEnd(begin);
   if (end == begin)
     return false;
-  error(tokens.range(tokens.at(begin).begin, tokens.at(end - 1).end), "a set of labels stands in braces")
-      .note("write " + inBraces(begin, end) + more);
+  corrections.propose(tokens.range(tokens.at(begin).begin, tokens.at(end - 1).end), "a set of labels stands in braces",
+                      "write " + inBraces(begin, end) + more);
   insert(begin, T::LeftBrace);
   insert(end + 1, T::RightBrace);
   return true;
@@ -237,7 +237,14 @@ bool SyntaxErrorReporter::listWithoutBraces() {
   size_t end = labelListEnd(begin);
   if (begin == at || end <= at)
     return false;
+  bool isSet =
+      after && Corrections::parses(
+                   ("set S = {" + tokens.source().slice(tokens.at(begin).begin, tokens.at(end - 1).end) + "}").str());
   needsBraces(begin);
+  if (isSet)
+    corrections.confirm();
+  else if (after)
+    corrections.abandon();
   // The labels before the comma have been read as all there is; what is left is no definition.
   if (after)
     first = end + 2;

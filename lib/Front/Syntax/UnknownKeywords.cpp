@@ -43,7 +43,7 @@ bool SyntaxErrorReporter::followsModifier(size_t i) const {
 bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
   if (!is(i, {T::Lower, T::Upper}) ||
       (llvm::is_contained(DefinitionKeywords, text(i)) && text(i) != "controller" && text(i) != "heuristic") ||
-      !foreignAdvice(text(i)).empty())
+      text(i) == "spawn" || isVariableDeclaration(i))
     return false;
   bool afterEnd = i == 0 || followsModifier(i) || is(i - 1, {T::Dot, T::Semicolon, T::RightBrace});
   bool afterValue =
@@ -56,6 +56,11 @@ bool SyntaxErrorReporter::isUnknownKeyword(size_t i) const {
   bool isHeader = headerEnd(i + 1 + (type(i + 1) == T::BarBar)) != 0;
   if (!isHeader && !isUpper(i + 1) && !is(i + 1, {T::Lower, T::ControlWord, T::String}) && !followsModifier(i + 2))
     return false;
+  // The words of other languages have messages of their own.
+  for (WordUse use : {WordUse::Definition, WordUse::Statement, WordUse::Qualifier, WordUse::Type})
+    if (!foreignAdvice(use, text(i)).empty() && (purposeInMtsa(text(i)).empty() || type(i + 2) == T::Semicolon) &&
+        text(i) != "Channel")
+      return false;
   if (!purposeInMtsa(text(i)).empty())
     return true;
   return !beginsLine(i + 1) && ((isHeader && type(i) == T::Lower) || !nearestName(text(i), DefinitionKeywords).empty());
@@ -76,7 +81,7 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
   } else {
     error(i, message)
         .note("a goal begins with `check`, `interface` or `repair`, a definition with a name or with one of "
-              "`const range set progress fluent assert constraint property minimal …`");
+              "`component shared channel invariant const range set progress fluent assert property …`");
   }
 }
 

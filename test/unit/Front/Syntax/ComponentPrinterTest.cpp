@@ -60,9 +60,7 @@ TEST(ComponentPrinter, SignsAndPartsSurvive) {
 TEST(ComponentPrinter, IncrementsAreNoSigns) {
   for (std::string statement :
        {"--x;", "++a[i].b;", "if (b) ++x;", "y = --x;", "y = !++x;", "y = x++ + 1;", "y = x---1;", "for (;; ++i) a;"})
-    EXPECT_NE(ParsedText("component C { " + statement + " }").errors().find("cannot stand within an expression"),
-              std::string::npos)
-        << statement;
+    EXPECT_EQ(roundTripFailure("component C { " + statement + " }"), "") << statement;
   EXPECT_TRUE(ParsedText("component C { y = x--1; c!!b; }").ok());
   for (const char *plain : {"P = (a[- -1] -> P).", "const N = - -2", "const N = (!!2)"})
     EXPECT_NE(ParsedText(plain).errors().find("one sign only"), std::string::npos) << plain;

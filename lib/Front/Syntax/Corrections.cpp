@@ -1,0 +1,89 @@
+//===- Corrections.cpp - Advice that is tested before it is given ---------===//
+
+#include "Corrections.h"
+
+#include "ContextualWords.h"
+#include "TenonParser.h"
+
+namespace tenon {
+
+void Corrections::Proposal::showProblem() const {
+  if (!problem.empty())
+    error->message = problem;
+}
+
+void Corrections::Proposal::showAll() const {
+  showProblem();
+  if (problem.empty())
+    error->message = advice;
+  else
+    error->note(advice);
+}
+
+void Corrections::propose(llvm::SMRange where, const llvm::Twine &problem, const llvm::Twine &advice) {
+  auto offset = [&](llvm::SMLoc place) { return static_cast<size_t>(place.getPointer() - tokens.source().data()); };
+  size_t begin = offset(where.Start), end = offset(where.End);
+  llvm::StringRef written = tokens.source().slice(begin, end).split('\n').first.rtrim();
+  pending.push_back(
+      {&diagnostics.error(where, "unexpected `" + written + "`"), problem.str(), advice.str(), begin, end});
+}
+
+void Corrections::confirm() {
+  for (const Proposal &proposal : std::exchange(pending, {}))
+    proposal.showAll();
+}
+
+bool Corrections::stoppedAt(size_t wrong, bool inStatements) {
+  if (pending.empty())
+    return true;
+  if (wrong == 0 || tokens.at(wrong - 1).begin < pending.back().end)
+    return false;
+  pending.back().showProblem();
+  for (size_t i = wrong; inStatements && !pending.empty() && i-- > 0 && tokens.at(i).begin >= pending.back().end;)
+    if (tokens.at(i).type == TokenType::Semicolon)
+      confirm();
+  return true;
+}
+
+void Corrections::abandon(size_t from) {
+  std::erase_if(pending, [&](const Proposal &proposal) { return proposal.begin >= from; });
+}
+
+namespace {
+
+/// The tokens of a text that is in no file.
+struct SuggestedText {
+  explicit SuggestedText(llvm::StringRef text) : tokens(text, comments, context, diagnostics) {}
+
+  llvm::SourceMgr sources;
+  DiagnosticEngine diagnostics{sources};
+  std::vector<ast::Comment> comments;
+  ast::AstContext context;
+  TokenBuffer tokens;
+};
+
+} // namespace
+
+size_t Corrections::typeOf(llvm::StringRef word) {
+  SuggestedText text(word);
+  return text.tokens.last() == 1 ? text.tokens.at(0).type : size_t{TokenType::Unexpected};
+}
+
+bool Corrections::parses(llvm::StringRef definitions) {
+  SuggestedText text(definitions);
+  markComponentWords(text.tokens);
+  if (text.diagnostics.hasErrors() || nestsTooDeep(text.tokens, text.diagnostics))
+    return false;
+  grammar::TenonParser parser(&text.tokens);
+  parser.removeErrorListeners();
+  parser.setBuildParseTree(false);
+  parser.setErrorHandler(std::make_shared<StopAtError>());
+  try {
+    parser.file();
+    return true;
+  } catch (const SyntaxErrorFound &) {
+    return false;
+  }
+}
+
+} // namespace tenon
