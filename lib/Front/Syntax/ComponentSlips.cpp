@@ -74,7 +74,7 @@ bool SyntaxErrorReporter::misplacedConstruct() {
     error(at, std::string(type(at + 1) == T::Crash ? "`or crash`" : "`or restart`") +
                   " can stand only at the end of a `component`");
   } else if (inside(P::RuleStatement) && text(at - 1) == "struct" && isUpper(at)) {
-    error(at - 1, "a `struct` is defined outside of components, and its name alone is the type");
+    error(at - 1, "a `struct` is defined outside of components");
   } else if (inside(P::RuleStatement) && text(at - 1) == "atomic" && type(at) == T::Lower && !beginsLine(at)) {
     error(at, "expected `{` after `atomic`, found " + quoted(at));
   } else {

@@ -177,6 +177,8 @@ bool SyntaxErrorReporter::foreignType(Phrase phrase) {
         .note(advice);
     return true;
   }
+  if (text(name) == "atomic" && type(name + 1) != T::Less) // A statement lacks its braces.
+    return false;
   // A name in upper case may be a type of the model.
   if (advice.empty() ||
       (!isQualified && (isOwnTypeWord(name) || (type(name) != T::Lower && type(name + 1) != T::Less))))
