@@ -106,21 +106,29 @@ private:
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
+  /// Its value, if it has only numbers and the constants and parameters that `scope` sees. The head of an operation
+  /// sees no parameters, since its provider is not known.
+  static std::optional<Datum> constantIn(const Machine &scope, const ast::Expr &e) {
+    auto hasValue = [&](StringRef name) {
+      return isUpper(name.front()) && (scope.file().source.constants.contains(name) || scope.find(name));
+    };
+    bool hasVariable = false;
+    ast::walk(&e, [&](ast::Node node) {
+      const auto *name = node.as<ast::NameExpr>();
+      hasVariable |= (name && !hasValue(name->name)) || node.is<ast::PathExpr, ast::CallExpr>();
+      return !hasVariable;
+    });
+    return hasVariable ? std::nullopt : scope.constant(e);
+  }
+
   /// Whether it is a quantifier whose range is empty by numbers and constants alone.
   bool hasNoValues(const ast::Expr &e) const {
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
     if (!quantifier || !quantifier->indices.front().high)
       return false;
-    auto valueOf = [&](const ast::Expr &bound) -> std::optional<Datum> {
-      bool hasVariable = false;
-      ast::walk(&bound, [&](ast::Node node) {
-        const auto *name = node.as<ast::NameExpr>();
-        hasVariable |= (name && !isUpper(name->name.front())) || node.is<ast::PathExpr, ast::CallExpr>();
-        return !hasVariable;
-      });
-      if (hasVariable)
-        return std::nullopt;
-      return sight == Frame::Sight::All ? machine.constant(bound) : machine.atHeadOf(*callers.back()).constant(bound);
+    auto valueOf = [&](const ast::Expr &bound) {
+      return sight == Frame::Sight::All ? constantIn(machine, bound)
+                                        : constantIn(machine.atHeadOf(*callers.back()), bound);
     };
     std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
                          high = valueOf(*quantifier->indices.front().high);

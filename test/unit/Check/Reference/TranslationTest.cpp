@@ -66,6 +66,8 @@ TEST(Translation, HasTheRunsOfRareCombinations) {
            "component A { choose [k:0..1] if (forall [q:1..0] (k == q)) a; } component B { b; }",
            "component A { 0..2 i = 2, m[2][2] = 0; i = (g == 0 ? m : m)[i][g]; } component B { g = 1; }",
            "component A { 0..1 x = 0; atomic { c?x; assume(x == 0); assume(false); } } component B { c!0; } or crash;",
+           "component A(N=1) { operation bool f() { return forall [q:-N..0] (g == q); } }"
+           " component B { if (f() && f()) b; }",
        }) {
     LoweredText text("shared 0..1 g = 0;\nchannel c : 0..1;\n" + components + "\n||S = (A || B).");
     std::optional<BehaviorComparison> comparison = compareAll(text);
