@@ -213,7 +213,6 @@ private:
                                      llvm::function_ref<void(ProgramSystem &)> extend = {},
                                      const ChannelValues &outer = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
-  bool checkFinite(const ComponentModel &component);
   /// Warns of slips in all relabellings and hidings of a system.
   void warnOfSlips(const SystemModel &system, llvm::ArrayRef<LeafAction> actions);
 

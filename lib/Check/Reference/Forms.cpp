@@ -126,11 +126,21 @@ private:
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
-  /// Whether it is a constant or a parameter. The parameters of another component have no values here.
-  bool hasValue(StringRef name) const {
-    return !is_contained(locals, name) &&
-           (machine.file().source.constants.contains(name) ||
-            any_of(machine.instance->parameters, [&](const Variable &one) { return one.name->name == name; }));
+  /// Its value, if it has only numbers and the constants and parameters that `scope` sees. The head of an operation
+  /// sees no parameters, since its provider is not known.
+  std::optional<Datum> constantIn(const Machine &scope, const ast::Expr &e) const {
+    auto hasValue = [&](StringRef name) {
+      auto isNamed = [&](const Variable &one) { return one.name->name == name; };
+      return !is_contained(locals, name) &&
+             (scope.file().source.constants.contains(name) || any_of(scope.instance->parameters, isNamed));
+    };
+    bool hasVariable = false;
+    ast::walk(&e, [&](ast::Node node) {
+      const auto *name = node.as<ast::NameExpr>();
+      hasVariable |= (name && !hasValue(name->name)) || node.is<ast::PathExpr, ast::CallExpr>();
+      return !hasVariable;
+    });
+    return hasVariable ? std::nullopt : scope.constant(e);
   }
 
   /// Whether it is a quantifier whose range is empty by numbers and constants alone.
@@ -138,16 +148,9 @@ private:
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
     if (!quantifier || !quantifier->indices.front().high)
       return false;
-    auto valueOf = [&](const ast::Expr &bound) -> std::optional<Datum> {
-      bool hasVariable = false;
-      ast::walk(&bound, [&](ast::Node node) {
-        const auto *name = node.as<ast::NameExpr>();
-        hasVariable |= (name && !hasValue(name->name)) || node.is<ast::PathExpr, ast::CallExpr>();
-        return !hasVariable;
-      });
-      if (hasVariable)
-        return std::nullopt;
-      return sight == Frame::Sight::All ? machine.constant(bound) : machine.atHeadOf(*callers.back()).constant(bound);
+    auto valueOf = [&](const ast::Expr &bound) {
+      return sight == Frame::Sight::All ? constantIn(machine, bound)
+                                        : constantIn(machine.atHeadOf(*callers.back()), bound);
     };
     std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
                          high = valueOf(*quantifier->indices.front().high);

@@ -539,7 +539,7 @@ bool checkCalls(const SystemModel &system, const Model &model, DiagnosticEngine 
                    "this offers " + quotedLabel(similar->first, labels) +
                        "; a prefix is part of the name, and `{a, b}::P` offers an operation under several");
       else
-        error.note(system.range, "compose it with a component that has this operation");
+        error.note(system.range, "spawn a component that has this operation, or compose it with one");
     }
   return reported.empty();
 }
