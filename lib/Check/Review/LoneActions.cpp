@@ -160,12 +160,18 @@ private:
         return found(use, {use.who, part}, SpellingAdvice);
   }
 
+  /// The plain actions of spawned threads are not meant to meet those of other components.
+  static bool areThreadsOfOneModel(const Use &a, const Use &b) {
+    return (a.who->leaf.parent || b.who->leaf.parent) && a.who->leaf.component && b.who->leaf.component &&
+           !a.part->isChannel;
+  }
+
   void misprefixed(const Use &use) {
     if (!use.part->isDone && !isSpeltOut(use))
       return; // A named set is judged as a whole, by blockingNobody().
     for (LabelId label : actions.reprefixed(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
-          other &&
+          other && !areThreadsOfOneModel(use, *other) &&
           (lacksPartner(label, use) || (does(use.who, label) && !joined.contains(familyOf(use)) && isSpeltOut(*other))))
         found(use, *other, "a prefix or an index is part of the name");
   }

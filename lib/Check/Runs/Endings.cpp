@@ -121,6 +121,16 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
   return WaitReason{{}, late.empty() ? ready : late};
 }
 
+/// What a lock, a wait or a join waits for. Only the steps of locks and waits are accesses with a remark.
+static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
+  if (!step.isAccess() || !step.action.guard)
+    return std::nullopt;
+  for (VariableId id : variablesOf(step.action.guard))
+    if (id < system.variables.size() && system.variables[id].isShared && system.variables[id].isScratch)
+      return WaitReason{system.variables[id].linksThreads ? "a thread to end" : "a signal"};
+  return step.remark.empty() ? std::nullopt : std::optional(WaitReason{"the lock"});
+}
+
 static void setObstacle(Run::Leaf &leaf, const std::optional<WaitReason> &obstacle) {
   leaf.waitsForCondition = !obstacle;
   WaitReason reason = obstacle.value_or(WaitReason{"its condition"});
@@ -166,9 +176,8 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
-      // Of the accesses to shared variables, only those to a mutex have a remark.
-      bool isLock = t.isAccess() && !t.remark.empty();
-      setObstacle(wait, isLock ? WaitReason{"the lock"} : obstacleTo(t.action, i, system, state, nameOf));
+      std::optional<WaitReason> builtin = builtinObstacle(t, system);
+      setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
     // A step whose condition is constantly false has no transition, but its location is at its statement. The location

@@ -59,7 +59,15 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
   case ast::Expr::Kind::LabelConstant: {
     Scope::Region region(scope);
     e->op = ExprOp::Label;
-    e->label = resolve(*cast<ast::LabelConstantExpr>(expr).label);
+    ast::LabelElement label = *cast<ast::LabelConstantExpr>(expr).label;
+    // `'Worker` is that word itself, unless it has a definition. A printed process names a thread in this way.
+    ast::LabelPart word;
+    if (const ast::LabelSet *set = label.parts.size() == 1 ? label.parts.front().set : nullptr)
+      word.name = set->name.name;
+    if (Slot slot; !word.name.empty() && !sets.contains(word.name) && !ranges.contains(word.name) &&
+                   !constants.contains(word.name) && !scope.find(word.name, slot))
+      label.parts = word;
+    e->label = resolve(label);
     return e;
   }
   case ast::Expr::Kind::SetSize:

@@ -76,6 +76,10 @@ void SyntaxErrorReporter::unknownKeyword(size_t i) {
   } else if (text(i) == "def" && type(i + 2) == T::Equal) {
     error(i + 2, "a `def` needs parentheses for its parameters")
         .note("for a value that depends on variables, write a function: `int total() { return …; }`");
+  } else if (llvm::is_contained({"void", "int", "bool", "real"}, text(i)) && isUpper(i + 1) &&
+             type(i + 2) == T::LeftParen) {
+    error(i + 1, "the name of a function begins with a lower-case letter")
+        .note("if this is the code of a thread, write `component` in place of " + quoted(i));
   } else if (!meant.empty()) {
     error(i, message + meant);
   } else {

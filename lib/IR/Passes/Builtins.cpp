@@ -145,8 +145,9 @@ ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   CallBuilder call("wait", range);
   ExprRef own = cond ? call.place(cond) : nullptr, lock = call.place(mutex), counts = own ? own : condOf(lock);
   ExprRef asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
-  StmtRef release = block(
-      range, {simple(Kind::Assert, range, nullptr, lock), assume(isZero(woken)), assign(lock, truth(false), range)});
+  ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
+  StmtRef release = block(range, {simple(Kind::Evaluate, range, nullptr, isHeld), assume(isZero(woken)),
+                                  assign(lock, truth(false), range)});
   Stmt wakes = *atomic(range, {assume(negation(isZero(woken))), addTo(woken, number(-1), range)}, "is woken");
   wakes.endsSleep = true;
   StmtRef sleeps = atomic(range, {release, addTo(asleep, number(1), range)}, "releases the lock, and sleeps");

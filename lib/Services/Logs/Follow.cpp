@@ -30,7 +30,7 @@ static std::string defaultSystemOf(const Model &model) {
   std::vector<StringRef> names;
   for (const DefinitionRef &definition : model.definitions) {
     StringRef name = model.definitionName(definition);
-    if (!model.library.contains(name) && errorToBool(checkIsProperty(model, name)))
+    if (!model.library.contains(name) && !model.spawned.contains(name) && errorToBool(checkIsProperty(model, name)))
       names.push_back(name);
   }
   // DEFAULT also has the properties of a file without goals.

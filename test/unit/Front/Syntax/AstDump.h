@@ -424,6 +424,13 @@ private:
       expr(llvm::cast<ast::WhenStatement>(s)->condition);
       statement(llvm::cast<ast::WhenStatement>(s)->step);
       break;
+    case Kind::Switch:
+      expr(llvm::cast<ast::SwitchStatement>(s)->value);
+      list(llvm::cast<ast::SwitchStatement>(s)->cases, [this](const ast::SwitchStatement::Case &one) {
+        expr(one.value);
+        statement(one.body);
+      });
+      break;
     case Kind::Choose:
       indices(llvm::cast<ast::ChooseStatement>(s)->indices);
       statement(llvm::cast<ast::ChooseStatement>(s)->body);
