@@ -16,7 +16,8 @@ WIDTH = 110
 # Spellings that a set of tokens stands for.
 CLASSES = {"Upper": "Name", "Lower": "name", "Integer": "integer", "Decimal": "decimal", "String": "string", "EOF": "end",
            "ControllerSpec": "'controllerSpec'", "LtlProperty": "'ltl_property'", "NamesWord": "name", "LabelsWord": "name",
-           "SetEnd": "'>'", "SizeOf": "'#'",
+           "SetEnd": "'>'", "SizeOf": "'#'", "TypedConst": "'const'", "ReadOnly": "'const'", "ByReference": "'&'",
+           "Postfix": "( '++' | '--' )", "CaseColon": "':'",
            "ControlWord": "( 'controller' | 'gr' | 'heuristic' | 'monolithicDirector' | 'checkCompatibility' | 'plant' | 'controlled_det' )"}
 NAME_TOKENS = ("Upper", "Next", "Until", "WeakUntil")
 
