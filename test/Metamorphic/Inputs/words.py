@@ -17,6 +17,9 @@ KEYWORDS = set("""
 # The manual gives these a meaning in some places. They are ordinary names in all others.
 ENDS_OF_LABELS = ["failed", "undefined", "out", "clear"]
 BUILT_IN = ENDS_OF_LABELS + "length item crash restart lock unlock".split()
+OF_THREADS_AND_C = """
+    any broadcast cas case cond default define enum exchange fetchAdd join joinAll notify notifyAll signal spawn switch
+    thread wait""".split()
 
 # Tenon makes its own labels, variables and definitions from these.
 INNER_LOWER = BUILT_IN + """
