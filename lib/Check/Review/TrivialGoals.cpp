@@ -69,7 +69,7 @@ private:
     if (std::exchange(last.of, data) != data) {
       std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
       // A range that Lower has found for an `int` follows from what the system does, and not from its types.
-      for (ProgramVariable &variable : system ? system->variables : MutableArrayRef<ProgramVariable>())
+      for (ProgramVariable &variable : system ? MutableArrayRef(system->variables) : MutableArrayRef<ProgramVariable>())
         if (variable.item == DataType())
           variable.low = variable.high = std::nullopt;
       last.system = std::move(system);
