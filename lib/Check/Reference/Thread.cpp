@@ -58,6 +58,7 @@ static void appendKey(std::string &key, const Variables &variables) {
   appendBytes(key, static_cast<uint32_t>(variables.size()));
   for (const Variable &variable : variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
+    appendBytes(key, variable.isConstant()); // A parameter can be fixed in one thread, and not in another.
     appendKey(key, variable.value);
     if (const Referent *referent = variable.referent.get())
       for (uint32_t position : referent->cell.path)
