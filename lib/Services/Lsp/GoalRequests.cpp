@@ -159,6 +159,8 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
     summary += (summary.empty() ? "" : "; ") +
                (system + (property.empty() ? "" : ", " + property) + ": " + state.checkTitle).str();
   }
+  if (byGoal.empty()) // Without a title, an analysis that ends later would take these errors back.
+    open.goals[std::nullopt].checkTitle = "nothing was checked";
   json::Array diagnostics = *answer.getArray("diagnostics");
   for (const auto &[goal, state] : open.goals)
     for (const json::Value &verdict : state.verdicts)
