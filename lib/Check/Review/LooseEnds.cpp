@@ -2,6 +2,7 @@
 
 #include "LooseEnds.h"
 
+#include "tenon/Front/Sema/Effects.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -114,6 +115,35 @@ static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &
   }
 }
 
+/// `check S;` is about a whole program, so a provider that is not in it has most likely been forgotten.
+static void remarkOnAbsentProviders(const SystemActions &actions, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (none_of(model.goalsAbout(actions.system), std::mem_fn(&Goal::isPart)))
+    return;
+  using Role = Participant::Part::Role;
+  StringMap<StringRef> providers;
+  for (const ast::Definition *definition : model.source.definitions)
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
+        component && none_of(actions.participants,
+                             [&](const Participant &who) { return who.leaf.definition == component->name.name; }))
+      for (const ast::FunctionStatement *operation : operationsOf(*component))
+        providers.try_emplace(operation->name.name, component->name.name);
+  StringSet<> remarked;
+  for (const Participant &who : actions.participants)
+    for (const Participant::Part &part : who.parts) {
+      if (part.role != Role::Call ||
+          any_of(actions.usesOf(part.label), [](const auto &use) { return use.part->role != Role::Call; }))
+        continue;
+      StringRef word = actions.pathOf(part.written).back().text(), provider = providers.lookup(word);
+      if (!provider.empty() && remarked.insert(provider).second)
+        lowering.theDiagnostics()
+            .remark(Warning::OpenChannel, placeOfAction(who, part.written, model),
+                    actions.system + " has no " + provider + ", so the environment answers each call of '" + word +
+                        "' at once")
+            .note("check a composition with it, as in `||Whole = (" + actions.system + " || " + provider + ").`");
+    }
+}
+
 static bool sharesWithStranger(const Participant &who, const SystemActions &actions) {
   return !who.isProperty && any_of(who.parts, [&](const Participant::Part &part) {
     ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
@@ -140,6 +170,7 @@ void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowe
     }
   if (processes > 1)
     warnOfOpenChannels(actions, lone, lowering);
+  remarkOnAbsentProviders(actions, lowering);
   // Nobody has composed DEFAULT, and it is for a controller to connect the parts of a plant.
   const CompositeModel *composite = lowering.theModel().findComposite(actions.system);
   if (!composite || !lowering.theModel().specs.empty() || definitions.size() < 2 || !lone.empty() ||

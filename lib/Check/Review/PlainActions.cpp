@@ -35,6 +35,8 @@ static StringRef adviceForCall(StringRef word) {
              "other threads can run between any two steps; to wait for a condition, write `when (ready) proceed;`")
       .Cases("cas", "exchange", "fetchadd",
              "to change a variable in one step, write `cas(x, old, new)`, `exchange(x, v)` or `fetchAdd(x, n)`")
+      .Case("default",
+            "a `select` can take this branch although another one is ready; to rule that out, guard it with `when (…)`")
       .Default("");
 }
 

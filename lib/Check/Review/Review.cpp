@@ -7,6 +7,7 @@
 
 #include "tenon/Check/Review/Review.h"
 
+#include "CopiedArrays.h"
 #include "CoveredChannels.h"
 #include "LoneActions.h"
 #include "LooseEnds.h"
@@ -74,8 +75,10 @@ Review::Subject &Review::subjectOf(StringRef system) {
   remarkOnJointActions(actions, lowering);
   remarkOnSingleCopies(actions, lowering);
   remarkOnPlainActions(actions, lowering);
-  if (subjects.size() == 1)
+  if (subjects.size() == 1) {
     remarkOnSingleBranches(lowering);
+    remarkOnCopiedArrays(lowering);
+  }
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;

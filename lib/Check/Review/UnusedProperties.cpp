@@ -78,12 +78,32 @@ static SetVector<StringRef> checkedDefinitions(const Model &model) {
   return checked;
 }
 
+/// A file with `check S;` is a program, in which each component is meant to run.
+static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &diagnostics) {
+  if (none_of(model.goals, std::mem_fn(&Goal::isPart)))
+    return;
+  SetVector<StringRef> named = checkedDefinitions(model);
+  for (const ast::Definition *definition : model.source.definitions)
+    for (StringRef name : definitionsNamedBy(*definition))
+      named.insert(name);
+  const SourceMgr &sources = diagnostics.sourceManager();
+  for (const ast::Definition *definition : model.source.definitions)
+    if (StringRef name = definition->name.name;
+        isa<ast::ComponentDefinition>(definition) && !named.contains(name) && !model.spawned.contains(name) &&
+        sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID())
+      diagnostics
+          .remark(Warning::UnreachableCode, definition->name.range,
+                  "nothing starts the component '" + name + "', so it is not checked")
+          .note("start it with `spawn`, or compose it with `||`");
+}
+
 void remarkOnUnusedProperties(StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (!model.specs.empty()) // A file for synthesis is a collection, of which each controller takes what it needs.
     return;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   const SourceMgr &sources = diagnostics.sourceManager();
+  remarkOnUnstartedComponents(model, diagnostics);
   SetVector<StringRef> checked = checkedDefinitions(model);
   std::vector<const ast::Definition *> unused;
   DenseSet<StringRef> parts; // The remark on the whole speaks for these.
