@@ -116,8 +116,13 @@ ExprRef ExprChecker::instantiate(const ast::QuantifierExpr &e, ArrayRef<ast::Ind
 
 ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
   if (indices.empty()) {
+    if (!e.isAggregate() && isa<ast::ParenExpr>(e.operand))
+      return condition(*e.operand, "what '" + e.spelling() + "' is given");
+    // If a number would do here, `forall [i:R] x[i] == 0` would mean `(forall [i:R] x[i]) == 0`.
     if (!e.isAggregate())
-      return condition(*e.operand, "what '" + e.spelling() + "' is given (put a comparison in parentheses)");
+      return operators().convert(check(*e.operand), DataType::boolean(),
+                                 "what '" + e.spelling() + "' is given (put a comparison in parentheses)",
+                                 /*isNeeded=*/true);
     DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
     ExprRef value =
         operators().convert(check(*e.operand), type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);

@@ -129,6 +129,8 @@ private:
   std::optional<ExprRef> method() const {
     const ast::LabelPart &root = call.callee.parts.front();
     const ir::Variable *variable = values.variableNamed(root.name);
+    if (!variable && word == "join" && values.findShared(root.name) && analyzer.diagnostics.hasErrors())
+      return nullptr; // Its declaration has been refused.
     if (!variable || (!variable->isMutex && !variable->isCond && variable->type.innermost() != ir::threadType()))
       return std::nullopt;
     if (!needsThread())
@@ -157,7 +159,7 @@ private:
                          "only `lock()`, `unlock()`, `wait()`, `notify()` and `notifyAll()` can be called");
       return nullptr;
     }
-    if (!takes(0, "a wait may end without a signal, so it needs no timeout"))
+    if (!takes(0, "a wait with a timeout can end at any time, so write `m.unlock(); m.lock();` for it"))
       return nullptr;
     return word == "wait" ? wait(nullptr, mutex) : wake(condOf(mutex), word == "notifyAll", call.range);
   }

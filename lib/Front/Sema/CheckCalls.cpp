@@ -3,6 +3,7 @@
 #include "ComponentPorts.h"
 #include "ExprChecker.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
 #include "tenon/IR/Passes/Builtins.h"
 
 using namespace llvm;
@@ -151,6 +152,8 @@ ExprRef ExprChecker::call(const ast::CallExpr &e) {
   if (e.callee.name == "int" || e.callee.name == "real" || e.width)
     return conversion(e);
   if (e.label && e.label->parts.size() > 1 && isMutex(e.label->parts.front().name)) {
+    if (StringRef word = e.label->parts.back().name; word.equals_insensitive("tryLock"))
+      return operators().reject(e.range, "a mutex has no call '" + word + "'", foreignAdvice(WordUse::Call, word));
     refuseMutex(e.label->parts.front().name, e.range, "its calls have no value");
     return nullptr;
   }

@@ -188,9 +188,11 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
     return operators().reject(e.range, "the member '" + type.members()[e.items.size()] + "' of '" + type.name() +
                                            "' is missing");
   if (e.items.size() != type.partCount())
-    return operators().reject(e.range, "'" + type.name() + "' has " + Twine(type.partCount()) +
-                                           (type.isArray() ? " elements" : " members") + ", and this has " +
-                                           Twine(e.items.size()));
+    return operators().reject(
+        e.range,
+        "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
+            ", and this has " + Twine(e.items.size()),
+        type.isArray() && e.items.size() == 1 ? "an initializer without braces gives its value to all elements" : "");
   std::vector<ExprRef> parts;
   for (auto [i, item] : enumerate(e.items))
     if (!parts.emplace_back(

@@ -360,7 +360,9 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
       diagnostics
           .wrongName(set.name.range, "no set named '" + set.name.name + "'",
                      nearestName(diagnostics, set.name.name, sets.keys()))
-          .note("actions start with a lower-case letter");
+          .note(componentDefinitions.contains(set.name.name)
+                    ? "a component is started with `spawn " + set.name.name.str() + ";`"
+                    : "actions start with a lower-case letter");
     }
     break;
   case ast::LabelSet::Kind::Explicit: {

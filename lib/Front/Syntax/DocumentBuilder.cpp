@@ -1205,7 +1205,6 @@ void DocumentBuilder::action(const Action &action) {
 }
 
 void DocumentBuilder::record(const StructDefinition &record) {
-  out.loose = {";"};
   auto group = out.group();
   header("struct", record.name);
   out.space();

@@ -52,11 +52,12 @@ static constexpr ForeignIdea ForeignIdeas[] = {
                "<trylock>` has one too"},
     {.types = "rwmutex rwlock readwritelock reentrantreadwritelock pthread_rwlock_t",
      .calls = "rlock runlock pthread_rwlock_*",
-     .advice = "after `include <readwrite>` and `spawn ReadWrite;`, threads call `lockRead()`, `unlockRead()`, "
-               "`lockWrite()` and `unlockWrite()`"},
+     .advice = "after `include <readwrite>` and `||S = (Main || ReadWrite).`, the threads of S call `lockRead()`, "
+               "`unlockRead()`, `lockWrite()` and `unlockWrite()`; a waiting writer keeps no reader out, so for Go's "
+               "lock, count such writers in a shared variable, and let readers wait for 0"},
     {.types = "barrier cyclicbarrier pthread_barrier_t",
      .calls = "pthread_barrier_*",
-     .advice = "after `include <barrier>` and `spawn Barrier(2);`, threads call `await();`"},
+     .advice = "after `include <barrier>` and `||S = (Main || Barrier(2)).`, the threads of S call `await();`"},
     {.statements = "lock unlock acquire release",
      .types = "mutex lock reentrantlock spinlock object pthread_mutex_t pthread_spinlock_t mtx_t mutex_t",
      .calls = "lock unlock acquire release mutex_* mtx_* pthread_mutex_* pthread_spin_*",
@@ -75,8 +76,8 @@ static constexpr ForeignIdea ForeignIdeas[] = {
      .advice = "a semaphore is `shared int s = 1;` with `when (s > 0) atomic { s--; }` and `atomic { s++; }`; `include "
                "<semaphore>` has one too"},
     {.types = "waitgroup countdownlatch",
-     .advice =
-         "`joinAll();` waits for all threads that this one has started; `include <waitgroup>` has a counter of tasks"},
+     .advice = "`joinAll();` waits for all threads that this one has started; a counter of tasks is `shared int n = "
+               "0;` with `fetchAdd(n, 1);`, `fetchAdd(n, -1);` and `assume(n == 0);`"},
     {.qualifiers = "atomic _Atomic",
      .types = "atomic*",
      .calls = "atomic_* __sync_* __atomic_* compareand* compare_* getand* incrementandget decrementandget testandset "
@@ -96,7 +97,8 @@ static constexpr ForeignIdea ForeignIdeas[] = {
      .advice = "declare `shared channel c : int;` or `shared channel c : int buffer 3;` outside of components; `c!1;` "
                "sends, and `c?v;` receives into a declared variable"},
     {.calls = "close",
-     .advice = "a channel cannot be closed: send each receiver a value that means the end, as in `c!-1;`"},
+     .advice = "a channel cannot be closed: set a `shared bool closed = false;`, send with `select { when (!closed) "
+               "c!v; or when (closed) assert(false); }`, and give receivers a branch `when (closed)`"},
 
     // Code
     {.definitions = "func fn fun function procedure inline",
