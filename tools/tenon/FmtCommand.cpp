@@ -24,6 +24,10 @@ static std::optional<std::string> formatted(Session &session, const std::string 
     return std::nullopt;
   }
   const ast::SourceFile &source = frontend.files().back(); // Included files come first.
+  if (isCFile(file) && none_of(source.definitions, IsaPred<ast::ProcessDefinition, ast::ComponentDefinition>)) {
+    session.reportUnread(file, workspace); // A small C program can also be parsed as a model.
+    return std::nullopt;
+  }
   std::string text;
   raw_string_ostream os(text);
   printSource(source, frontend.sourceManager(), os);

@@ -227,7 +227,8 @@ void Session::reportUnread(StringRef file, const Workspace &workspace) const {
 std::unique_ptr<Workspace> Session::open(StringRef file, WorkspaceOptions how) const {
   auto workspace = std::make_unique<Workspace>(std::move(how), limits);
   known.beginInput(file, workspace->diagnostics());
-  bool isGood = workspace->load(file);
+  // A small C program can also be read as a model, which then has only functions.
+  bool isGood = workspace->load(file) && !(isCFile(file) && workspace->model().definitions.empty());
   if (isGood)
     known.keep(workspace->diagnostics());
   else if (settings.command == Command::Repair && hasHoles(workspace->frontend()))
