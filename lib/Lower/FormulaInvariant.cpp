@@ -13,7 +13,7 @@ namespace tenon {
 using FormulaOp = TemporalFormula::Op;
 
 static bool isAboutOneState(const TemporalFormula &formula, const Model &model) {
-  using enum FormulaOp;
+  using enum TemporalFormula::Op;
   if (formula.op == Fluent)
     return model.fluents[formula.fluent].condition != nullptr;
   return is_contained({True, False, Not, And, Or, Implies, Iff}, formula.op) &&
@@ -22,7 +22,7 @@ static bool isAboutOneState(const TemporalFormula &formula, const Model &model) 
 }
 
 static bool isAboutAllStates(const TemporalFormula &formula, bool isNegated, const Model &model) {
-  using enum FormulaOp;
+  using enum TemporalFormula::Op;
   if (formula.op == Not)
     return isAboutAllStates(*formula.lhs, !isNegated, model);
   if (formula.op == (isNegated ? Or : And))

@@ -69,7 +69,7 @@ static void remarkOnOwnChannels(const SystemActions &actions, Lowering &lowering
         !lowering.memo<RemarkedCopies>().insert(channel->range.Start.getPointer()).second)
       continue;
     const std::string &name = channel->name;
-    auto under = [&](const std::string &prefix) { return prefix.empty() ? name : prefix + "." + name; };
+    auto under = [&](const std::string &prefix) { return prefix.empty() ? name : (Twine(prefix) + "." + name).str(); };
     lowering.theDiagnostics()
         .remark(Warning::OwnCopy, channel->range,
                 "in " + actions.system + ", each prefix has its own copy of channel '" + name +
@@ -113,11 +113,11 @@ static void remarkOnOwnProviders(const SystemActions &actions, Lowering &lowerin
     std::string provider = (inner.empty() ? "" : inner + ":") + who.leaf.definition;
     lowering.theDiagnostics()
         .remark(Warning::OwnCopy, who.leaf.range,
-                "in " + actions.system + ", each prefix has its own copy of " + who.leaf.definition +
+                "in " + Twine(actions.system) + ", each prefix has its own copy of " + who.leaf.definition +
                     ", so the calls of " + one + " have no effect on " + two)
         .note("for the threads to use the same one, compose it once and start them with `spawn`, or share it among all "
               "their prefixes, as in `{" +
-              one + ", " + two + "}::" + provider + "`");
+              Twine(one) + ", " + two + "}::" + provider + "`");
   }
 }
 

@@ -72,6 +72,7 @@ static SetVector<StringRef> checkedDefinitions(const Model &model) {
   if (model.goals.empty() ? model.composites.empty() : checked.contains(defaultSystemName(model)))
     for (const DefinitionRef &definition : model.definitions)
       checked.insert(model.definitionName(definition));
+  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t next = 0; next < checked.size(); ++next)
     for (const ast::Definition *definition : byName.lookup(checked[next]))
       addPartsOf(*definition);

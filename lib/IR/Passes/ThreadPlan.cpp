@@ -16,6 +16,7 @@
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/MapVector.h"
 
 #include <map>
