@@ -198,8 +198,8 @@ private:
     if (part != Part::Formula || braces > 0 || type(i - 1) == T::Dot || (!includesFile && !spawned.contains(text(i))))
       return false;
     size_t dot = behindIndices(i + 1);
-    return type(dot) == T::Dot && is(dot + 1, {T::Lower, T::LeftBrace}) && touchesPrevious(dot + 1) &&
-           type(i) == T::Upper;
+    return type(dot) == T::Dot && is(dot + 1, {T::Lower, T::LeftBrace}) &&
+           (touchesPrevious(dot + 1) || spawned.contains(text(i))) && type(i) == T::Upper;
   }
 
   void markUse(size_t i) {
