@@ -36,7 +36,8 @@ static StringRef adviceForCall(StringRef word) {
       .Cases("cas", "exchange", "fetchadd",
              "to change a variable in one step, write `cas(x, old, new)`, `exchange(x, v)` or `fetchAdd(x, n)`")
       .Case("default",
-            "a `select` can take this branch although another one is ready; to rule that out, guard it with `when (…)`")
+            "unlike in Go, the word does not make a branch wait until no other is ready; say when it is meant and give "
+            "it another name, as in `when (c.length == 0) empty;` for a `shared channel` with a buffer")
       .Default("");
 }
 
