@@ -335,10 +335,8 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   std::string progress = std::to_string(result->expanded) + " states of the graph";
   if (result->limit != Budget::Limit::States)
     return LoweringFailure{result->limit, budget.describe(result->limit), progress};
-  std::string infinite = whyInfinite(system);
   return LoweringFailure{Budget::Limit::States,
                          "'" + system.name + "' has too many states for a graph, or too many steps in one state" +
-                             (infinite.empty() ? "" : "; perhaps " + infinite) +
                              optionAdvice("; --max-states raises the limit"),
                          progress};
 }

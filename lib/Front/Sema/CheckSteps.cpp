@@ -3,6 +3,8 @@
 #include "ComponentPorts.h"
 #include "StatementChecker.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 #include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
@@ -50,6 +52,11 @@ StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
   StringRef root = analyzer.isInLibrary(label.range) ? StringRef() : label.parts.front().name;
   if (values.isMutex(root))
     values.refuseMutex(root, label.range, "it has no actions");
+  else if (const ir::Variable *object = values.variableNamed(root);
+           object && (object->isCond || object->type.innermost() == ir::threadType()))
+    diagnostics.error(label.range, "'" + root + "' has calls, and no actions")
+        .note(object->isCond ? "a call has parentheses: `c.wait(m);`, `c.signal();` or `c.broadcast();`"
+                             : "a call has parentheses: `t.join();`");
   else if (values.find(root) || values.findShared(root))
     diagnostics.error(label.range, "a variable is no statement").note("an assignment is written `" + root + " = …;`");
   else if (unit.seesComponent() && unit.ownFunction(root))
