@@ -17,6 +17,8 @@ tokens {
   Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair, Contract, Assumes, Guarantees,
   Choose, Unfair, Restart, Durable, Count, Sum, Min, Max, SetType, SetEnd, SizeOf,
   Enum, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
+  StepWord, FairnessWord, RestrictionWord, With,
+  Optional, Tag, Is, Collect, First,
   FunctionMark, ListMark, CallMark
 }
 
@@ -69,6 +71,7 @@ NotEqual     : '!=' ;
 LessEqual    : '<=' ;
 GreaterEqual : '>=' ;
 EqualEqual   : '==' ;
+Implies      : '==>' ;
 ShiftLeft    : '<<' ;
 ShiftRight   : '>>' ;
 DotDot       : '..' ;

@@ -32,6 +32,7 @@ definition
     | specDef=specDefinition
     | sharedDef=sharedDefinition
     | invariantDef=invariantDefinition
+    | restrictionDef=restrictionDefinition
     | typedConstDef=typedConstDefinition
     | enumDef=enumDefinition
     ) ending=Semicolon?
@@ -138,7 +139,11 @@ channelDefinition
 channelTrait : Buffer capacity=dataExpr | Lossy | Duplicating | Reordering ;
 
 structDefinition
-  : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace (members+=declaration Semicolon)* RightBrace ;
+  : Struct name=(Upper | Next | Until | WeakUntil) LeftBrace
+    ((members+=declaration Semicolon)* | records+=taggedRecord+) RightBrace
+  ;
+
+taggedRecord : tag=Tag LeftBrace (members+=declaration Semicolon)* RightBrace (Semicolon | Comma)? ;
 
 sharedDefinition : Shared (declares=declaration | word=Mutex items+=declarator (Comma items+=declarator)*) Semicolon ;
 
@@ -156,12 +161,12 @@ componentDefinition
 
 componentParameter : constant=parameter | variable=formal ;
 
-dataType : base=dataBase (LeftBracket sizes+=dataExpr RightBracket)* ;
+dataType : base=dataBase optional=Optional? (LeftBracket sizes+=dataExpr RightBracket)* ;
 
 dataBase
   : word=(IntType | RealType | BoolType)
   | word=BitsType LeftBracket width=dataExpr RightBracket
-  | SetType Less member=dataType SetEnd
+  | SetType Less member=dataType (Comma capacity=dataExpr)? SetEnd
   | name=(Upper | Next | Until | WeakUntil)
   | low=dataExpr DotDot high=dataExpr
   ;
@@ -185,8 +190,9 @@ statement
   | If LeftParen conditions+=dataExpr RightParen inner+=statement
     (Else If LeftParen conditions+=dataExpr RightParen inner+=statement)* (Else otherwise=statement)?
   | kind=Atomic atomic=block
-  | kind=(Idle | Unfair) content=statement
-  | kind=Choose (LeftBracket indices+=indexSpec RightBracket)+ content=statement
+  | kind=StepWord name=Lower args=dataArguments? content=statement
+  | kind=(Idle | Unfair | FairnessWord) content=statement
+  | kind=(Choose | For) (LeftBracket indices+=indexSpec RightBracket)+ content=statement
   | kind=Synchronized (LeftParen lock=label RightParen content=statement | locked=block)
   | kind=(When | While) LeftParen condition=dataExpr RightParen content=statement
   | kind=Do content=statement While LeftParen condition=dataExpr RightParen Semicolon
@@ -275,6 +281,8 @@ fluentDefinition
 
 invariantDefinition : Invariant name=(Upper | Next | Until | WeakUntil) Equal condition=dataExpr Semicolon ;
 
+restrictionDefinition : word=RestrictionWord condition=dataExpr Semicolon ;
+
 formulaDefinition
   : kind=(Assert | Constraint | LtlProperty) name=(Upper | Next | Until | WeakUntil) params=parameters?
     Equal content=formula (Plus extension=set)?
@@ -325,6 +333,7 @@ goalDefinition
         (Fair fairness=Lower (Using how=method)? | Using how=method (Fair fairness=Lower)?)?
       | relation=Reaches wanted=reachTarget (Using how=method)?
       | relation=(Refines | Simulates) property=(Upper | Next | Until | WeakUntil)
+        (With LeftBrace mapping+=mappedVariable+ RightBrace)?
       )
     | Interface subject=(Upper | Next | Until | WeakUntil) For property=(Upper | Next | Until | WeakUntil)
     | Repair subject=(Upper | Next | Until | WeakUntil) In system=(Upper | Next | Until | WeakUntil)
@@ -335,6 +344,8 @@ goalDefinition
     )
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;
+
+mappedVariable : (For (LeftBracket indices+=indexSpec RightBracket)+)? target=dataExpr Equal value=dataExpr Semicolon ;
 
 clause : name=(Upper | Next | Until | WeakUntil) args=arguments? ;
 
@@ -382,10 +393,11 @@ set
 braces : LeftBrace items+=label (Comma items+=label)* RightBrace ;
 
 indexSpec
-  : (variable=Lower Colon)?
+  : (tag=Tag? variable=Lower Colon)?
     ( listed=braces (Backslash minus+=set)*
     | low=dataExpr (DotDot high=dataExpr | (Backslash minus+=set)+)?
     )
+    (If filter=dataExpr)?
   ;
 
 //===-- Expressions -------------------------------------------------------===//
@@ -420,21 +432,25 @@ dataExpr
     ( ops+=( BarBar | AmpAmp | Bar | Caret | Ampersand | EqualEqual | NotEqual | Less | LessEqual | Greater
            | GreaterEqual | ShiftLeft | ShiftRight | Plus | Minus | Star | Slash | Percent | StarStar | In )
       operands+=dataOperand )*
-    (Question whenTrue=dataExpr Colon whenFalse=dataExpr)?
+    (Question whenTrue=dataExpr Colon whenFalse=dataExpr | implies=Implies consequence=dataExpr)?
   ;
 
 dataOperand
   : signs+=(Plus | Minus | Bang | Tilde | ByReference)*
     ( integer=Integer
     | decimal=Decimal
-    | list=ListMark LeftBrace (items+=dataExpr (Comma items+=dataExpr)*)? RightBrace
+    | tag=Tag? list=ListMark LeftBrace (items+=dataExpr (Comma items+=dataExpr)*)? RightBrace
     | SizeOf counted=dataOperand
     | name=(Lower | Upper | Next | Until | WeakUntil) steps+=pathStep* (args=dataArguments parts+=pathStep* | postfix=Postfix)?
+      (Is tested=Lower)?
     | spawned=spawnCall
     | any=Any LeftParen domain=dataType RightParen
-    | quantifier=(Forall | Exists | Count | Sum | Min | Max) (LeftBracket indices+=indexSpec RightBracket)+
-      quantified=dataOperand
-    | LeftParen inner=dataExpr RightParen parts+=pathStep*
+    | ( quantifier=(Forall | Exists | Count | Sum | Min | Max | Collect) (LeftBracket indices+=indexSpec RightBracket)+
+        quantified=dataOperand
+      | quantifier=First (LeftBracket indices+=indexSpec RightBracket)+
+      )
+      (Else otherwise+=dataOperand (ops+=(Plus | Minus | Star | Slash | Percent) otherwise+=dataOperand)*)?
+    | LeftParen inner=dataExpr RightParen parts+=pathStep* (Is tested=Lower)?
     | Quote constant=constantLabel
     | Hash sizeOf=set
     | At LeftParen elementOf=set Comma position=expr RightParen
@@ -443,7 +459,7 @@ dataOperand
 
 pathStep
   : Dot name=(Lower | Upper | Next | Until | WeakUntil)
-  | LeftBracket index=dataExpr RightBracket
+  | LeftBracket index=dataExpr (DotDot high=dataExpr)? RightBracket
   ;
 
 dataArguments : LeftParen (items+=dataExpr (Comma items+=dataExpr)*)? RightParen ;

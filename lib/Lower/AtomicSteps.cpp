@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Walk.h"
 
+#include "llvm/ADT/BitVector.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 #include <map>
@@ -24,11 +25,14 @@ public:
     VariableId firstShared, firstTemporary;
     VariableIds idOf;
     ArrayRef<ChannelModel> channels = {};
+    /// If it is set, ranges are tested late, and these variables may leave theirs as long as they come back.
+    const BitVector *elastic = nullptr;
   };
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
-      : channels(frame.channels), ownVariables(frame.firstShared), stateVariables(frame.firstTemporary),
-        variables(frame.variables), terms(terms), problem(problem), expressions(terms, variables, frame.idOf) {}
+      : channels(frame.channels), elastic(frame.elastic), ownVariables(frame.firstShared),
+        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+        expressions(terms, variables, frame.idOf) {}
 
   DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
     Way start;
@@ -69,6 +73,14 @@ private:
     std::vector<Term> guard;
     Term failure = nullptr;
   };
+  /// A variable, or one of its elements, that may be outside of its range.
+  struct Stretched {
+    VariableId variable;
+    Term index;
+    SMRange statement;
+    bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
+  };
+
   /// Ways with the same `choice` exclude each other by their guards, and agree up to their communication.
   struct Way {
     AtomicStep step;
@@ -76,6 +88,9 @@ private:
     std::map<VariableId, Term> values; ///< Of what has been assigned.
     unsigned choice = 0;
     bool surelyFails = false;
+    /// Where ranges are tested late: some value has left its range; the step fails unless the bound leaves it out.
+    Term overflow = nullptr, lateFailure = nullptr;
+    std::vector<Stretched> stretched;
   };
   using Ways = std::vector<Way>;
 
@@ -138,8 +153,9 @@ private:
       cause.range = running;
       addCauses(way, cause);
     }
-    check(way, substituted(simplified(lowered.defined), way, done));
-    return substituted(simplified(lowered.value), way, done);
+    auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
+    check(way, substituted(withinRanges(lowered.defined), way, done));
+    return substituted(withinRanges(lowered.value), way, done);
   }
 
   std::vector<Term> scalarsOf(Term value) {
@@ -172,11 +188,43 @@ private:
     Term broken = terms.notOf(simplified(condition));
     if (broken == never)
       return;
+    if (rangeTest == RangeTest::AtEnd) {
+      way.overflow = terms.orOf({orNever(way.overflow), broken});
+      if (!is_contained(way.stretched, storing))
+        way.stretched.push_back(storing);
+      return;
+    }
     way.surelyFails |= isConstant(broken);
     cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
     cause.range = running;
-    way.now.failure = terms.orOf({way.now.failure, cause.condition});
     addCauses(way, cause);
+    if (rangeTest == RangeTest::Late)
+      way.overflow = terms.orOf({orNever(way.overflow), broken});
+    if (way.overflow)
+      way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
+    if (rangeTest != RangeTest::Late)
+      way.now.failure =
+          terms.orOf({way.now.failure,
+                      way.overflow ? terms.andOf({cause.condition, terms.notOf(way.overflow)}) : cause.condition});
+  }
+
+  Term orNever(Term condition) const { return condition ? condition : never; }
+
+  /// Tests the variables that have been outside of their ranges, at the end of the step.
+  void checkStretched(Way &way) {
+    SaveAndRestore late(rangeTest, RangeTest::Late);
+    for (auto [id, index, statement] : way.stretched) {
+      running = statement;
+      const ProgramVariable &type = variables[id];
+      if (index)
+        checkRange(way, type,
+                   terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
+                                    elementOf(current(way, id), index), terms.number(Sort::integer(), *type.low)));
+      else if (type.sort.kind == SortKind::Array)
+        storedArray(way, type, current(way, id), /*checks=*/true);
+      else
+        checkRange(way, type, current(way, id));
+    }
   }
 
   /// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
@@ -195,8 +243,11 @@ private:
       if (const StepInput &input = action.inputs[scalar->variable() - FirstInput];
           input.low && !(*input.low < *type.low) && !(*type.high < *input.high))
         return;
-    check(way, withinRange(terms, type, scalar, /*element=*/true),
-          {FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high});
+    Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
+    if (type.written && type.written->column == 0 && type.written->type.innermost().isSequence())
+      cause.detail = type.written->type.innermost().isList() ? "the list has no room: its length "
+                                                             : "the set has no room: its size ";
+    check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
   }
 
   void assume(Way &way, Term condition) {
@@ -269,6 +320,10 @@ private:
       auto [id, index] = place;
       Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
       Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
+      SaveAndRestore test(rangeTest, !elastic                                ? RangeTest::Now
+                                     : id < stateVariables && (*elastic)[id] ? RangeTest::AtEnd
+                                                                             : RangeTest::Late);
+      storing = {id, index, running};
       if (sort.kind == SortKind::Array)
         value = storedArray(way, variables[id], value, checks);
       else if (checks)
@@ -281,6 +336,8 @@ private:
   //===--------------------------------------------------------------------===//
   // Actions
   //===--------------------------------------------------------------------===//
+
+  static bool isNamed(const ir::Stmt &action) { return action.kind == Kind::Action && action.signature; }
 
   bool isBuffered(const ir::Stmt &action) const {
     return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
@@ -307,7 +364,15 @@ private:
   }
 
   void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
-    if (way.step.communication) {
+    if (const ir::Stmt *first = way.step.communication; first && (isNamed(*first) || isNamed(source))) {
+      refuse(source.range,
+             isNamed(*first) && isNamed(source)
+                 ? "a step can have only one name"
+                 : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
+          .note(first->range, isNamed(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
+                                              : "it does that here; `atomic { … }` makes one step without a name");
+      suggestSharing(isBuffered(source) ? source : *first);
+    } else if (first) {
       refuse(source.range,
              "a `when` or `atomic` step can have only one communication, call or action on each way through it")
           .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
@@ -319,7 +384,7 @@ private:
     way.step.action.kind = kind;
     way.step.action.label = label;
     way.choice = ++choices;
-    if (makesHalves && !(kind == ActionKind::Read && way.step.action.isOperation()))
+    if (makesHalves && !isNamed(source) && !(kind == ActionKind::Read && way.step.action.isOperation()))
       pause(way);
     if (kind != ActionKind::Event)
       way.before = std::exchange(way.now, {{}, never});
@@ -391,10 +456,28 @@ private:
     return withoutBlocked(std::move(ways));
   }
 
+  void addDuty(const ir::Stmt &s, Way &way) {
+    if (way.step.communication && !isNamed(*way.step.communication))
+      refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
+          .note(way.step.communication->range, "write the word in front of this");
+    StepDuty duty{s.range.Start, s.kind == Kind::Strong};
+    if (!s.operands.empty())
+      duty.values = valuesOf(s.value(), way);
+    way.step.action.duties.push_back(std::move(duty));
+    way.choice = ++choices;
+  }
+
   Ways runSimple(const ir::Stmt &s, Way way) {
     Ways ways;
     switch (s.kind) {
+    case Kind::Weak:
+    case Kind::Strong:
+      addDuty(s, way);
+      break;
     case Kind::Action:
+      way.step.action.signature = s.signature;
+      if (!s.operands.empty())
+        way.step.action.arguments = valuesOf(s.value(), way);
       for (LabelId label : s.labels)
         meet(ways.emplace_back(way), s, ActionKind::Event, label);
       return ways;
@@ -450,6 +533,12 @@ private:
       way.values.emplace(id, current(way, id));
     for (auto &[id, value] : way.values)
       value = terms.ifThenElse(isOther, current(other, id), value);
+    for (Term Way::*member : {&Way::overflow, &Way::lateFailure})
+      if (way.*member != other.*member)
+        way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
+    for (const Stretched &place : other.stretched)
+      if (!is_contained(way.stretched, place))
+        way.stretched.push_back(place);
     guard.resize(common);
     if (own != terms.notOf(theirs))
       guard.push_back(terms.orOf({theirs, own}));
@@ -651,6 +740,10 @@ private:
     ProgramAction &action = way.step.action;
     auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
     action.isCompound = true;
+    if (way.overflow && !action.halves.empty())
+      refuse(running, "a partner could see a value outside of its range");
+    checkStretched(way);
+    action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
     VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
     for (auto [id, value] : way.values)
       if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))
@@ -701,6 +794,7 @@ private:
   static constexpr uint32_t FirstOwnIndex = 1 << 30;
 
   ArrayRef<ChannelModel> channels;
+  const BitVector *elastic;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
@@ -713,6 +807,8 @@ private:
   SMRange running; ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
+  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
+  Stretched storing{};
   bool makesHalves = false;
   bool cutsLoops = false;      ///< Within a Retest.
   bool picksConstants = false; ///< Each value of a choice is a way of its own.
@@ -744,9 +840,24 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
   return AtomicRunner({variables, first, first, idOf}, outer.terms, outer.problem).compute(computation, causes);
 }
 
+/// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
+static bool isElastic(DataType type) {
+  type = type.innermost();
+  return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
+}
+
+static BitVector elasticVariablesOf(const ComponentModel &component) {
+  BitVector elastic;
+  for (const VariableModel &column : concat<const VariableModel>(component.variables, component.shared))
+    elastic.push_back(!column.isLocal &&
+                      (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
+  return elastic;
+}
+
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem) {
+                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges) {
+  BitVector elastic = defersRanges ? elasticVariablesOf(component) : BitVector();
   auto own = static_cast<VariableId>(component.variables.size()),
        state = own + static_cast<VariableId>(component.shared.size());
   auto idOf = [=](const ir::Variable &variable) {
@@ -768,7 +879,8 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
       if (problem || (withHalves && own == state) || (withConstants && !picks))
         continue;
       obstacle.reset();
-      auto all = AtomicRunner({variables, own, state, idOf, model.channels}, terms, obstacle)
+      auto all = AtomicRunner({variables, own, state, idOf, model.channels, defersRanges ? &elastic : nullptr}, terms,
+                              obstacle)
                      .steps(pieces, withHalves, withConstants);
       if (!obstacle)
         return all;

@@ -33,7 +33,7 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 /// variable, or if a loop has no bound.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem);
+                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges);
 
 } // namespace tenon
 

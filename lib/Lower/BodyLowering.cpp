@@ -142,7 +142,8 @@ private:
     case Kind::Arguments:
       return lowerArguments(statement, at);
     case Kind::Instance: {
-      llvm::SaveAndRestore outer(chosen, chosen.empty() ? statement.text : chosen + ", " + statement.text);
+      llvm::SaveAndRestore outer(chosen,
+                                 chosen + (chosen.empty() || statement.text.empty() ? "" : ", ") + statement.text);
       return lowerBlock(statement, at);
     }
     case Kind::Prelude: {

@@ -19,6 +19,11 @@ ChannelNames::ChannelNames(const SystemModel &system, const Model &model) : labe
     for (LabelId name : labelsInSystem(channel.label, leaf, *labels))
       add(name, channel);
   });
+  for (const SystemLeaf &leaf : system.leaves)
+    for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
+      if (step.message)
+        for (LabelId name : labelsInSystem(step.label, leaf, *labels))
+          add(name, step);
   if (!system.isFlat)
     forEachUse([&](const SystemLeaf &leaf, const ChannelModel &channel) { addRenamedValues(leaf, channel); });
 }

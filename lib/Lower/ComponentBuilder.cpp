@@ -51,7 +51,7 @@ public:
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
         finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
-  Program build();
+  Program build(bool defersRanges);
 
 private:
   /// A location whose transitions still lead to points.
@@ -118,6 +118,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
       transition.isUnfair = path.isUnfair;
+      transition.hasOwnFairness = component.fairness.isValid();
       if (path.pieces.empty())
         transition.range = place->range;
       draft.transitions.push_back(std::move(transition));
@@ -145,7 +146,8 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
   return all;
 }
 
-Program ComponentBuilder::build() {
+Program ComponentBuilder::build(bool defersRanges) {
+  transitions.defersRanges = defersRanges;
   std::vector<Draft> all = drafts();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))
@@ -292,6 +294,7 @@ void ComponentBuilder::nameLocations() {
 }
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn) {
-  return ComponentBuilder(component, model, terms, problem, mayGoOn).build();
+                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
+                         bool defersRanges) {
+  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(defersRanges);
 }

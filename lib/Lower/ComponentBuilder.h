@@ -12,7 +12,8 @@ namespace tenon {
 /// gets there. `problem` gets the error of an invalid step. `mayGoOn` is asked now and then with the statement at work,
 /// and the program is incomplete if it says no.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                  std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn);
+                  std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
+                  bool defersRanges = false);
 
 } // namespace tenon
 

@@ -5,6 +5,7 @@
 #include "AtomicSteps.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/OrderMarks.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Walk.h"
 
@@ -89,6 +90,10 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::Or:
   case ir::Op::Conditional:
     return lowerLazily(e);
+  case ir::Op::Sorts:
+    return {termOfMark(OrderMark::Sorts, terms)};
+  case ir::Op::NeedsOrder:
+    return {termOfMark(OrderMark::NeedsOrder, terms)};
   case ir::Op::Fail:
     return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
   case ir::Op::Do: {
@@ -237,6 +242,7 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
   case ir::Op::Element:
     return terms.select(a, b);
   case ir::Op::Then:
+  case ir::Op::Sure:
   case ir::Op::ToEnum:
     return b;
   case ir::Op::ToInt:

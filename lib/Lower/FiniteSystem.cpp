@@ -26,6 +26,7 @@ struct ExploredSystem {
     return graph.limit == Budget::Limit::None && steps->isIncomplete() ? Budget::Limit::States : graph.limit;
   }
   Lts takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart);
+  void dropCutSteps();
   Lts withEnd(const Lts &whole) const;
   const uint64_t *vector(StateId s) const { return graph.vector(s + skipped); }
   bool isStart(StateId s) const { return s + skipped == 0; }
@@ -34,10 +35,23 @@ struct ExploredSystem {
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
-  StateId skipped = 0; ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
+  DenseSet<StateId> atBound; ///< The states of the graph that have lost a step by dropCutSteps().
+  StateId skipped = 0;       ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
 };
 
 } // namespace
+
+void ExploredSystem::dropCutSteps() {
+  std::vector<Transition> old = std::exchange(graph.transitions, {});
+  for (size_t s = 0, begin = 0; s < graph.size(); ++s) {
+    for (const Transition &t : ArrayRef(old).slice(begin, graph.rowStart[s + 1] - begin))
+      if (steps->namedSteps()[t.action].step->isCut)
+        atBound.insert(s);
+      else
+        graph.transitions.push_back(t);
+    begin = std::exchange(graph.rowStart[s + 1], graph.transitions.size());
+  }
+}
 
 /// Moves the rows into an LTS whose alphabet also has `labels`. States in which the system may rest are idle.
 Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> labelOfAction, bool keepsStart) {
@@ -87,7 +101,7 @@ Lts ExploredSystem::withEnd(const Lts &whole) const {
     };
     if (whole.isIdle(s) && whole.successors(s).empty() && rule.isEnd(standingOf))
       isEnd.set(s);
-    else if (whole.isIdle(s) && rule.hasIdle())
+    else if ((whole.isIdle(s) && rule.hasIdle()) || (atBound.contains(s + skipped) && whole.successors(s).empty()))
       builder.setIdle(s);
   }
   auto end = static_cast<StateId>(isEnd.find_first());
@@ -111,6 +125,8 @@ Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, Stat
   std::vector<LabelId> labels;
   for (const NamedStep &named : explored->steps->namedSteps())
     labels.push_back(seenAs(system, named).label);
+  if (system.bound)
+    explored->dropCutSteps();
   Lts whole = explored->withEnd(explored->takeLts(visibleEvents(system), labels, /*keepsStart=*/false));
   std::optional<StateId> end = whole.end();
   std::vector<StateId> order;
@@ -181,6 +197,11 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   append_range(key, movers);
   for (auto mover : named.step->movers)
     key.push_back(role.isUnfair && transitionAt(system, mover).isUnfair);
+  if (any_of(named.step->movers, [&](auto mover) { return transitionAt(system, mover).hasOwnFairness; }))
+    for (const BitVector *threads : {&role.moves, &role.due}) {
+      key.push_back(UINT32_MAX);
+      append_range(key, threads->set_bits());
+    }
   auto [entry, isNew] = ruleNumbers.try_emplace(std::move(key), rules.size());
   if (isNew) {
     LabelId rule = rules.emplace_back(system.labels->variant(own, rules.size() + 1));
@@ -257,6 +278,10 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   explored = std::make_shared<ExploredSystem>(system, viewed.compiled, std::move(found));
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
+  result.threads.failsOnlyAtBound =
+      system.bound && !result.isPart && all_of(explored->graph.transitions, [&](const Transition &t) {
+        return t.target != ErrorState || viewed.compiled->namedSteps()[t.action].step->isCut;
+      });
   numberRules();
   if (view.threads == GraphView::Threads::Fair)
     addRests();
@@ -270,6 +295,8 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   result.network.components.push_back({name, lts, {}, origin});
   for (const Program &program : system.components)
     result.threads.names.push_back(program.name);
+  result.threads.strong = viewed.strong;
+  result.threads.names.resize(viewed.strong.size());
   result.threads.mayRest = [all = explored, owner = programs, exempt = viewed.passive](uint32_t thread,
                                                                                        ArrayRef<StateId> states) {
     const Program &program = owner->components[thread];

@@ -6,6 +6,7 @@
 #include "SystemChannels.h"
 #include "SystemMemory.h"
 
+#include "Restrictions.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
@@ -325,6 +326,7 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   Lowered<ProgramSystem> programs = lowerSystem(system, *this);
   if (!programs)
     return programs.failure();
+  programs->cuts = CutSteps::Fail;
   GraphView limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
@@ -367,6 +369,9 @@ static LoweredInPlace writeOutParts(ProgramSystem &parts, Lowering &lowering, co
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
                                                        bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
                                                        const ChannelValues &outer) {
+  std::string whole = system.restrictions.empty() ? "" : "`initially` and `bound` are about the whole system";
+  if (!whole.empty() && !mayStayWhole)
+    return LoweringFailure{Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*isIndivisible=*/true};
   Lowered<SystemParts> parts = lowerParts(system, *this);
   if (parts && !outer.empty())
     parts = withOuterValues(std::move(*parts), system, outer, *this);
@@ -380,8 +385,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
   // An integer that takes few values in the whole system may take any in a part.
-  std::string infinite = whyInfinite(system);
-  if (!infinite.empty() && boundParts(*programs, system))
+  std::string infinite = whole.empty() ? whyInfinite(system) : whole;
+  if (whole.empty() && !infinite.empty() && boundParts(*programs, system))
     infinite.clear();
   if (extend && infinite.empty())
     extend(*programs);
@@ -393,6 +398,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   if (!keepNeededHalves(*following, diagnostics) || !keepNeededHalves(*programs, diagnostics))
     return std::nullopt;
   gatherVariables(*following);
+  if (LoweredInPlace restricted = addRestrictions(*following, system, *this); !restricted)
+    return restricted.failure();
   auto kept = [&](const DividedNetwork &made) {
     return extend || !outer.empty() ? made : dataCache[system.name] = made;
   };

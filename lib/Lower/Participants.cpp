@@ -58,6 +58,9 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
           channel ? model.channels[*channel].isOperation() : component.isBuffer)
         part.role = channel && binary_search(component.writes, *channel) ? Participant::Part::Role::Call
                                                                          : Participant::Part::Role::Offer;
+    for (const ChannelModel &step : component.steps)
+      for (Participant::Part &part : parts)
+        part.isChannel |= step.message && part.written == step.label;
     for (LabelId channel : program.channels)
       for (const LongerLabel &longer : longerLabels(channel, participant.leaf, *model.labels))
         if (model.channels[*model.findChannel(channel)].valuesNamed(longer.parts)) {

@@ -11,6 +11,7 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
@@ -18,6 +19,7 @@
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Lower/WrittenOut.h"
 
+#include "Restrictions.h"
 #include "SystemChannels.h"
 #include "SystemMemory.h"
 #include "llvm/ADT/STLExtras.h"
@@ -48,11 +50,14 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
   ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
-  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange statement) {
-    stop.range = statement;
-    stop.limit = budget.exceeded();
-    return stop.limit == Budget::Limit::None;
-  });
+  Program lowered = lowerBody(
+      component, lowering.theModel(), terms, problem,
+      [&](llvm::SMRange statement) {
+        stop.range = statement;
+        stop.limit = budget.exceeded();
+        return stop.limit == Budget::Limit::None;
+      },
+      options.defersRanges);
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;
@@ -93,7 +98,8 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 // Systems
 //===----------------------------------------------------------------------===//
 
-Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
+static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options) {
+  options.defersRanges = system.hasBound();
   SystemParts result{std::make_shared<TermContext>(), {}};
   ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
@@ -111,6 +117,32 @@ Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowe
     result.programs.push_back(std::move(*program));
   }
   return result;
+}
+
+namespace {
+
+/// The goals about a system and their review all begin with the same parts.
+struct LatestParts {
+  const SystemModel *system = nullptr;
+  SystemParts parts;
+};
+
+} // namespace
+
+Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
+  // The program of a process can be too large to keep twice.
+  if (!options.clean || lowering.theModel().findSystem(system.name) != &system ||
+      llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return !leaf.component; }))
+    return lowerEachPart(system, lowering, options);
+  LatestParts &latest = lowering.memo<LatestParts>();
+  if (latest.system != &system) {
+    Lowered<SystemParts> parts = lowerEachPart(system, lowering, options);
+    if (!parts)
+      return parts;
+    latest = {&system, std::move(*parts)};
+  }
+  return SystemParts{std::make_shared<TermContext>(latest.parts.terms, latest.parts.terms->size()),
+                     latest.parts.programs};
 }
 
 /// Whether the name is a path like `Outer.Inner.P` that leads to the leaf, or to a composite around it.
@@ -194,6 +226,8 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
+  if (LoweredInPlace restricted = addRestrictions(*result, system, lowering); !restricted)
+    return restricted.failure();
   if (!options.keepsChoices && hasChoices(*result))
     if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
       return copied.failure();
@@ -270,7 +304,8 @@ std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId la
 VariableIds tenon::variablesOfLeaves(const SystemModel &system) {
   std::vector<VariableId> offsets;
   VariableId offset = 0;
-  for (const SystemLeaf &leaf : system.leaves) {
+  for (const SystemLeaf &leaf :
+       llvm::concat<const SystemLeaf>(system.leaves, system.leaves)) { // `old` has the second row.
     offsets.push_back(offset);
     offset += leaf.component ? static_cast<VariableId>(leaf.component->variables.size()) : 0;
   }
@@ -290,6 +325,12 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
     for (const ObserverTransition &transition : state.transitions) {
       Location to = transition.target == ErrorTarget ? ErrorLocation : transition.target;
       ProgramAction action;
+      if (transition.isAboutSteps) {
+        program.transitions.push_back(
+            {i, ProgramAction::constraint(lowered.terms->boolean(false)), to, transition.range, {}});
+        program.transitions.back().breach = breachOf(*transition.constraint, system, lowered);
+        continue;
+      }
       if (!transition.constraint) {
         for (LabelId label : transition.labels) {
           action.label = label;

@@ -65,6 +65,11 @@ static std::string negatedText(const ir::Expr &condition) {
 }
 
 static std::string testText(const ControlEdge &edge) {
+  // The premise of `==>` stands under a negation that has no text.
+  if (const ir::Expr &test = *edge.test->value(); !edge.isNegated && test.op == ir::Op::Not && test.range.isValid() &&
+                                                  test.operand(0).range.Start == test.range.Start &&
+                                                  test.operand(0).range.End == test.range.End)
+    return negatedText(test.operand(0));
   return edge.isNegated ? negatedText(*edge.test->value()) : sourceText(edge.test->value()->range);
 }
 
@@ -171,6 +176,8 @@ bool StepTransitions::isPlain(const ControlEdge &edge) const {
   if (edge.test)
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
   const ir::Stmt &source = *edge.action;
+  if (defersRanges && source.target)
+    return false;
   bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
   return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
          !(communicates && model.channels[source.channel].message);
@@ -212,7 +219,7 @@ std::pair<bool, bool> StepTransitions::waysOut(const ir::Stmt &action) {
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
     for (const AtomicStep &step :
-         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem))
+         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, defersRanges))
       (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) = true;
   return known->second;
 }
@@ -222,7 +229,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem)) {
+  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, defersRanges)) {
     if (path.onlyFails && !step.action.defined)
       continue;
     if (path.onlyFails)

@@ -20,6 +20,8 @@ public:
   /// This is a StepFinder::WaysOut.
   std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
+  bool defersRanges = false; ///< As in ProgramOptions.
+
 private:
   bool isPlain(const ControlEdge &edge) const;
   std::vector<ProgramTransition> ofPlain(const ControlEdge &edge);

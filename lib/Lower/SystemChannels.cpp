@@ -240,6 +240,8 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
       action.guard = terms.boolean(false);
   for (Term *term : {&action.guardAfter, &action.definedAfter})
     *term = withInputs(terms, *term, own);
+  if (action.fits)
+    action.fits = withInputs(terms, action.fits, own);
   for (ProgramAction::Store &store : action.stores)
     store.value = withInputs(terms, store.value, own);
   for (FailureCauses::Cause &cause : action.causes.all)
@@ -363,6 +365,42 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
+/// A step whose arguments are a part of its labels writes them to a channel that nobody reads. Returns false after an
+/// error.
+static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
+                       ProgramSystem &result, DiagnosticEngine &diagnostics) {
+  DenseMap<LabelId, SMRange> spelled;
+  DenseSet<LabelId> good;
+  for (const SyncRule &rule : rules.all)
+    for (const SyncRule::Part &part : rule.parts) {
+      const ComponentModel *component = system.leaves[part.action.leaf].component;
+      const ChannelModel *channel = component && component->isStep(part.action.label) ? known.find(rule.name) : nullptr;
+      Program &program = result.components[part.action.leaf];
+      if (!channel || std::erase(program.events, rule.label) == 0)
+        continue;
+      spelled[rule.name] = channel->range;
+      good.insert(rule.label);
+      program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
+      for (ProgramTransition &transition : program.transitions)
+        if (ProgramAction &action = transition.action; action.label == rule.label) {
+          action.kind = ActionKind::Write;
+          action.sent = action.arguments;
+          action.message = action.signature;
+          if (!channel->message || *channel->message != *action.signature)
+            good.erase(rule.label);
+        }
+    }
+  for (const SyncRule &rule : rules.all)
+    if (spelled.contains(rule.name) && !good.contains(rule.label)) {
+      diagnostics
+          .error(spelled[rule.name], "in '" + system.name + "', '" + result.labels->plainText(rule.name) +
+                                         "' is the name of a step and of something with other values")
+          .note("only a `property` takes part in a step; give the two different names");
+      return false;
+    }
+  return true;
+}
+
 static bool usesMemory(const ComponentModel &source, const Program &program) {
   auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
   return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source));
@@ -411,6 +449,8 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
   result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
     applyRules(number, result.components[number], images[number], *result.terms);
+  if (!spellSteps(*rules, system, known, result, lowering.theDiagnostics()))
+    return std::nullopt;
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
   for (auto [number, leaf, program] : enumerate(system.leaves, result.components))

@@ -59,6 +59,12 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
       ProgramAction &action = step.action;
       if (!isContested(action, program, users[action.label])) {
         action.halves.clear();
+      } else if (action.fits) {
+        diagnostics
+            .error(step.range, "under a `bound`, this step could show a partner in '" +
+                                   system.labels->plainText(action.label) + "' a value outside of its range")
+            .note("both use the same shared variables; store the value in a step of its own");
+        return false;
       } else if (action.halves.empty() && !(action.kind == ActionKind::Read && action.isOperation())) {
         diagnostics
             .error(step.range, "a partner in '" + system.labels->plainText(action.label) +

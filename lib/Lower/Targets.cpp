@@ -47,6 +47,7 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     }
   require(action, std::exchange(action.defined, nullptr), terms);
   require(action, std::exchange(action.definedAfter, nullptr), terms);
+  require(action, std::exchange(action.fits, nullptr), terms);
   action.causes = {};
   for (ProgramAction &half : action.halves)
     blockFailuresOf(half, system);

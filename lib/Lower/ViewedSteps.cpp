@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon {
 
 LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
-  if (named.step->movers.empty())
+  if (named.step->movers.empty() || named.step->isCut)
     return LabelTable::Tau;
   const ProgramAction &action = transitionAt(system, named.step->movers.front()).action;
   return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
@@ -22,7 +22,9 @@ LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
 
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
   LabelId rule = ruleWithValues(system, named);
-  LabelId name = named.step->movers.empty() ? rule : transitionAt(system, named.step->movers.front()).action.label;
+  LabelId name = named.step->movers.empty() || named.step->isCut
+                     ? rule
+                     : transitionAt(system, named.step->movers.front()).action.label;
   LabelId seen = system.visible(name);
   if (seen == LabelTable::Tau || rule == name)
     return {seen, seen};
@@ -31,8 +33,8 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
                          const GraphView &view)
-    : system(programs), valuations{BitVector(view.conditions.size())}, leaves(source.leaves),
-      isFair(view.threads == GraphView::Threads::Fair) {
+    : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
+      leaves(source.leaves), isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
   for (const ir::ExprRef &condition : view.conditions) {
     DefinedTerm term = expressions.lower(*condition);
@@ -84,6 +86,20 @@ bool ViewedSteps::isAwaited(uint32_t component) const {
   });
 }
 
+static bool isStoredOnDuty(VariableId id, const ProgramSystem &system) {
+  DenseSet<LabelId> labels;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions)
+      if (!transition.action.duties.empty() && transition.action.label != LabelTable::Tau)
+        labels.insert(transition.action.label);
+  return any_of(system.components, [&](const Program &program) {
+    return any_of(program.transitions, [&](const ProgramTransition &t) {
+      return (!t.action.duties.empty() || labels.contains(t.action.label)) &&
+             is_contained(t.action.variablesWritten(), id);
+    });
+  });
+}
+
 /// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
 StepPlan ViewedSteps::plan(const GraphView &view) const {
   ProgramSystem watched = system;
@@ -97,6 +113,20 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
         if (any_of(view.labels, [&](LabelId label) { return system.labels->covers(system.visible(rule), label); }))
           monitor.events.push_back(system.visible(rule));
     llvm::sort(monitor.events);
+  }
+  // A duty is about the steps that change the state, also in a variable that nobody reads.
+  if (any_of(leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->fairness.isValid(); }) &&
+      isFair) {
+    for (VariableId id = 0; const SystemLeaf &leaf : leaves)
+      for (const VariableModel &variable :
+           leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>()) {
+        if (!variable.isLocal && isStoredOnDuty(id, system))
+          watched.observed.push_back(id);
+        ++id;
+      }
+    StepPlan steps = planSteps(watched, {});
+    steps.namesSteps = true;
+    return steps;
   }
   // Whether a call has changed its provider shows only in the variables that are kept.
   StepPlan steps =
@@ -130,6 +160,34 @@ static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<
           none_of(action.stores, fetches));
 }
 
+/// A component with `weak` or `strong` has no fairness as a thread, and is no reliable partner without a duty.
+void ViewedSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) const {
+  BitVector served;
+  const std::string *values = named.dutyValues.data();
+  for (auto mover : named.step->movers) {
+    const ProgramTransition &transition = transitionAt(system, mover);
+    if (!transition.hasOwnFairness)
+      continue;
+    role.moves.reset(mover.first);
+    role.due.reset(mover.first);
+    if (transition.action.duties.empty() || !named.changesState) {
+      role.due.reset();
+      continue;
+    }
+    for (const StepDuty &duty : transition.action.duties) {
+      auto [entry, isNew] = dutyNumbers.try_emplace({mover.first, duty.site.getPointer(), *values++}, strong.size());
+      if (isNew)
+        strong.push_back(duty.isStrong);
+      served.resize(strong.size());
+      served.set(entry->second);
+    }
+  }
+  role.moves |= served;
+  if (!role.isUnfair)
+    role.due |= served;
+  role.isUnfair = role.due.none();
+}
+
 ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
@@ -161,6 +219,8 @@ ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
   role.acts = acts ? role.moves : nobody;
   if (onlyReads && !writes)
     role.acts.reset(movers.front().first);
+  if (isFair)
+    addDuties(named, role);
   return role;
 }
 

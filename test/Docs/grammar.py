@@ -16,6 +16,9 @@ WIDTH = 110
 # Spellings that a set of tokens stands for.
 CLASSES = {"Upper": "Name", "Lower": "name", "Integer": "integer", "Decimal": "decimal", "String": "string", "EOF": "end",
            "ControllerSpec": "'controllerSpec'", "LtlProperty": "'ltl_property'", "NamesWord": "name", "LabelsWord": "name",
+           "SetType": "( 'set' | 'list' )", "Struct": "( 'struct' | 'union' )", "Optional": "'?'", "Tag": "name",
+           "Collect": "'set'", "StepWord": "'step'", "FairnessWord": "( 'weak' | 'strong' )",
+           "RestrictionWord": "( 'initially' | 'bound' )",
            "SetEnd": "'>'", "SizeOf": "'#'", "TypedConst": "'const'", "ReadOnly": "'const'", "ByReference": "'&'",
            "Postfix": "( '++' | '--' )", "CaseColon": "':'",
            "ControlWord": "( 'controller' | 'gr' | 'heuristic' | 'monolithicDirector' | 'checkCompatibility' | 'plant' | 'controlled_det' )"}

@@ -3,6 +3,7 @@
 #include "CommandReader.h"
 #include "Session.h"
 
+#include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/AnimationReport.h"
@@ -97,6 +98,7 @@ private:
   bool goOnWith(std::unique_ptr<Animation> other, size_t number, llvm::StringRef wanted);
   bool changeToSavedForm(size_t number, llvm::StringRef wanted);
   void showMoves();
+  void nameValuesOf(Run::Step &step, size_t number);
   void showStep(size_t number);
   void showBreach(Animation::Breach breach, llvm::StringRef before, llvm::StringRef after);
   void showState();
@@ -119,6 +121,8 @@ private:
   /// at the end.
   std::string watcher;
   std::vector<bool> isWatched;
+  std::optional<ValueNamer> namer;
+  size_t namedSteps = 0; ///< How many steps of the animation it has followed.
   std::string violated, howViolated;
   bool isOver = false, isUnsaved = false;
 };
@@ -226,19 +230,38 @@ void Console::showMoves() {
     os << "  nothing of the menu '" << menu->name << "' is possible; 'run' does other actions\n";
 }
 
+void Console::nameValuesOf(Run::Step &step, size_t number) {
+  if (std::exchange(namedSteps, number + 1) != number || number == 0) {
+    namer.reset();
+    Run run = animation->run();
+    if (run.programs)
+      namer.emplace(run);
+    for (size_t i = 0; namer && i < number; ++i)
+      namer->nameStep(run.trace[i]);
+  }
+  if (namer && step.isInitialChoice)
+    namedSteps = 0;
+  else if (namer)
+    namer->nameStep(step);
+}
+
 void Console::showStep(size_t number) {
   reply.steps.push_back(number);
   Run::Step step = animation->trace()[number];
   locate(step, lowering);
+  nameValuesOf(step, number);
   if (number < isWatched.size() && isWatched[number] && isOnPlan(number + 1))
     step.movers.push_back(watcher);
   os << number + 1 << ": " << describe(step) << "  " << shownNames(*animation, step.movers);
   for (const std::string &part : {join(describeValues(step.values, session.options().verbose), ", "), step.lines()})
     os << (part.empty() ? "" : "  ") << part;
   os << '\n';
-  for (const Animation::Breach &breach : animation->breaches())
-    if (breach.steps == number + 1)
+  for (Animation::Breach breach : animation->breaches())
+    if (breach.steps == number + 1) {
+      if (namer && breach.condition)
+        namer->nameCondition(*breach.condition);
       showBreach(breach, "this step breaks ", "");
+    }
 }
 
 void Console::showBreach(Animation::Breach breach, StringRef before, StringRef after) {
@@ -275,11 +298,15 @@ static StringMap<std::string> statementsAfter(const Run &run, StringRef system, 
 }
 
 void Console::showState() {
-  StringMap<std::string> statements = statementsAfter(animation->run(), system, lowering);
+  Run run = animation->run();
+  std::vector<Valuation> values = animation->values();
+  if (run.programs && !values.empty())
+    ValueNamer(run).nameState(values);
+  StringMap<std::string> statements = statementsAfter(run, system, lowering);
   for (const auto &[component, state] : animation->statesWithParts())
     os << "  " << animation->shown(component) << ": "
        << (statements.contains(component) ? statements[component] : state) << '\n';
-  for (const std::string &value : describeValues(animation->values(), /*withInner=*/true))
+  for (const std::string &value : describeValues(values, /*withInner=*/true))
     os << "  " << value << '\n';
 }
 
@@ -364,6 +391,7 @@ Error Console::setVariable(StringRef arguments) {
     return error;
   if (programs)
     animation = std::move(programs);
+  namedSteps = 0;
   return Error::success();
 }
 
@@ -669,6 +697,7 @@ Error Console::follow(const Run &run) {
   if (!fitting)
     return problem("the system has no transition system");
   animation = std::move(fitting);
+  namedSteps = 0;
   forgetPlan();
   std::optional<Network> network = run.network ? lowering.networkNamed(system) : std::nullopt;
   if (network && run.partOf(*network).begin() != run.network->components.data())
@@ -792,6 +821,7 @@ bool Console::goOnWith(std::unique_ptr<Animation> other, size_t number, StringRe
   if (!fits || !offers(number - 1, wanted))
     return false;
   animation = std::move(other);
+  namedSteps = 0;
   return true;
 }
 

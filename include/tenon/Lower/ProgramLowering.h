@@ -25,6 +25,7 @@ struct ProgramOptions {
   /// within
   /// terms. A component by itself always has both as loops (WrittenOut.h).
   bool keepsChoices = false;
+  bool defersRanges = false; ///< The system has a bound, so actions get ProgramAction::fits. lowerParts() sets it.
 };
 
 /// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the

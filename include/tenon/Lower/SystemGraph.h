@@ -50,6 +50,7 @@ struct SystemGraph {
   bool isReduced = false;
   /// It has only some states, and ERROR stands for the others. Its cycles and terminal sets are real.
   bool isPart = false;
+
   /// A step that changes conditions is seen as one of these labels, in place of its `plain` one.
   struct Change {
     LabelId label, plain;

@@ -5,6 +5,7 @@
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Lower/SystemGraph.h"
+#include <map>
 
 namespace tenon {
 
@@ -32,14 +33,18 @@ public:
   std::shared_ptr<const CompiledSteps> compiled; ///< They are named.
   llvm::BitVector passive; ///< These are buffers, properties and the providers of shared variables.
   std::vector<llvm::BitVector> valuations;
+  /// It has a bit for each leaf, and then for each duty that roleOf() has met. Those of `strong` are set.
+  mutable llvm::BitVector strong;
 
 private:
   bool isCrash(uint32_t component, const ProgramTransition &transition) const;
   bool isAwaited(uint32_t component) const;
   StepPlan plan(const GraphView &view) const;
+  void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;
   bool isFair;
+  mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> tests;
   /// A tree with a level for each condition, and two entries for each node. An entry of the last level is a position in

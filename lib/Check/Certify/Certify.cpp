@@ -181,7 +181,8 @@ std::optional<bool> certifyProgress(const Network &network, const ProgressClaim 
   std::optional<uint64_t> count = countViolations(graph, claim.requirement, reachesError);
   if (!count)
     return sets.empty() ? std::nullopt : std::optional(true);
-  return *count == *claim.count && (*count != 0 || !reachesError) && sets.empty() == (*count == 0);
+  return *count == *claim.count && (*count != 0 || !reachesError || claim.failsOnlyAtBound) &&
+         sets.empty() == (*count == 0);
 }
 
 //===----------------------------------------------------------------------===//
@@ -224,10 +225,14 @@ private:
     options.rests = question.choice != Choice::Arbitrary;
     options.threads = isWeak() ? question.threads : nullptr;
     options.limit = MaxPositions;
+    options.endsAtError = isBounded();
     return RunGraphBuilder(formula, graph, occurring, options).build(prefix, from);
   }
   /// Every finite run goes on to a fair one, so for prefixes the two kinds of fairness are the same.
   bool isWeak() const { return question.choice == Choice::Weak && !question.byPrefix; }
+  bool isBounded() const {
+    return question.threads && question.threads->failsOnlyAtBound && network.components.front().lts->hasError();
+  }
   bool isFair(llvm::ArrayRef<Step> cycle, Configuration c);
   std::optional<bool> failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c);
 
@@ -241,14 +246,17 @@ private:
 
 std::optional<bool> FormulaCertifier::holds() {
   // A formula with too many positions may still have few on the runs of a small system.
-  if (isWeak() && isPlainGraph(network))
+  if (isWeak() && (isPlainGraph(network) || isBounded()))
     if (std::optional<RunGraph> anything = runs({}, RunGraphBuilder::Chaos))
       if (ValuedRuns valued(*anything, formula, MaxPositions); !valued.isCutOff())
         return holdsOnFairRuns(network, *question.threads, formula, *anything, valued, budget);
+  // The checks below know nothing of strong fairness, nor of the probability of a run that must stay within a bound.
+  if (isWeak() ? question.threads->strong.any() : isBounded() && question.choice == Choice::Fair && !question.byPrefix)
+    return std::nullopt;
   std::optional<RunGraph> all = runs({}, graph.initial());
   if (!all)
     return std::nullopt;
-  if (question.choice != Choice::Arbitrary && !isWeak()) {
+  if (question.choice != Choice::Arbitrary && !isWeak() && !isBounded()) {
     std::optional<Outcomes> outcomes = randomOutcomes(*all, formula, MaxPositions);
     return outcomes ? std::optional(!outcomes->canFail) : std::nullopt;
   }
@@ -283,13 +291,16 @@ std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelI
 
 bool FormulaCertifier::isFair(llvm::ArrayRef<Step> cycle, Configuration c) {
   std::map<unsigned, size_t> waits;
+  llvm::BitVector neglected = question.threads->strong;
   for (const Step &step : cycle) {
+    neglected.reset(question.threads->byRule.lookup(step.visibleLabel).moves);
     for (unsigned thread : waitingThreads(graph, graph.number(c), step.visibleLabel, *question.threads))
       ++waits[thread];
     for (auto [mover, target] : llvm::zip(step.movers, step.targets))
       c[mover] = target;
   }
-  return !llvm::is_contained(llvm::make_second_range(waits), cycle.size());
+  return !llvm::is_contained(llvm::make_second_range(waits), cycle.size()) &&
+         llvm::none_of(neglected.set_bits(), [&](unsigned thread) { return waits.contains(thread); });
 }
 
 std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {

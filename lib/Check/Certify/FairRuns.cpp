@@ -34,12 +34,15 @@ private:
   void forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles::Role &, Pair)> visit) const;
   uint32_t &markOf(Pair pair) { return atoms[pair.atom].marks[pair.state]; }
   bool hasFairRun(llvm::ArrayRef<Pair> component);
+  bool hasStronglyFairRun(llvm::ArrayRef<Pair> pairs);
+  bool letsUntilsArrive(llvm::ArrayRef<Pair> component) const;
 
   const Lts &lts;
   const FlatFormula &formula;
   const RunGraph &anything;
   const Budget &budget;
   unsigned threadCount;
+  llvm::BitVector strong;
   std::map<LabelId, size_t> letters{{LabelTable::Tau, 0}};
   std::vector<size_t> letterOf;          ///< By action.
   std::vector<ThreadRoles::Role> roleOf; ///< By action.
@@ -53,7 +56,7 @@ private:
 FairRuns::FairRuns(const Network &network, const ThreadRoles &threads, const FlatFormula &formula,
                    const RunGraph &anything, const ValuedRuns &valued, const Budget &budget)
     : lts(*network.components.front().lts), formula(formula), anything(anything), budget(budget),
-      threadCount(threads.names.size()), atomsAt(anything.next.size()) {
+      threadCount(threads.names.size()), strong(threads.strong), atomsAt(anything.next.size()) {
   for (LabelId label : formula.labels())
     letters.emplace(label, letters.size());
   for (Action action = 0; action <= lts.alphabet().size(); ++action) {
@@ -94,7 +97,8 @@ void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles:
   const Rows &next = atoms[from.atom].next;
   for (const Transition &t : lts.successors(from.state))
     for (uint32_t atom : next[letterOf[t.action]])
-      visit(roleOf[t.action], {t.target, atom});
+      if (t.target != ErrorState) // It stands for what lies beyond a bound.
+        visit(roleOf[t.action], {t.target, atom});
   if (lts.successors(from.state).empty())
     for (uint32_t atom : next.front())
       visit({}, {from.state, atom});
@@ -103,16 +107,8 @@ void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles:
 /// Whether a run can stay in a component so that every until arrives, and no thread waits for ever. Each step from a
 /// member leads to a member or to a finished pair.
 bool FairRuns::hasFairRun(llvm::ArrayRef<Pair> component) {
-  if (component.front().atom == 0)
+  if (component.front().atom == 0 || !letsUntilsArrive(component))
     return false;
-  for (size_t i = 0; i < formula.size(); ++i) {
-    auto keeps = [&](Pair pair) {
-      const FlatFormula::Values &values = atoms[pair.atom].values;
-      return values[i] == formula.isNegated(i) || formula.arrives(i, values);
-    };
-    if (formula.isUntil(i) && llvm::none_of(component, keeps))
-      return false;
-  }
   bool hasCycle = false;
   llvm::BitVector starving(threadCount, true), due(threadCount);
   for (Pair pair : component) {
@@ -127,7 +123,60 @@ bool FairRuns::hasFairRun(llvm::ArrayRef<Pair> component) {
       due |= roleOf[t.action].due;
     starving &= due;
   }
-  return hasCycle && starving.none();
+  return hasCycle && starving.none() && (strong.none() || hasStronglyFairRun(component));
+}
+
+bool FairRuns::letsUntilsArrive(llvm::ArrayRef<Pair> component) const {
+  for (size_t i = 0; i < formula.size(); ++i) {
+    auto keeps = [&](Pair pair) {
+      const FlatFormula::Values &values = atoms[pair.atom].values;
+      return values[i] == formula.isNegated(i) || formula.arrives(i, values);
+    };
+    if (formula.isUntil(i) && llvm::none_of(component, keeps))
+      return false;
+  }
+  return true;
+}
+
+/// The same for any set of pairs. A run that never moves a strong thread ends up where that is unable to move.
+bool FairRuns::hasStronglyFairRun(llvm::ArrayRef<Pair> pairs) {
+  std::map<std::pair<StateId, uint32_t>, uint32_t> numbers;
+  for (Pair pair : pairs)
+    numbers.try_emplace({pair.state, pair.atom}, numbers.size());
+  auto forEachInnerStep = [&](llvm::function_ref<void(uint32_t, const ThreadRoles::Role &, uint32_t)> visit) {
+    for (uint32_t from = 0; from < pairs.size(); ++from)
+      forEachStep(pairs[from], [&](const ThreadRoles::Role &role, Pair to) {
+        if (auto known = numbers.find({to.state, to.atom}); known != numbers.end())
+          visit(from, role, known->second);
+      });
+  };
+  Rows next(pairs.size());
+  forEachInnerStep([&](uint32_t from, const ThreadRoles::Role &, uint32_t to) { next[from].push_back(to); });
+  std::vector<uint32_t> component = strongComponents(next);
+  std::map<uint32_t, llvm::BitVector> moves; // It has the components with a cycle.
+  forEachInnerStep([&](uint32_t from, const ThreadRoles::Role &role, uint32_t to) {
+    if (component[from] == component[to])
+      moves[component[from]] |= role.moves;
+  });
+  std::map<uint32_t, std::vector<Pair>> members;
+  for (auto [pair, number] : llvm::zip(pairs, component))
+    members[number].push_back(pair);
+  for (const auto &[number, moving] : moves) {
+    std::vector<Pair> harmless;
+    llvm::BitVector starving(threadCount, true);
+    for (Pair pair : members[number]) {
+      llvm::BitVector due;
+      for (const Transition &t : lts.successors(pair.state))
+        due |= roleOf[t.action].due;
+      starving &= due.reset(moving);
+      if (!due.anyCommon(strong))
+        harmless.push_back(pair);
+    }
+    if (starving.none() && letsUntilsArrive(harmless) &&
+        (harmless.size() == members[number].size() || hasStronglyFairRun(harmless)))
+      return true;
+  }
+  return false;
 }
 
 std::optional<bool> FairRuns::allSatisfy() {

@@ -136,6 +136,8 @@ void RunGraphBuilder::expand(uint32_t node) {
   } else {
     const std::vector<ConfigurationGraph::Edge> &edges = configurations.edges(configuration);
     for (const ConfigurationGraph::Edge &edge : edges) {
+      if (options.endsAtError && edge.target == ConfigurationGraph::Error)
+        continue;
       Position reached = after(position, edge.label);
       if (options.threads)
         reached.waiting = waitingThreads(configurations, configuration, edge.rule, *options.threads);

@@ -83,6 +83,7 @@ constexpr size_t MaxStepsPerNode = 20;
 
 /// After a step into ERROR, any steps follow.
 struct RunGraphOptions {
+  bool endsAtError = false; ///< No run takes a step to ERROR.
   /// Where nothing is possible, silence follows for ever; otherwise runs end there.
   bool rests = true;
   const ThreadRoles *threads = nullptr; ///< They are given for weak fairness.

@@ -221,7 +221,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
 
 void Checker::certifyInSource(Answer &result, const Question &question) const {
   const Model &model = lowering.theModel();
-  if (result.certified != true)
+  if (result.certified != true || (question.goal && !question.goal->mapping.empty()))
     return;
   switch (result.kind) {
   case CheckKind::Deadlock:
@@ -437,6 +437,8 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     certifyInSource(result, question);
   if (options.review)
     review->run(results, question);
+  if (options.review && question.isAboutClosedSystem())
+    noteBound(question);
   return std::exchange(results, {});
 }
 
@@ -481,6 +483,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   }
   if (kind == CheckKind::Contract)
     return checkContract(question, definition);
+  if (kind == CheckKind::Refinement && question.goal && !question.goal->mapping.empty())
+    return checkMapping(question);
   if (kind == CheckKind::Stuck)
     return checkStuck(question, definition);
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
@@ -527,12 +531,26 @@ static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &re
   review.reviewFormula(result, checked, finding);
 }
 
+/// The rules and the interfaces reason about parts, and about single states.
+static std::string whyOnlyAsWhole(const Question &question, const Model &model) {
+  const SystemModel *system = model.findSystem(question.system);
+  const ObserverModel *observer = model.findObserver(question.property);
+  if (system && !system->restrictions.empty() && question.aim != Goal::Kind::Contract)
+    return "`initially` and `bound` are about the whole system";
+  return observer && observer->isAboutSteps ? "an invariant with `old` is about the steps of the whole system" : "";
+}
+
 void Checker::checkFromSource(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
   const Engine *engine = kind == CheckKind::Interface ? nullptr : question.method.engine;
   Task task = taskFor(question, SafetyAim());
   task.engines = options.engines.get();
-  Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
+  std::string obstacle = whyOnlyAsWhole(question, lowering.theModel());
+  if (!obstacle.empty() && !engine)
+    return addUnknown(question, kind, "", std::move(obstacle));
+  Expected<Finding> finding = !obstacle.empty() ? Expected<Finding>(createStringError(obstacle))
+                              : engine          ? engine->attempt(task, lowering.theBudget())
+                                                : decide(task, nullptr);
   if (finding.errorIsA<InternalError>())
     return addUnknown(question, kind, "", toString(finding.takeError()));
   if (finding.errorIsA<UnfitSystem>() && question.method.isBinding) {

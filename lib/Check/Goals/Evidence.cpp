@@ -27,6 +27,7 @@ Answer answerFrom(ProgramEvidence evidence) {
     answer.evidence = std::move(*evidence.invariant);
   answer.statistics = evidence.statistics;
   answer.searched = evidence.searched;
+  answer.verboseNotes = std::move(evidence.verboseNotes);
   answer.reachesError = evidence.reachesError;
   return answer;
 }

@@ -125,7 +125,11 @@ bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
 Lowered<LiveSystem> FormulaExplorer::run() {
   // So many states cost about as much as the passes.
   constexpr uint64_t FewStates = uint64_t(1) << 11;
-  if (question.meaning.fair == Choice::Fair || question.method.engine || over.isSafety())
+  const SystemModel &system = *lowering.theModel().findSystem(question.system);
+  bool needsGraph = system.hasBound() || any_of(system.leaves, [](const SystemLeaf &leaf) {
+                      return leaf.component && leaf.component->hasStrongFairness;
+                    });
+  if (question.meaning.fair == Choice::Fair || needsGraph || question.method.engine || over.isSafety())
     return growingGraph();
   uint64_t opening = options.engines->schedule().openingStates;
   if (Lowered<LiveSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Program/JointMonitor.h"
+#include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -149,7 +150,8 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<st
   if (std::vector<std::string> first; laterMonitors(*task.question, *task.programs, first, 1).empty())
     return std::nullopt;
   Task glance = task;
-  glance.maxStates = FewStates;
+  // A longer look would run the passes, which the joint search has to repeat.
+  glance.maxStates = std::min(FewStates, statesBeforePasses(*task.programs));
   if (Finding finding = decide(glance); finding.limit != Budget::Limit::States)
     return finding.verdict() == Verdict::Unknown ? std::nullopt : std::optional(std::move(finding));
   hasTried = true;

@@ -80,6 +80,8 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
   bool isDirect = named == &options.engines->direct();
+  if (data && data->hasBound()) // Only a graph has the steps that the bound leaves out.
+    return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
   // It takes a second to find out that the parts are too large, so a small whole comes first.

@@ -86,6 +86,11 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
       for (LabelId channel : component.channels)
         for (LabelId label : lowering.channelsOf(name).overValues(system->visible(channel), occurring))
           exempt.insert(label);
+  // To give a step a name asks nothing of it.
+  for (const SystemLeaf &leaf : data.leaves)
+    for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
+      for (LabelId label : labelsInSystem(step.label, leaf, *lowering.theModel().labels))
+        exempt.insert(label);
   erase_if(labels, [&](LabelId label) { return exempt.contains(label); });
   return labels;
 }
@@ -100,7 +105,13 @@ static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTe
 }
 
 Finding Checker::decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
-  return decide(taskFor(question, std::move(aim), &system.network), methodFor(system, question, *options.engines));
+  Finding finding =
+      decide(taskFor(question, std::move(aim), &system.network), methodFor(system, question, *options.engines));
+  if (auto *search = std::get_if<AcceptanceSearch>(&finding.found))
+    search->reachesError &= !system.threads.failsOnlyAtBound;
+  if (auto *search = std::get_if<SafetySearch>(&finding.found); search && system.threads.failsOnlyAtBound)
+    search->error.reset();
+  return finding;
 }
 
 void Checker::checkProgress(const Question &question, const LiveSystem &whole, ArrayRef<const ProgressTest *> tests,
@@ -142,7 +153,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
       isDecided ? Finding{.found = violatedBy(std::get<SafetySearch>(known->about(true).found), requirements.size()),
                           .engine = known->about(true).engine}
                 : decide(task, method);
-  const auto &search = std::get<ProgressSearch>(finding.found);
+  auto &search = std::get<ProgressSearch>(finding.found);
+  search.reachesError &= !seen.threads.failsOnlyAtBound;
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
   std::vector<LabelId> named;
@@ -168,7 +180,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
-      ProgressClaim claim{requirements[i], {}, {}};
+      ProgressClaim claim{requirements[i], {}, {}, seen.threads.failsOnlyAtBound};
       for (uint32_t set : search.violations[i].sets)
         claim.sets.push_back(&search.sets[set]);
       if (claim.sets.empty() || (!isDecided && finding.engine == direct))
@@ -299,6 +311,12 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
                                               : "write `check " + question.system) +
                 " satisfies " + property + " fair weak;`");
       return true;
+    } else if (leaf.component && leaf.component->fairness.isValid()) {
+      lowering.theDiagnostics()
+          .remark(Warning::IgnoredConstruct, leaf.component->fairness,
+                  "'" + property +
+                      "' is checked under `fair on`, which is fair to every step, and not only to this one")
+          .note("to make `weak` and `strong` count, end the goal with `fair weak`");
     }
   return false;
 }

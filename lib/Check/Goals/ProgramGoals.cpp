@@ -82,6 +82,8 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
   if (!system)
     return system;
   system->reading = question.meaning.reading;
+  if (question.aim && question.aim != Goal::Kind::DeadlockFree)
+    system->cuts = CutSteps::Vanish;
   if (!question.property.empty())
     if (LoweredInPlace watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
       return watched.failure();

@@ -100,7 +100,8 @@ void WalkedPrograms::update() {
   offered.assign(state().front() == 0, Start);
   if (!offered.empty())
     return offers.clear();
-  count(50 + 2 * owners.size() + 50 * Work(states.offers(now, offers)));
+  Work ofGuards = 50 * Work(states.offers(now, offers));
+  count(50 + 2 * owners.size() + std::max(ofGuards, states.takeWork())); // Guards with loops can take far longer.
   for (const FiniteStates::Offer &offer : offers) {
     auto [known, isNew] = ruleOfName.try_emplace(offer.name, rules.size());
     if (isNew) {
@@ -229,7 +230,7 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
 }
 
 std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work most) {
-  if (states.initialCount() > RandomChoice)
+  if (states.initialCount() > RandomChoice || system.initialRows)
     return std::nullopt;
   Path path{{Start, 0}};
   for (VariableId id = system.variables.size(); id-- > 0;)

@@ -51,6 +51,8 @@ struct SourceCertifier::Sought {
     }
   }
   bool isIn(const reference::Step &step, bool isSure) const {
+    if (step.breaksInvariant)
+      return true;
     return step.target == ErrorState && !(isSure && step.isDoubtful) &&
            (countsError() || (kind == CheckKind::Reachability && step.breaksWatcher));
   }
@@ -100,6 +102,24 @@ std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure
   return isFound || isComplete ? std::optional(isFound) : std::nullopt;
 }
 
+std::optional<bool> SourceCertifier::certifyMapping(const Answer &answer) const {
+  if (!mayHaveRun(answer))
+    return false;
+  const Model &model = lowering.theModel();
+  std::unique_ptr<reference::System> source, specification;
+  if (answer.statistics.states > maxStates ||
+      errorToBool(interpret(system, lowering, {.choosesAtOnce = true}).moveInto(source)) ||
+      errorToBool(
+          interpret(*model.findSystem(question.property), lowering, {.choosesAtOnce = true}).moveInto(specification)))
+    return std::nullopt;
+  const ast::Definition *goal = *find_if(model.source.definitions, [&](const ast::Definition *one) {
+    return one->range.Start == question.goal->range.Start;
+  });
+  std::optional<bool> refines = reference::refinesByMapping(*source, *specification, *cast<ast::GoalDefinition>(goal),
+                                                            maxStates, lowering.theBudget());
+  return refines ? std::optional(*refines == (answer.verdict == Verdict::Holds)) : std::nullopt;
+}
+
 std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
   std::optional<Sought> sought = soughtBy(answer);
   if (!sought)
@@ -115,7 +135,8 @@ std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
       return std::nullopt;
     if (followed->ends.empty())
       return sought->countsError() || followed->breaksWatcher;
-    return any_of(followed->ends, [&](const reference::Expansion &end) { return sought->isIn(end, /*isSure=*/false); });
+    return followed->breaksInvariant ||
+           any_of(followed->ends, [&](const reference::Expansion &end) { return sought->isIn(end, /*isSure=*/false); });
   }
   if (!claimsRun && answer.statistics.states > maxStates)
     return std::nullopt;

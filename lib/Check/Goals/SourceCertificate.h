@@ -24,6 +24,8 @@ public:
   /// Checks an answer about deadlock, safety, an invariant or a target, as the user gets it. A run is replayed, in time
   /// linear in its length. Without a run, all states are visited.
   std::optional<bool> certifyStates(const Answer &answer) const;
+  /// Checks an answer about the mapping of the goal, by visiting the states of both sides.
+  std::optional<bool> certifyMapping(const Answer &answer) const;
 
   // SourceGraph.cpp. These replay the run of a violation, and then ask the question again of the interpreter's states.
   // `occurring` has the labels of the translated system.

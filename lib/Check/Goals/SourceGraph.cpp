@@ -48,6 +48,7 @@ private:
   LtsBuilder builder;
   SystemGraph graph;
   std::map<std::vector<uint32_t>, LabelId> rules, changes;
+  std::map<reference::Duty, uint32_t> duties; ///< They count as threads, behind the leaves.
 };
 
 } // namespace
@@ -82,12 +83,18 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   append_range(key, concat<const uint32_t>(step.movers, step.actors));
   append_range(key, step.unfair);
   key.push_back(step.unfair.size());
+  SmallVector<uint32_t, 2> served;
+  for (const reference::Duty &duty : step.duties)
+    if (isWeak && step.changesState)
+      served.push_back(duties.try_emplace(duty, leaves + duties.size()).first->second);
+  append_range(key, concat<const uint32_t>(step.selfRuled, served));
+  key.push_back(step.selfRuled.size());
   auto [entry, isNew] = rules.try_emplace(std::move(key));
   if (!isNew)
     return entry->second;
   LabelId rule = entry->second = labels.variant(LabelTable::Tau, rules.size(), "sourceRule");
   auto setOf = [&](ArrayRef<uint32_t> threads) {
-    BitVector set(leaves);
+    BitVector set(leaves + duties.size());
     for (uint32_t thread : threads)
       set.set(thread);
     return set;
@@ -98,12 +105,28 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
     graph.threads.byRule[rule].due.reset();
     graph.threads.byRule[rule].moves.reset(setOf(step.unfair));
   }
+  if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.selfRuled.empty()) {
+    auto isOnDuty = [&](uint32_t leaf) {
+      return step.changesState && is_contained(map_range(step.duties, std::mem_fn(&reference::Duty::leaf)), leaf);
+    };
+    role.moves.reset(setOf(step.selfRuled)) |= setOf(served);
+    if (step.unfair.empty())
+      role.due = all_of(step.selfRuled, isOnDuty) ? role.moves : setOf(served);
+  }
   return rule;
 }
 
 SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes) {
   isWeak = restsAtCrashes;
-  auto isOptional = [](const reference::Step &step) { return step.isCrash || !step.unfair.empty(); };
+  auto isOptional = [](const reference::Step &step) {
+    return step.isCrash || !step.unfair.empty() ||
+           (!step.selfRuled.empty() && (step.duties.empty() || !step.changesState));
+  };
+  graph.threads.failsOnlyAtBound = none_of(states, [](const reference::Expansion &state) {
+    return any_of(state.steps, [](const reference::Step &step) { return step.target == ErrorState; });
+  });
+  for (reference::Expansion &state : states)
+    append_range(state.steps, state.cutSteps);
   builder.reserveStates(states.size());
   StateId start = builder.addState(), harmless = builder.addState();
   // A formula takes what is outside of the alphabet for a constant.
@@ -134,7 +157,10 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
   Lts whole = builder.build("source", LtsBuilder::Keep::All).reachableFrom(beginsSilently ? start : 0, order);
   graph.network.table = occurring.table();
   graph.network.components.push_back({"source", std::make_shared<const Lts>(std::move(whole))});
-  graph.threads.names.resize(leaves);
+  graph.threads.names.resize(leaves + duties.size());
+  graph.threads.strong.resize(leaves + duties.size());
+  for (const auto &[duty, number] : duties)
+    graph.threads.strong[number] = duty.statement->isStrong;
   graph.threads.mayRest = [resting = std::move(resting), order = std::move(order)](uint32_t thread,
                                                                                    ArrayRef<StateId> now) {
     return order[now.front()] >= resting.size() || resting[order[now.front()]][thread];
@@ -208,7 +234,8 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
     const auto &[condition, labels] = tests.front();
     asked = {condition.has_value(), condition ? labelsOf(*condition) : std::vector<LabelId>(), labelsOf(labels)};
   }
-  return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0}, lowering.theBudget()));
+  return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0, graph->threads.failsOnlyAtBound},
+                                               lowering.theBudget()));
 }
 
 std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {

@@ -135,6 +135,8 @@ reference::Source sourceOf(Lowering &lowering) {
     for (std::vector<reference::Words> &members = source.sets[name]; LabelId member : set)
       members.push_back(wordsOfLabel(member, *model.labels));
   source.queues = model.source.queues;
+  for (StringRef word : model.source.spelledSteps.keys())
+    source.spelledSteps.insert(word);
   source.library = model.library;
   source.hasIdle = model.hasIdle || any_of(model.imports, [](const ImportModel &one) {
                      return StringRef(one.text).contains(IdleStateMark);

@@ -39,11 +39,21 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
       if (isNew)
         known->second = stepsFrom(programs, now.place);
       std::optional<ConcreteState> after = expectedToOptional(replayMove(programs, now, move));
+      auto isTaken = [&](const SystemStep &one) {
+        return one.movers == move.movers &&
+               isTrue(evaluate(one.guard, [&](VariableId id) {
+                        return id < FirstInput ? now.values[id]
+                                               : ArrayRef(move.inputs).take_back(one.inputs.size())[id - FirstInput];
+                      }).scalar());
+      };
       auto step = find_if(known->second, [&](const SystemStep &one) {
-        return after && one.target == after->place && moveOf(programs, one, move.inputs) == move;
+        return after && one.target == after->place && (!programs.bound || isTaken(one)) &&
+               moveOf(programs, one, move.inputs) == move;
       });
       if ((isLost = step == known->second.end()))
         break;
+      if (step->isCut)
+        continue;
       reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
       seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
         const Rational *own = variables.valueIn(now.values, slot);

@@ -17,6 +17,7 @@ Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system
   if (!definition && model.findDefinition(system.name))
     definition = reference::definitionNamed(system.name, model.source.definitions);
   options.isAlone = system.isAlone;
+  append_range(options.restrictions, map_range(system.restrictions, std::mem_fn(&Restriction::written)));
   return reference::System::create(sourceOf(lowering), definition, std::move(options));
 }
 

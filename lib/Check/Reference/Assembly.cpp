@@ -211,7 +211,7 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
   const Uses &uses = result.parts.back().uses;
   Ports ports;
   for (Name action : uses.actions)
-    ports.push_back({number, Port::Owner::Component, Role::Joins, action});
+    ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action}).isStep = uses.steps.contains(action);
   for (Role role : {Role::Reads, Role::Writes})
     for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
       ports.push_back({number, Port::Owner::Component, role, name, channel});

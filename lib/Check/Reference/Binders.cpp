@@ -14,21 +14,44 @@ SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index) {
   return {};
 }
 
+/// The set or the list of an index. Braces have the type of their members.
+const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
+  const auto *listed = dyn_cast<ast::ListExpr>(index.low);
+  if (!listed)
+    return unlessOption(typeOf(*index.low));
+  const Type *member = nullptr;
+  bool mayBeNone = false;
+  for (const ast::Expr *item : listed->items) {
+    const Type *own = typeOf(*item);
+    if (!own && isa<ast::NameExpr>(item))
+      own = numbered(compute(*item), item->range.Start).type;
+    mayBeNone |= isOption(own) || (!own && isa<ast::NameExpr>(item));
+    member = member ? member : unlessOption(own);
+  }
+  member = !member || member->kind == Type::Kind::Int ? &intType() : member;
+  return &file().sequenceType(Type::Shape::SortedSet, mayBeNone ? file().optionType(*member) : *member,
+                              listed->items.size());
+}
+
 /// "An index evaluates its bounds or its set once, before it takes its values." This says whether the frame has their
 /// values. If not, the next one is evaluated.
 bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
-    if (const Type *set = index.setVariable() && !frame.values.front().type ? typeOf(*index.low) : nullptr)
+    if (const Type *set = index.setVariable() && !frame.values.front().type ? typeOfWhole(index) : nullptr)
       frame.values.front() = Datum::filled(*set, Datum::Kind::Undefined);
     return true;
   }
   // A blind machine knows a constant, even if a function has computed it with variables of its own.
   const ast::Expr *next = operands[frame.values.size()];
-  if (std::optional<Datum> value = isBlind ? constant(*next) : std::nullopt)
+  const Type *listed = isa<ast::ListExpr>(next) ? typeOfWhole(index) : nullptr;
+  if (std::optional<Datum> value = isBlind && !listed ? constant(*next) : std::nullopt) {
     frame.values.push_back(std::move(*value));
-  else
-    push(next).isAtomic = isOneStep;
+  } else {
+    Frame &operand = push(next);
+    operand.isAtomic = isOneStep;
+    operand.expected = listed;
+  }
   return false;
 }
 
@@ -39,6 +62,9 @@ bool Machine::hasVariableBounds(const ast::IndexSpec &index) const {
 /// "An index ranges over a range, `bool`, an enumeration, all values of a record, or the members of a set." A name is
 /// looked up as "range, set".
 Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) const {
+  if (const Type *type = index.setVariable() ? operands.front().type : nullptr; type && type->isSequence())
+    return operands.front().has(Datum::Kind::Undefined) ? Domain::unknown(type->element())
+                                                        : Domain(membersIn(operands.front()));
   if (any_of(operands, [](const Datum &operand) { return operand.kind == Datum::Kind::Undefined; }))
     return Domain::unknown();
   // Nothing stops a blind machine early, so it does not go through a long range, nor guess each member of a large set.
@@ -68,22 +94,75 @@ static Variable variableOf(const ast::IndexSpec &index, Datum value) {
   return {&*index.variable, std::move(value), life};
 }
 
-/// A value without parts stands for the least or the greatest of nothing.
-static Datum accumulated(ast::QuantifierExpr::Word word, const Datum &before, const Datum &value) {
+/// A list without a type and without parts stands for the least, the greatest or the first of nothing.
+static bool isNothing(const Datum &value) {
+  return value.kind == Datum::Kind::Parts && !value.type && value.parts.empty();
+}
+
+/// The members of a `set [i:R] (e)` are gathered in a plain list.
+static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Datum &value) {
   using Word = ast::QuantifierExpr::Word;
-  if (before.kind == Datum::Kind::Undefined || value.kind == Datum::Kind::Parts)
+  if (before.kind == Datum::Kind::Undefined || isNothing(value))
     return before;
-  if (before.kind == Datum::Kind::Parts || value.kind == Datum::Kind::Undefined)
+  if (value.has(Datum::Kind::Undefined))
+    return {};
+  if (word < Word::Min)
+    return Datum::ofNumber(before.number + value.number, intType());
+  if (word == Word::Set)
+    append_range(before.parts, value.parts);
+  else if (isNothing(before) || std::is_lt(orderOf(value, before)) == (word == Word::Min))
     return value;
-  return Datum::ofNumber(word == Word::Min   ? std::min(before.number, value.number)
-                         : word == Word::Max ? std::max(before.number, value.number)
-                                             : before.number + value.number,
-                         intType());
+  return before;
+}
+
+/// Whether the newest variable of the frame has the tag of its index, and passes the filter. There is no answer while
+/// the filter is being evaluated, whose value follows `earlier` ones.
+std::optional<Datum> Machine::passes(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep) {
+  Datum tagged = index.tag.name.empty() ? Datum::ofBool(true) : hasTag(frame.locals.back().value, index.tag.name);
+  if (!index.filter || !isTrue(tagged.number))
+    return tagged;
+  if (frame.values.size() > earlier)
+    return valueIn(frame.values[earlier]);
+  push(index.filter).isAtomic = isOneStep;
+  return std::nullopt;
+}
+
+/// A number can have any value, unless it is a variable or a part of one.
+const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
+  Machine scope = inner();
+  scope.surroundings = surroundings;
+  scope.oldSurroundings = oldSurroundings;
+  Frame &frame = scope.push(static_cast<const ast::Expr *>(&e));
+  for (const ast::IndexSpec &index : e.indices) {
+    const Type *type = index.setVariable() ? &scope.typeOfWhole(index)->element() : nullptr;
+    if (Domain all = type || index.high ? Domain::unknown() : domainOf(index, {}); !type && all.size() > 0)
+      type = all[0].type;
+    frame.locals.push_back({&*index.variable, Datum::filled(type ? *type : intType(), Datum::Kind::Undefined)});
+  }
+  const ast::Expr *operand = e.operand;
+  while (const auto *paren = dyn_cast<ast::ParenExpr>(operand))
+    operand = paren->inner;
+  const Type *type = scope.typeOf(*operand);
+  return !type || (type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr>(operand)) ? &intType() : type;
+}
+
+/// "Without any `i` [a minimum or maximum] fails, like a division by zero", unless it has an `else`.
+void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
+  if (frame.phase == 0 && e.word == ast::QuantifierExpr::Word::Set && soFar.kind == Datum::Kind::Parts)
+    return yield(loose(Type::Shape::SortedSet,
+                       isContainer(frame.expected) ? frame.expected->element() : *typeOfOperand(e), soFar.parts));
+  if (frame.phase > 0 || !isNothing(soFar))
+    return yield(Datum(soFar));
+  if (!e.otherwise)
+    return yield(fail());
+  frame = {.node = e.otherwise,
+           .expected = isOption(frame.expected) ? frame.expected : typeOf(e),
+           .isAtomic = frame.isAtomic};
 }
 
 /// "It goes through the values in ascending order." Each index has a frame, whose phase is the number of the index, and
-/// which counts its candidates. Its values are the operands of the index, the result so far, and what the candidate at
-/// hand has given.
+/// which counts its candidates. Its values are the operands of the index, the result so far, whether the candidate at
+/// hand has passed the filter, and what it has given.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   if (!hasOperands(frame, index, /*isOneStep=*/false))
@@ -98,35 +177,51 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
                                                                      : Datum::ofParts({}));
   }
   Datum &soFar = frame.values[operands];
-  if (frame.values.size() == operands + 2) {
+  const Type *member =
+      isContainer(frame.expected) && e.word == ast::QuantifierExpr::Word::Set ? &frame.expected->element() : nullptr;
+  auto goOn = [&] {
+    frame.values.resize(operands + 1);
+    frame.locals.clear();
+    ++frame.count;
+  };
+  if (frame.values.size() == operands + 3) {
+    Datum &given = frame.values.back();
+    if (e.word == ast::QuantifierExpr::Word::First)
+      return yield(soFar.kind == Datum::Kind::Undefined ? Datum() : Datum(given));
+    if (e.word == ast::QuantifierExpr::Word::Set && frame.phase + 1 == e.indices.size())
+      given = Datum::ofParts({!member ? numbered(given, e.range.Start)
+                              : given.kind == Datum::Kind::Number || (isOption(given.type) && isOption(member))
+                                  ? given
+                                  : fitted(given, *member)});
     if (!e.isAggregate() && frame.phase + 1 == e.indices.size() && mayMeetMark())
       noteBranch(*e.operand, effectsOf(*e.operand));
     if (e.isAggregate())
       soFar = accumulated(e.word, soFar, frame.values.back());
     else if (holds(frame.values.back()) != e.isUniversal())
       return yield(Datum::ofBool(!e.isUniversal()));
-    frame.values.pop_back();
-    frame.locals.clear();
-    ++frame.count;
-    return;
+    return goOn();
   }
-  Domain domain = domainOf(index, ArrayRef(frame.values).take_front(operands));
-  // "Without any `i` [a minimum or maximum] fails, like a division by zero."
-  if (frame.count == domain.size())
-    return yield(frame.phase == 0 && soFar.kind == Datum::Kind::Parts ? fail() : Datum(soFar));
-  Datum isMember = domain.has(frame.count);
-  if (e.isAggregate() && isMember.kind == Datum::Kind::Undefined)
+  std::optional<Domain> domain;
+  if (frame.locals.empty() &&
+      frame.count == domain.emplace(domainOf(index, ArrayRef(frame.values).take_front(operands))).size())
+    return finishIndex(frame, e, soFar);
+  std::optional<Datum> counts =
+      domain ? domain->has(frame.count) : passes(frame, index, operands + 1, /*isOneStep=*/false);
+  if (!counts)
+    return;
+  if (e.isAggregate() && counts->kind == Datum::Kind::Undefined)
     soFar = {};
-  if (!holds(isMember)) {
-    ++frame.count;
-    return;
+  if (!holds(*counts))
+    return goOn();
+  if (domain)
+    return frame.locals.push_back(variableOf(index, (*domain)[frame.count]));
+  frame.values.resize(operands + 2, *counts);
+  if (uint32_t next = frame.phase + 1; next < e.indices.size()) {
+    evaluate(e, frame.expected);
+    thread.frames.back().phase = next;
+  } else {
+    evaluate(*e.operand, member);
   }
-  if (index.variable)
-    frame.locals.push_back(variableOf(index, domain[frame.count]));
-  if (uint32_t next = frame.phase + 1; next < e.indices.size())
-    push(static_cast<const ast::Expr *>(&e)).phase = next;
-  else
-    evaluate(*e.operand);
 }
 
 /// Whether a mark stands in the statement, or could in a function that it calls.
@@ -136,7 +231,8 @@ static bool mayHaveMarks(const ast::Statement &statement) {
     const auto *simple = node.as<ast::SimpleStatement>();
     found |= node.is<ast::IdleStatement, ast::JumpStatement, ast::CallExpr>() ||
              (simple && simple->kind == ast::SimpleStatement::Kind::Call);
-    return !found && !node.is<ast::WhenStatement, ast::AtomicStatement>();
+    const auto *guarded = node.as<ast::WhenStatement>();
+    return !found && !node.is<ast::AtomicStatement>() && (!guarded || guarded->guardsBranches());
   });
   return found;
 }
@@ -147,12 +243,68 @@ void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember)
   copy.isRuledOut |= !isMember;
   copy.hasChosen = true;
   copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
-  ++copy.thread.frames.back().phase;
+}
+
+/// "In `choose`, the filter is a part of the first step." Returns whether the frame is done with its newest variable.
+bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) {
+  if (frame.locals.size() == frame.phase || frame.phase == statement.indices.size())
+    return true;
+  std::optional<Datum> counts =
+      isRuledOut ? Datum::ofBool(true) : passes(frame, statement.indices[frame.phase], 0, /*isOneStep=*/true);
+  if (!counts)
+    return false;
+  frame.values.clear();
+  ++frame.phase;
+  if (!waitsUntil(*counts) && beginsStep() && !isWithinStep() && mayHaveMarks(*statement.body)) {
+    status = Status::Running;
+    isRuledOut = true;
+  }
+  return false;
+}
+
+/// "A `for` takes one step to evaluate its index, one for each value with its filter, and one to end." Each index has a
+/// frame, which counts its candidates. Its values are the operands of the index, and then marks of its progress.
+void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
+  const ast::IndexSpec &index = statement.indices[frame.phase];
+  size_t operands = operandsOf(index).size();
+  if (frame.values.size() == operands + 3) { // The body is over.
+    frame.values.resize(operands + 1);
+    endScope(frame);
+  }
+  if (!beginsStep() || !hasOperands(frame, index, /*isOneStep=*/true))
+    return;
+  if (frame.values.size() == operands) {
+    frame.values.emplace_back();
+    return endStep();
+  }
+  if (frame.locals.empty()) {
+    Domain domain = domainOf(index, ArrayRef(frame.values).take_front(operands));
+    if (frame.count >= domain.size()) {
+      drop();
+      return endStep();
+    }
+    if (holds(domain.has(frame.count)))
+      frame.locals.push_back({&*index.variable, domain[frame.count]});
+    ++frame.count;
+    return;
+  }
+  std::optional<Datum> counts = passes(frame, index, operands + 1, /*isOneStep=*/true);
+  if (!counts)
+    return;
+  bool runs = holds(*counts);
+  frame.values.resize(operands + 3);
+  endStep();
+  if (uint32_t next = frame.phase + 1; runs && next < statement.indices.size())
+    push(static_cast<const ast::Statement *>(&statement)).phase = next;
+  else if (runs)
+    push(statement.body);
 }
 
 /// "It is a `select` with one branch for each value." "Bounds and sets are evaluated as a part of the first step."
 /// The phase counts the indices that have their values.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
+  if (!filterChoice(frame, statement))
+    return;
   if (frame.phase == statement.indices.size()) {
     if (frame.count == 1) // "The last step of a branch ends with the `choose`."
       endOpenStep();
@@ -162,8 +314,10 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (!leadsToStep() || !hasOperands(frame, index, /*isOneStep=*/true))
     return;
   std::vector<Datum> operands = std::exchange(frame.values, {});
-  bool varies = hasVariableBounds(index);
-  Domain domain = varies && hasFailed ? Domain::unknown() : domainOf(index, operands);
+  const Type *sequence = index.setVariable() && operands.front().type->isSequence() ? operands.front().type : nullptr;
+  bool varies = sequence || hasVariableBounds(index);
+  Domain domain =
+      varies && hasFailed ? Domain::unknown(sequence ? sequence->element() : intType()) : domainOf(index, operands);
   hasGuessed |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
   size_t before = others->size();
   // "The … marks of the branches count for all values that the types allow."

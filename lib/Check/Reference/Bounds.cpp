@@ -29,7 +29,7 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
     return typeOf(*paren->inner);
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e); choice && !machine.typeOf(e))
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
-  const Type *type = machine.typeOf(e);
+  const Type *type = unlessOption(machine.typeOf(e));
   if (!type && isa<ast::NameExpr, ast::LabelConstantExpr>(e))
     return machine.numbered(machine.compute(e), e.range.Start).type;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
@@ -56,8 +56,14 @@ std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index, bool isC
 }
 
 Domain Machine::UseFinder::allowedBy(const ast::IndexSpec &index) {
-  if (index.setVariable())
-    return Domain(*typeOf(*index.low)->setOf);
+  if (const auto *listed = dyn_cast_or_null<ast::ListExpr>(index.setVariable())) {
+    const Type &member = machine.typeOfWhole(index)->element();
+    Bounds all = hull(to_vector(map_range(listed->items, [&](const ast::Expr *item) { return boundsOf(*item); })));
+    return all && member.kind == Type::Kind::Int ? Domain(file.rangeType(all->first, all->second))
+                                                 : Domain::unknown(member);
+  }
+  if (const Type *all = index.setVariable() ? typeOf(*index.low) : nullptr)
+    return all->setOf ? Domain(*all->setOf) : Domain::unknown(all->element());
   Bounds low = index.high ? boundsOf(*index.low) : std::nullopt, high = low ? boundsOf(*index.high) : std::nullopt;
   if (index.high && !high)
     return Domain::unknown();
@@ -90,7 +96,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     return boundsOf(*call);
   if (const auto *aggregate = dyn_cast<ast::QuantifierExpr>(&e))
-    return boundsOf(*aggregate);
+    return aggregate->otherwise ? hull({boundsOf(*aggregate), boundsOf(*aggregate->otherwise)}) : boundsOf(*aggregate);
   if (const auto *choice = dyn_cast<ast::ConditionalExpr>(&e)) {
     if (std::optional<Datum> known = machine.constant(*choice->condition))
       return boundsOf(isTrue(known->number) ? *choice->whenTrue : *choice->whenFalse);
@@ -170,7 +176,9 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) 
     return results.front();
   if (!e.label)
     return boundsOf(*e.arguments.front());
-  if (const Type *declared = machine.typeOf(e); declared && declared->bounds)
+  if (machine.builtinAt(*e.label) == Builtin::Extreme)
+    return hull({boundsOf(*e.arguments.front()), boundsOf(*e.arguments.back())});
+  if (const Type *declared = unlessOption(machine.typeOf(e)); declared && declared->bounds)
     return declared->bounds;
   if (machine.builtinAt(*e.label) == Builtin::Any) {
     Bounds low = boundsOf(*e.arguments.front()), high = boundsOf(*e.arguments.back());
@@ -188,7 +196,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExp
   forEach(e.indices, Variable::Life::Constant, [&] {
     terms.push_back(boundsOf(*e.operand));
     for (const ast::IndexSpec &index : e.indices) {
-      mayLackTerms |= index.setVariable() || machine.hasVariableBounds(index);
+      mayLackTerms |= index.setVariable() || index.filter || machine.hasVariableBounds(index);
       isCounted &= machine.find(index.variable->name)->isConstant();
     }
     return true;

@@ -23,6 +23,9 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
                                                  .Case("exchange", Builtin::Exchange)
                                                  .Case("fetchAdd", Builtin::FetchAdd)
                                                  .Case("any", Builtin::Any)
+                                                 .Cases("min", "max", Builtin::Extreme)
+                                                 .Case("subsets", Builtin::Subsets)
+                                                 .Case("permutations", Builtin::Permutations)
                                                  .Case("joinAll", Builtin::JoinAll)
                                                  .Default(Builtin::None)
                                            : StringSwitch<Builtin>(word)
@@ -41,6 +44,12 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
 }
 
 const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const {
+  if (builtin == Builtin::Extreme)
+    return commonType(typeOf(*call.arguments.front()), typeOf(*call.arguments.back()));
+  if (const Type *set = builtin > Builtin::Extreme ? unlessOption(typeOf(*call.arguments.front())) : nullptr)
+    return &file().sequenceType(
+        Type::Shape::List,
+        builtin == Builtin::Subsets ? *set : file().sequenceType(Type::Shape::List, set->element(), set->size), 0);
   if (builtin == Builtin::Any)
     return call.type ? &typeOf(*call.type) : &intType();
   return builtin == Builtin::Cas     ? &boolType()
@@ -51,6 +60,8 @@ const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const 
 /// "Its arguments are evaluated like those of a function, and the call itself is an access." The frame has the indices
 /// of the places, and then the other values.
 void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
+  if (builtinAt(callee) >= Builtin::Extreme)
+    return callPure(frame, *cast<ast::CallExpr>(frame.as<ast::Expr>()));
   if (wantsConstant) {
     status = Status::Blocked;
     return;

@@ -1,6 +1,7 @@
 //===- Calls.cpp - Functions and operations -------------------------------===//
 
 #include "Machine.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -102,7 +103,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (frame.values.size() == 1 + operands.size()) {
     // "A component goes to ERROR when it … passes … a value out of range."
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
-    if (!hasAccessed || isAtomic())
+    if (SaveAndRestore atOnce(file().hasBound, false); !hasAccessed || isAtomic())
       values = fitted(values, parametersOf(signature));
     std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)});
     if (reply && !isStatement)

@@ -160,6 +160,10 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
     if (port.channel && port.only && (port.channel->isOperation() || (label.channel && !isValue)))
       file.giveUp("one value takes the place of a whole channel or operation");
   }
+  for (const Port &step : make_filter_range(ports, std::mem_fn(&Port::isStep)))
+    for (const Port &other : ports)
+      if (other.name.size() > step.name.size() && WordsRef(other.name).take_front(step.name.size()).equals(step.name))
+        file.giveUp("a part of the system names the arguments of a step");
   if (hasOpenQuestion())
     file.giveUp("it is unclear who takes part in a value that is renamed");
   for (Junction &junction : make_second_range(junctions))
@@ -199,6 +203,16 @@ static void addWay(const Composition::Way &way, std::vector<Composition::Way> &w
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
   };
+  // "A step makes nobody wait." Only properties take part in it.
+  if (auto step = find_if(way.joiners, std::mem_fn(&Port::isStep)); step != way.joiners.end()) {
+    auto isOwn = [&](const Port *port) { return port->isStep && port->leaf == (*step)->leaf; };
+    auto watches = [](const Port *port) { return port->owner == Port::Owner::Property; };
+    copy_if(way.joiners, std::back_inserter(ways.emplace_back().joiners),
+            [&](const Port *port) { return isOwn(port) || watches(port); });
+    Composition::Way rest = way;
+    llvm::erase_if(rest.joiners, isOwn);
+    return rest.ends.empty() && all_of(rest.joiners, watches) ? void() : addWay(rest, ways);
+  }
   if (has(Port::Owner::Buffer) && !has(Port::Owner::Component) && !has(Port::Owner::Process))
     return;
   if (!has(Port::Owner::Component) || none_of(way.joiners, std::mem_fn(&Port::isClearing)))

@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Reference/Datum.h"
 
+#include "Containers.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/ErrorHandling.h"
@@ -38,7 +40,9 @@ const Type &boolType() {
 }
 
 Datum Datum::filled(const Type &type, Kind kind) {
-  Datum result{type.isCompound() ? Kind::Parts : kind, &type};
+  if (kind == Kind::Unset && type.shape != Type::Shape::Plain) // "Without an initializer, it starts as `{}`."
+    kind = Kind::Number;
+  Datum result{type.isCompound() && !(type.isLoose() && kind == Kind::Undefined) ? Kind::Parts : kind, &type};
   for (size_t i = 0; i < type.partCount(); ++i)
     result.parts.push_back(filled(type.part(i), kind));
   if (kind == Kind::Number && type.bounds)
@@ -87,17 +91,24 @@ void Datum::appendScalars(std::vector<Datum *> &scalars) {
 // Conversions
 //===----------------------------------------------------------------------===//
 
-static size_t depthOf(const Datum &value) {
-  return value.parts.empty() ? 0 : 1 + depthOf(value.parts.front());
+static size_t depthOf(const Type &type) {
+  return isOption(&type)      ? depthOf(type.part(1))
+         : isContainer(&type) ? 1
+         : type.parts.empty() ? 0
+                              : 1 + depthOf(*type.parts.front());
 }
 
-static size_t depthOf(const Type &type) {
-  return type.parts.empty() ? 0 : 1 + depthOf(*type.parts.front());
+static size_t depthOf(const Datum &value) {
+  return value.type ? depthOf(*value.type) : value.parts.empty() ? 0 : 1 + depthOf(value.parts.front());
 }
 
 std::optional<Datum> convert(const Datum &value, const Type &type) {
   if (value.kind == Datum::Kind::Undefined)
     return Datum::filled(type, Datum::Kind::Undefined);
+  if (isOption(value.type) && !isOption(&type.innermost()))
+    return isNone(value) ? std::nullopt : convert(heldBy(value), type);
+  if (type.shape != Type::Shape::Plain || (type.setOf && isContainer(value.type) && value.type != &type))
+    return reshaped(value, type, convert);
   if (type.isCompound()) {
     bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
     // An undefined item has no parts, and so can make its list look like one element of the array.
@@ -148,19 +159,13 @@ Datum apply(ast::UnaryOperator op, const Datum &operand) {
   case ast::UnaryOperator::Not:
     return Datum::ofBool(!isTrue(operand.number));
   case ast::UnaryOperator::Size:
+    if (operand.type->isSequence())
+      return Datum::ofInt(operand.type->isLoose() ? operand.parts.size() : variantOf(operand));
     return Datum::ofInt(count_if(operand.parts, [](const Datum &flag) { return isTrue(flag.number); }));
   case ast::UnaryOperator::Complement:
     return wrap(-operand.number - Rational(Integer(1)), *operand.type);
   }
   llvm_unreachable("all operators are covered");
-}
-
-static bool areEqual(const Datum &left, const Datum &right) {
-  if (left.kind == Datum::Kind::Parts)
-    return std::ranges::equal(left.parts, right.parts, areEqual);
-  if (left.kind == Datum::Kind::Label || right.kind == Datum::Kind::Label)
-    return left.text() == right.text();
-  return left.number == right.number;
 }
 
 static Datum power(const Datum &base, Integer exponent) {
@@ -213,6 +218,9 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
     return Datum();
+  if ((isOption(left.type) || isOption(right.type)) && op >= Op::Less &&
+      op <= Op::GreaterEqual) // "`none` is less than every T."
+    return apply(op, Datum::ofBool(std::is_gt(orderOf(left, right))), Datum::ofBool(std::is_lt(orderOf(left, right))));
   if (left.kind == Datum::Kind::Parts && !is_contained({Op::Equal, Op::NotEqual, Op::In}, op))
     return combineSets(op, left, right);
   const Rational &a = left.number, &b = right.number;

@@ -82,6 +82,11 @@ bool Definitions::mayBeConstant(StringRef name) const {
   return isUpper(name.front()) || source.constants.contains(name);
 }
 
+bool Definitions::isOld(const ast::Expr &e) const {
+  const auto *call = dyn_cast<ast::CallExpr>(&e);
+  return call && call->callee.name == "old" && !function("old") && !find<ast::MacroDefinition>("old");
+}
+
 bool Definitions::isReference(const ast::Formal &formal) const {
   return formal.isReference || isBuiltin(formal.type.name.name, ast::MutexWord) ||
          isBuiltin(formal.type.name.name, ast::CondWord);
@@ -210,8 +215,8 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
 }
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
-  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf) <
-         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf);
+  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index) <
+         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields, b.index);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
@@ -226,10 +231,27 @@ const Type &Definitions::arrayType(const Type &element, uint32_t length) {
   return intern({Type::Kind::Array, std::nullopt, length, {}, {&element}});
 }
 
+const Type &Definitions::optionType(const Type &value) {
+  return intern({.kind = Type::Kind::Record,
+                 .members = {"some", "value"},
+                 .parts = {&boolType(), &value},
+                 .shape = Type::Shape::Option});
+}
+
+const Type &Definitions::sequenceType(Type::Shape shape, const Type &element, uint32_t capacity) {
+  if (capacity == 0)
+    return intern({.kind = Type::Kind::Array, .parts = {&element}, .shape = shape});
+  return intern({.kind = Type::Kind::Record,
+                 .size = capacity,
+                 .members = {"length", "item"},
+                 .parts = {&rangeType(Integer(0), Integer(capacity)), &arrayType(element, capacity)},
+                 .shape = shape});
+}
+
 const Type &Definitions::setType(const Type &member) {
   std::vector<Datum> &all = candidates[&member];
-  if (bool isPartial = false; all.empty())
-    all = valuesOf(member, member, isPartial);
+  for (uint32_t i = 0, count = all.empty() ? Domain(member).size() : 0; i < count; ++i)
+    all.push_back(Domain(member)[i]);
   return intern({Type::Kind::Array, std::nullopt, static_cast<uint32_t>(all.size()), {}, {&boolType()}, &member});
 }
 

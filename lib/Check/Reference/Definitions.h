@@ -25,9 +25,10 @@ using Name = const Words *;
 /// What the text of a component or an observer names, whether or not a run gets there.
 struct Uses {
   llvm::SetVector<Name> actions;
+  llvm::SetVector<Name> steps;                          ///< Those of the actions that are the names of steps.
   llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
   llvm::StringSet<> shared;
-  bool hasAccept = false, hasIdle = false;
+  bool hasAccept = false, hasIdle = false, hasFairness = false;
 };
 
 /// What a function does, with all that it calls (docs/semantics.md, Functions).
@@ -63,6 +64,7 @@ struct Instance {
   std::vector<Child> children = {};
   const ast::Identifier *record = nullptr; ///< It is null unless a `spawn` starts this instance.
   bool isJoined = false;
+  bool hasFairness = false; ///< It has `weak` or `strong`.
   /// By a function, and the number of the component's variables that it sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
@@ -116,6 +118,8 @@ public:
   bool isBuiltin(llvm::StringRef type, llvm::StringRef word) const {
     return type == word && !find<ast::SetDefinition>(word) && !find<ast::StructDefinition>(word);
   }
+  /// Whether an expression is `old(…)`, and no definition hides that word.
+  bool isOld(const ast::Expr &e) const;
   bool isReference(const ast::Formal &formal) const;
   const Type &threadType() { return intern({Type::Kind::Int, std::nullopt, 0, {ast::ThreadWord}}); }
   /// It counts those who sleep, and those who have been woken and have not noticed yet.
@@ -133,6 +137,10 @@ public:
   const Type &rangeType(const Integer &low, const Integer &high);
   const Type &bitsType(uint32_t width);
   const Type &arrayType(const Type &element, uint32_t length);
+  const Type &enumType(std::vector<llvm::StringRef> names);
+  const Type &optionType(const Type &value);
+  /// Without a capacity, it is loose.
+  const Type &sequenceType(Type::Shape shape, const Type &element, uint32_t capacity);
   const Type &setType(const Type &member);
   /// The values that a set can hold, in the order of its flags.
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
@@ -158,6 +166,7 @@ public:
   std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
   size_t depth = 0;       ///< So many definitions are being written out within each other.
   bool isPartial = false; ///< A step from the state at hand has too many ways, and some were left out.
+  bool hasBound = false;  ///< The system has a bound, so ranges are tested at the end of a step.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.
   /// The statements that have run for the value of a constant, by their beginnings.
@@ -167,7 +176,6 @@ private:
   void addChannels(const ast::ChannelDefinition &definition);
   void addSharedVariables();
   void noteCallsOfThreads();
-  const Type &enumType(std::vector<llvm::StringRef> names);
 
   struct TypeOrder {
     bool operator()(const Type &a, const Type &b) const;

@@ -2,6 +2,8 @@
 
 #include "Domain.h"
 
+#include "Containers.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
@@ -10,34 +12,72 @@ using namespace llvm;
 
 namespace tenon::reference {
 
+/// The parts of a value that can vary, once its length, its presence or its tag is known.
+static std::vector<Datum *> freePartsOf(Datum &value) {
+  const Type &type = *value.type;
+  std::vector<Datum *> free;
+  for (auto [i, part] : enumerate(type.isSequence() ? value.parts.back().parts : value.parts))
+    if (type.shape == Type::Shape::Plain || (type.isSequence() ? i < variantOf(value)
+                                             : isOption(&type) ? i == 1 && !isNone(value)
+                                                               : is_contained(type.fields[variantOf(value)], i)))
+      free.push_back(&part);
+  return free;
+}
+
+static Integer valueCountOf(const Type &type);
+
+/// Goes on to the next length, presence or tag, if there is one.
+static bool takesNextVariant(Datum &value) {
+  Rational &variant = value.parts.front().number;
+  if (value.type->shape == Type::Shape::Plain || variant.numerator == value.type->part(0).bounds->second)
+    return false;
+  variant = variant.numerator + 1;
+  return true;
+}
+
+static Integer countOfVariant(Datum &value) {
+  Integer count(1);
+  for (const Datum *part : freePartsOf(value))
+    count *= valueCountOf(*part->type);
+  return count;
+}
+
 static Integer valueCountOf(const Type &type) {
   if (!type.isCompound())
     return std::max(type.bounds->second - type.bounds->first + 1, Integer(0));
-  Integer count(1);
-  for (size_t i = 0; i < type.partCount(); ++i)
-    count *= valueCountOf(type.part(i));
+  Datum value = Datum::filled(type, Datum::Kind::Number);
+  Integer count = countOfVariant(value);
+  while (takesNextVariant(value))
+    count += countOfVariant(value);
   return count;
+}
+
+/// The last single value of a record changes fastest.
+static void moveTo(Integer position, Datum &value) {
+  if (!value.type->isCompound())
+    value.number = value.type->bounds->first + position;
+  for (; value.type->shape != Type::Shape::Plain && position >= countOfVariant(value); takesNextVariant(value))
+    position -= countOfVariant(value);
+  for (std::vector<Datum *> parts = freePartsOf(value); Datum * part : reverse(parts)) {
+    Integer count = valueCountOf(*part->type);
+    moveTo(position % count, *part);
+    position /= count;
+  }
 }
 
 uint32_t Domain::size() const {
   if (!type)
     return listed.size();
+  if (!flags.empty())
+    return flags.size();
   return static_cast<uint32_t>(static_cast<int64_t>(std::min(valueCountOf(*type), Integer(UINT32_MAX))));
 }
 
-/// The last single value of a record changes fastest.
 Datum Domain::operator[](uint32_t position) const {
   if (!type)
     return listed[position];
   Datum value = Datum::filled(*type, Datum::Kind::Number);
-  std::vector<Datum *> scalars;
-  value.appendScalars(scalars);
-  Integer rest(position);
-  for (Datum *scalar : reverse(scalars)) {
-    Integer count = valueCountOf(*scalar->type);
-    scalar->number = scalar->type->bounds->first + rest % count;
-    rest /= count;
-  }
+  moveTo(Integer(position), value);
   return value;
 }
 

@@ -56,12 +56,16 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
     return conditional(frame, cast<ast::ConditionalExpr>(e));
   case Kind::List:
     return list(frame, cast<ast::ListExpr>(e));
+  case Kind::Container:
+    return container(frame, cast<ast::ContainerExpr>(e));
   case Kind::Quantifier:
     return quantifier(frame, cast<ast::QuantifierExpr>(e));
   case Kind::Call: {
     const auto &called = cast<ast::CallExpr>(e);
     if (const auto *definition = file().find<ast::MacroDefinition>(called.callee.name))
       return macro(frame, *definition, called);
+    if (!instance->component && file().isOld(e))
+      return old(frame, called);
     return called.label ? call(frame, *called.label, called.arguments) : conversion(frame, called);
   }
   case Kind::LabelConstant: { // "`'red` is a label as a value."
@@ -70,6 +74,9 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
     return yield(labels.front());
   }
   case Kind::SetSize: // "`#S` is the size of a set."
+    if (StringRef name = cast<ast::SetSizeExpr>(e).set->name.name;
+        !file().source.sets.contains(name) && file().source.ranges.contains(name))
+      return yield(Datum::ofInt(Domain(namedType(name)).size()));
     return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
   case Kind::SetElement: { // "`@(S, i)` is its element i, counted from 0."
     const auto &element = cast<ast::SetElementExpr>(e);
@@ -121,7 +128,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
       expected = &expected->part(0);
     if (own)
       return yield(own->life == Variable::Life::Index ? asLabel(own->value) : own->value);
-    if (expected && expected->kind == Type::Kind::Enum && is_contained(expected->members, root.name))
+    if (const Type *plain = unlessOption(expected);
+        plain && plain->kind == Type::Kind::Enum && is_contained(plain->members, root.name))
       return yield(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
@@ -129,7 +137,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
       return yield(isEnumerator(constant->second, file()) ? numbered(Datum::ofIndex(constant->second), root.range.Start)
                                                           : Datum::ofIndex(constant->second));
     if (!findShared(root.name))
-      return yield(Datum::ofLabel(root.name));
+      return yield(undeclared(root, frame.expected));
   }
   // Only the variables of the functions that a constant calls have values.
   if (wantsConstant &&
@@ -154,22 +162,18 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
   // An index that is outside fails before the next one is evaluated.
-  Datum value = frame.values.front();
+  Variable whole{nullptr, frame.values.front(), Variable::Life::Constant};
+  Place place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
   size_t next = 1;
   for (const ast::PathStep &step : e.steps) {
-    if (value.kind == Datum::Kind::Undefined || (step.index && next == frame.values.size()))
+    if (!place.exists || (step.index && next == frame.values.size()))
       break;
-    ArrayRef<StringRef> members = value.type->members;
-    Datum position = step.index ? numbered(frame.values[next++], step.range.Start)
-                                : Datum::ofInt(llvm::find(members, step.name.name) - members.begin());
-    const Integer &number = position.number.numerator;
-    if (number < 0 || number >= std::ssize(value.parts))
-      value = frame.values.front() = fail();
-    else
-      value = position.kind == Datum::Kind::Undefined ? Datum() : Datum(value.parts[static_cast<int64_t>(number)]);
+    descend(place, step, step.index ? frame.values[next++] : Datum());
   }
+  if (!place.exists)
+    frame.values.front() = {};
   if (hasIndices(frame, e.steps, 1))
-    yield(std::move(value));
+    yield(place.exists ? *load(place) : Datum());
 }
 
 /// "An integer literal takes the numeric type that it is used with, also after `~` and before `<<`." So does an index,
@@ -203,6 +207,12 @@ static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Dat
 
 /// "A component goes to ERROR when it divides by zero." A way through a step whose numbers get too long is left out.
 Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+  bool isEquality = op == ast::BinaryOperator::Equal || op == ast::BinaryOperator::NotEqual;
+  if ((isOption(left.type) || isOption(right.type)) &&
+      (op < ast::BinaryOperator::Equal || op > ast::BinaryOperator::GreaterEqual))
+    return combined(op, valueIn(left), valueIn(right));
+  if (!isEquality && isContainer(left.type) && (left.type->isSequence() || left.type != right.type))
+    return combinedContainers(op, left, valueIn(right));
   if (others && outgrowsNumbers(op, left, right)) {
     file().isPartial = isRuledOut = true;
     return {};
@@ -221,10 +231,14 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
   if (e.op == Op::In)
     return membership(frame, e);
+  if (isOverSets(e)) {
+    frame.node = static_cast<const ast::Expr *>(e.overSets);
+    return;
+  }
   // A list, a label or a literal takes the type of the other side.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
   bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
-  if (frame.values.empty() && frame.expected && (frame.expected->setOf || e.op == Op::ShiftLeft))
+  if (frame.values.empty() && frame.expected && (isContainer(frame.expected) || e.op == Op::ShiftLeft))
     return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
     return evaluate(*e.lhs, sharesType ? typeOf(*e.rhs) : nullptr);
@@ -257,6 +271,8 @@ bool Machine::isWithinQuantifier() const {
 
 /// The value with this type, whatever the bounds of that are.
 static Datum adapted(Datum value, const Type &type) {
+  if (isOption(&type) && !isOption(value.type))
+    return adapted(value, type.part(1));
   if (value.kind == Datum::Kind::Number && !type.isCompound())
     return wrap(value.number, type);
   if (value.kind == Datum::Kind::Label && type.kind == Type::Kind::Enum)
@@ -287,7 +303,10 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
-  if (frame.expected && frame.expected->setOf)
+  if (frame.expected && e.items.empty()) // "`{}` is the value nearest to zero."
+    return yield(Datum::filled(*frame.expected, Datum::Kind::Number));
+  frame.expected = unlessOption(frame.expected);
+  if (isContainer(frame.expected))
     return setLiteral(frame, e);
   size_t next = frame.values.size();
   if (next == e.items.size())

@@ -44,7 +44,8 @@ bool Machine::isPlain(const ast::Expr &e) const {
     const Variable *own = find(name->name);
     return own ? own->life == Variable::Life::Index : file().mayBeConstant(name->name);
   }
-  return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr>(e) && !calleeOf(e, file()) &&
+  return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr, ast::ContainerExpr>(e) &&
+         !calleeOf(e, file()) &&
          all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
 }
 
@@ -80,6 +81,12 @@ public:
     }
     if (const auto *item = node.as<ast::Declarator>())
       return visit(*item);
+    if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable && index->filter) {
+      for (const ast::Expr *operand : operandsOf(*index))
+        visit(*operand);
+      locals.push_back(index->variable->name);
+      return visit(*index->filter);
+    }
     visitChildren(node);
     if (const auto *simple = node.as<ast::SimpleStatement>())
       note(*simple);
@@ -146,7 +153,7 @@ private:
   /// Whether it is a quantifier whose range is empty by numbers and constants alone.
   bool hasNoValues(const ast::Expr &e) const {
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
-    if (!quantifier || !quantifier->indices.front().high)
+    if (!quantifier || quantifier->otherwise || !quantifier->indices.front().high)
       return false;
     auto valueOf = [&](const ast::Expr &bound) {
       return sight == Frame::Sight::All ? constantIn(machine, bound)
@@ -194,6 +201,8 @@ private:
 
   void visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, bool usesResult) {
     if (Builtin builtin = machine.builtinAt(callee); builtin != Builtin::None) {
+      if (builtin >= Builtin::Extreme)
+        return;
       found.acts = found.hasSteps = found.mayVary = true;
       found.accesses += 2;
       return builtin <= Builtin::Count ? lend(*arguments.front()) : void();
@@ -221,7 +230,7 @@ private:
 
   void visit(const ast::TypeName &type) {
     found.hasRanges |=
-        type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member ||
+        type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member || type.isOptional ||
         (type.kind == ast::TypeName::Kind::Named && machine.namedType(type.name.name).kind != Type::Kind::Enum);
   }
 
@@ -261,11 +270,12 @@ private:
     found.hasSteps |= !isa<ast::BlockStatement, ast::DeclareStatement, ast::IfStatement, ast::ReturnStatement,
                            ast::StepStatement, ast::EmptyStatement>(statement);
     found.mayVary |=
-        (claim && !claim->isAssert) ||
-        isa<ast::LoopStatement, ast::SelectStatement, ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(
-            statement);
-    found.acts |= (jump && jump->word == ast::JumpStatement::Word::Accept) ||
-                  isa<ast::UnfairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
+        (claim && !claim->isAssert) || isa<ast::LoopStatement, ast::ForEachStatement, ast::SelectStatement,
+                                           ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(statement);
+    found.acts |=
+        (jump && jump->word == ast::JumpStatement::Word::Accept) ||
+        (isa<ast::AtomicStatement>(statement) && cast<ast::AtomicStatement>(statement).name) ||
+        isa<ast::UnfairStatement, ast::FairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
   }
 
   /// A declaration lasts to the end of its block, or of its branch.

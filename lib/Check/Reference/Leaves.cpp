@@ -152,6 +152,7 @@ private:
   }
 
   Outcome outcomeOf(Machine machine) {
+    bool failsLate = machine.failsLate || (machine.hasOverflown && machine.isOutOfRange());
     bool isError = machine.hasFailed || machine.entersError;
     return {isError ? ErrorState : store.numberOf(std::move(machine.thread)),
             machine.hasFailed,
@@ -160,7 +161,11 @@ private:
             storedBy(machine),
             machine.hasReadShared,
             std::move(machine.ran),
-            machine.isUnfair};
+            machine.isUnfair,
+            /*isCrash=*/false,
+            failsLate,
+            machine.isSelfRuled,
+            std::move(machine.duties)};
   }
 
   Outcomes outcomesOf(Ways ways) {

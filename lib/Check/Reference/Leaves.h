@@ -35,6 +35,8 @@ struct Outcome {
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
   bool isUnfair = false, isCrash = false;
+  bool failsLate = false, isSelfRuled = false; ///< As in Machine.
+  std::vector<Duty> duties = {};
 };
 
 struct Outcomes {

@@ -51,6 +51,7 @@ Ways Machine::step() && {
   for (const Frame &frame : thread.frames)
     note(frame);
   isUnfair = any_of(thread.frames, [](const Frame &frame) { return frame.asStatement<ast::UnfairStatement>(); });
+  isSelfRuled = instance->hasFairness;
   Ways ways = Machine(*this).runAll();
   retest(ways);
   return ways;
@@ -80,9 +81,10 @@ Ways Machine::answer(const ast::FunctionStatement &operation, const Datum &argum
   return std::move(*this).runAll();
 }
 
-Ways Machine::test(const ast::Expr &condition) && {
+Ways Machine::test(const ast::Expr &condition, const Type *expected) && {
   hasCommunicated = true;
-  push(&condition).isAtomic = true;
+  evaluate(condition, expected);
+  thread.frames.back().isAtomic = true;
   return std::move(*this).runAll();
 }
 
@@ -179,6 +181,8 @@ void Machine::endScope(Frame &frame) {
 
 /// Ends the innermost frame, and gives its value to the one around it.
 void Machine::yield(Datum value) {
+  if (isOption(value.type) && !takesOption())
+    value = valueIn(value);
   drop();
   if (thread.frames.size() == floor)
     result = std::move(value);
@@ -234,6 +238,7 @@ bool Machine::waitsUntil(const Datum &condition) {
 }
 
 Datum Machine::fail() {
+  isDoubtful |= hasOverflown && !hasFailed; // Nobody can tell any more whether the bound would leave the step out.
   hasFailed = !isBlind;
   return {};
 }

@@ -13,9 +13,11 @@
 #ifndef TENON_LIB_CHECK_REFERENCE_MACHINE_H
 #define TENON_LIB_CHECK_REFERENCE_MACHINE_H
 
+#include "Containers.h"
 #include "Definitions.h"
 #include "Domain.h"
 
+#include "tenon/Check/Reference/System.h"
 #include "tenon/Front/Syntax/Walk.h"
 
 namespace tenon::reference {
@@ -73,7 +75,7 @@ public:
   /// The type of the shared record of a thread of this component.
   const Type &recordOf(const ast::ComponentDefinition &component) const;
   /// Evaluates a condition in one step. Each machine that is done has its result.
-  Ways test(const ast::Expr &condition) &&;
+  Ways test(const ast::Expr &condition, const Type *expected = nullptr) &&;
 
   /// Finds the alphabet of its instance, which has this extension or null. The file may get an obstacle.
   Uses uses(const ast::LabelSet *extension) &&;
@@ -98,6 +100,9 @@ public:
   Thread thread;
   std::shared_ptr<Variables> shared; ///< A write replaces the list, which others may still be looking at.
   const Surroundings *surroundings = nullptr;
+  /// What `old` sees in the place of these two.
+  Memory oldShared;
+  const Surroundings *oldSurroundings = nullptr;
   /// It knows the value of no variable, and so takes every way that constants leave open.
   bool isBlind = false;
   bool notesStatements = false;
@@ -112,6 +117,13 @@ public:
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
+  bool isSelfRuled = false;       ///< The step has no fairness but that of its duties.
+  std::vector<Duty> duties;
+  /// Under a bound, a step goes on when a value has left its range. One that `failsLate` goes to ERROR unless the bound
+  /// leaves it out.
+  bool hasOverflown = false, failsLate = false;
+  /// Whether a variable is still outside of its range.
+  bool isOutOfRange() const;
 
 private:
   enum class Status { Running, Done, Waiting, Blocked };
@@ -174,6 +186,16 @@ private:
   void send(Frame &frame, const ast::SimpleStatement &simple);
   void receive(Frame &frame, const ast::SimpleStatement &simple);
   void act(Frame &frame, const ast::SimpleStatement &simple);
+
+  // StepMarks.cpp
+  bool hasName(Frame &frame, const ast::AtomicStatement &statement);
+  void fair(Frame &frame, const ast::FairStatement &statement);
+  void guardBranches(Frame &frame, const ast::WhenStatement &statement);
+  bool guardsHead(Frame &frame, const ast::Statement &statement);
+  void old(Frame &frame, const ast::CallExpr &e);
+  bool defersRanges() const;
+  bool mayComeBack(const Place &place) const;
+  Datum overflown(const Datum &value, const Type &type);
 
   // Assumptions.cpp
   void assume(Frame &frame, const ast::Expr &condition);
@@ -241,7 +263,23 @@ private:
   Operands operandsOfCall(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments) const;
 
   // Builtins.cpp
-  enum class Builtin { None, Cas, Exchange, FetchAdd, Count, Any, Spawn, Join, JoinAll, Wait, Signal, Broadcast };
+  enum class Builtin {
+    None,
+    Cas,
+    Exchange,
+    FetchAdd,
+    Count,
+    Any,
+    Spawn,
+    Join,
+    JoinAll,
+    Wait,
+    Signal,
+    Broadcast,
+    Extreme,
+    Subsets,
+    Permutations
+  };
   Builtin builtinAt(const ast::LabelElement &callee) const;
   const Type *resultOf(Builtin builtin, const ast::CallExpr &call) const;
   void callBuiltin(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
@@ -277,7 +315,25 @@ private:
   void membership(Frame &frame, const ast::BinaryExpr &e);
   const Type &typeGiven(const ast::Expr &initializer, const Type &declared) const;
 
+  // ContainerOperators.cpp
+  Datum valueIn(const Datum &value);
+  bool takesOption() const;
+  Datum loose(Type::Shape shape, const Type &element, std::vector<Datum> members) const;
+  Datum combinedContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const;
+  Datum withElement(const Datum &sequence, const Datum &value, bool adds);
+  const Type *unionWith(llvm::StringRef tag, const Type *expected) const;
+  Datum undeclared(const ast::Identifier &name, const Type *expected) const;
+  static Datum hasTag(const Datum &value, llvm::StringRef tag);
+  void container(Frame &frame, const ast::ContainerExpr &e);
+  void callPure(Frame &frame, const ast::CallExpr &e);
+  void descend(Place &place, const ast::PathStep &step, const Datum &index);
+
   // Binders.cpp
+  std::optional<Datum> passes(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep);
+  void finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar);
+  const Type *typeOfOperand(const ast::QuantifierExpr &e) const;
+  bool filterChoice(Frame &frame, const ast::ChooseStatement &statement);
+  void forEach(Frame &frame, const ast::ForEachStatement &statement);
   bool hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
   bool hasVariableBounds(const ast::IndexSpec &index) const;
   Domain domainOf(const ast::IndexSpec &index, llvm::ArrayRef<Datum> operands) const;
@@ -319,6 +375,10 @@ private:
   void store(const Place &place, const Datum &value);
   Datum fitted(const Datum &value, const Type &type);
   const Type &namedType(llvm::StringRef name) const;
+  /// The range or the enumeration of this name, unless it is that of a value.
+  const Type *valuesNamed(const ast::Identifier &name) const;
+  bool isOverSets(const ast::BinaryExpr &e) const;
+  const Type *typeOfWhole(const ast::IndexSpec &index) const;
   const Type *typeOf(const ast::Expr &e) const;
   const Type *typeOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps) const;
 
@@ -364,7 +424,7 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
 llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
 /// The type in which a value of this one is a number. It may be null.
 inline const Type *promoted(const Type *type) {
-  return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : type;
+  return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : unlessOption(type);
 }
 /// Whether it is a shift or a power, whose right operand is a count and has no say in the type.
 bool takesCount(ast::BinaryOperator op);

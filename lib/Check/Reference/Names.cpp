@@ -129,13 +129,11 @@ bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t fir
   return true;
 }
 
-static bool hasPath(const Type *type, ArrayRef<ast::PathStep> steps) {
-  for (const ast::PathStep &step : steps) {
-    if (step.index ? type->kind != Type::Kind::Array : !is_contained(type->members, step.name.name))
-      return false;
-    type = &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
-  }
-  return true;
+/// It is null if the type has no such part.
+static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
+  for (const ast::PathStep &step : steps)
+    type = typeBehind(type, step);
+  return type;
 }
 
 /// Finds the variable at the beginning of a path, and leaves the steps and indices that follow it. "The variable `pw`
@@ -154,7 +152,7 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
     return placeOf(own, instance->leaf);
   // "If a shared record and a prefix have the same name, the members of the record come first."
   const Variable *variable = findShared(root.name);
-  if (variable && hasPath(variable->value.type, steps))
+  if (variable && typeAfter(steps, variable->value.type))
     return placeOf(variable, Cell::Shared);
   Words key{root.name.str()};
   ArrayRef<Datum> left = indices;
@@ -184,20 +182,12 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
   for (const ast::PathStep &step : steps) {
-    size_t position = llvm::find(place.type->members, step.name.name) - place.type->members.begin();
-    if (step.index) {
-      Datum index = numbered(std::exchange(indices, indices.drop_front()).front(), step.range.Start);
-      const Integer &number = index.number.numerator;
-      bool isInside = number >= 0 && number < static_cast<int64_t>(place.type->size);
-      if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number)
-        isInside &= number >= Machine(file().outside).valuesOf(declared[depth]).front().number.numerator;
-      if (!isInside)
-        fail();
-      place.exists &= isInside && index.kind == Datum::Kind::Number;
-      position = place.exists ? static_cast<size_t>(static_cast<int64_t>(number)) : 0;
-    }
-    place.cell.path.push_back(position);
-    place.type = &place.type->part(position);
+    Datum index = step.index ? std::exchange(indices, indices.drop_front()).front() : Datum();
+    if (size_t depth = place.cell.path.size();
+        depth < declared.size() && index.kind == Datum::Kind::Number &&
+        index.number < Machine(file().outside).valuesOf(declared[depth]).front().number)
+      index = Datum::ofInt(-1);
+    descend(place, step, index);
   }
   return place;
 }
@@ -227,7 +217,10 @@ std::optional<Datum> Machine::load(const Place &place) {
 
 /// "A component goes to ERROR when it stores a value out of range."
 void Machine::store(const Place &place, const Datum &value) {
+  bool hadFailed = failsLate;
   Datum stored = fitted(value, *place.type);
+  if (failsLate && mayComeBack(place))
+    failsLate = hadFailed;
   if (!place.variable || isBlind)
     return;
   Variable *variable = place.variable;
@@ -246,7 +239,7 @@ void Machine::store(const Place &place, const Datum &value) {
 
 Datum Machine::fitted(const Datum &value, const Type &type) {
   std::optional<Datum> converted = convert(value, type);
-  return converted ? std::move(*converted) : *convert(fail(), type);
+  return converted ? std::move(*converted) : defersRanges() ? overflown(value, type) : *convert(fail(), type);
 }
 
 //===----------------------------------------------------------------------===//
@@ -261,13 +254,40 @@ const Type &Machine::typeOf(const ast::TypeName &name, ArrayRef<const ast::Expr 
                      : name.kind == Kind::Bool  ? &boolType()
                      : name.kind == Kind::Bits  ? &file().bitsType(size(name.width))
                      : name.kind == Kind::Range ? &file().rangeType(number(name.low), number(name.high))
+                     : name.capacity
+                         ? &file().sequenceType(name.kind == Kind::List ? Type::Shape::List : Type::Shape::SortedSet,
+                                                typeOf(*name.member), size(name.capacity))
                      : name.kind == Kind::Set   ? &file().setType(typeOf(*name.member))
                      : name.kind == Kind::Named ? &namedType(name.name.name)
                                                 : &intType();
+  if (name.isOptional)
+    type = &file().optionType(*type);
   for (ArrayRef<const ast::Expr *> dimensions : {name.sizes, sizes})
-    for (const ast::Expr *length : reverse(dimensions))
-      type = &file().arrayType(*type, size(length));
+    for (const ast::Expr *length : reverse(dimensions)) {
+      const auto *word = dyn_cast<ast::NameExpr>(length);
+      const Type *index = word ? valuesNamed({word->name, word->range}) : nullptr;
+      type = &file().intern({.kind = Type::Kind::Array,
+                             .size = index ? Domain(*index).size() : size(length),
+                             .parts = {type},
+                             .index = index});
+    }
   return *type;
+}
+
+const Type *Machine::valuesNamed(const ast::Identifier &name) const {
+  const Source &source = file().source;
+  if (source.constants.contains(name.name) || find(name.name))
+    return nullptr;
+  if (source.ranges.contains(name.name))
+    return &namedType(name.name);
+  std::vector<Datum> members =
+      source.sets.contains(name.name) ? file().membersOf(source.sets.at(name.name)) : std::vector<Datum>();
+  return !members.empty() && members.front().type && members.front().type->bounds ? members.front().type : nullptr;
+}
+
+/// "On sets, `|` and `&` bind more tightly than a comparison."
+bool Machine::isOverSets(const ast::BinaryExpr &e) const {
+  return e.overSets && (isa<ast::ListExpr>(e.besideComparison()) || isContainer(typeOf(e.besideComparison())));
 }
 
 /// A name is a range, a record, or "a set of plain names".
@@ -282,11 +302,30 @@ const Type &Machine::namedType(StringRef name) const {
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;
   Type record{Type::Kind::Record};
-  for (const ast::Declaration &declaration : definition->members)
-    for (const ast::Declarator &item : declaration.items) {
-      record.members.push_back(item.name.name);
-      record.parts.push_back(&Machine(file().outside).typeOf(declaration.type, item.sizes));
-    }
+  // The members of a union that have one name and one type are one part.
+  auto add = [&](ArrayRef<ast::Declaration> members) {
+    std::vector<uint32_t> positions;
+    for (const ast::Declaration &declaration : members)
+      for (const ast::Declarator &item : declaration.items) {
+        const Type *type = &Machine(file().outside).typeOf(declaration.type, item.sizes);
+        uint32_t &at = positions.emplace_back(0);
+        while (at < record.parts.size() && (record.members[at] != item.name.name || record.parts[at] != type))
+          ++at;
+        record.members.resize(std::max<size_t>(at + 1, record.members.size()), item.name.name);
+        record.parts.resize(record.members.size(), type);
+      }
+    return positions;
+  };
+  std::vector<StringRef> tags;
+  for (const ast::StructDefinition::Alternative &one : definition->alternatives)
+    tags.push_back(one.tag.name);
+  if (tags.empty())
+    add(definition->members);
+  else
+    record = {
+        .kind = Type::Kind::Record, .members = {""}, .parts = {&file().enumType(tags)}, .shape = Type::Shape::Union};
+  for (const ast::StructDefinition::Alternative &one : definition->alternatives)
+    record.fields.push_back(add(one.members));
   return file().intern(std::move(record));
 }
 
@@ -310,12 +349,6 @@ const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
-static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
-  for (const ast::PathStep &step : type ? steps : ArrayRef<ast::PathStep>())
-    type = &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
-  return type;
-}
-
 /// Null for a label or a list, which have no type by themselves.
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
@@ -327,6 +360,10 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return typeOf(path->root, path->steps);
   if (const auto *part = dyn_cast<ast::PartExpr>(&e))
     return typeAfter(part->steps, typeOf(*part->whole));
+  if (const auto *value = dyn_cast<ast::ContainerExpr>(&e))
+    return value->form == ast::ContainerExpr::Form::Is      ? &boolType()
+           : value->form == ast::ContainerExpr::Form::Slice ? unlessOption(typeOf(*value->operands.front()))
+                                                            : unionWith(value->tag.name, nullptr);
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);
   if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
@@ -336,7 +373,7 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e); both && both->op >= Op::Add && both->op <= Op::Remainder)
     return commonType(promoted(typeOf(*both->lhs)), promoted(typeOf(*both->rhs)));
   if (const auto *both = dyn_cast<ast::BinaryExpr>(&e))
-    return both->op == Op::Or || both->op == Op::And || both->op == Op::In ||
+    return both->op == Op::Or || both->op == Op::And || both->op == Op::In || isOverSets(*both) ||
                    (both->op >= Op::Equal && both->op <= Op::GreaterEqual)
                ? &boolType()
            : takesCount(both->op) ? commonType(&intType(), typeOf(*both->lhs))
@@ -346,6 +383,8 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   if (const auto *called = dyn_cast<ast::CallExpr>(&e)) {
     if (file().find<ast::MacroDefinition>(called->callee.name))
       return nullptr;
+    if (oldSurroundings && file().isOld(e))
+      return typeOf(*called->arguments.front());
     if (called->width)
       return &file().bitsType(static_cast<uint32_t>(static_cast<int64_t>(compute(*called->width).number.numerator)));
     if (!called->label)
@@ -355,6 +394,10 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     const ast::FunctionStatement *function = functionAt(*called->label);
     return resultOf(function ? *function : *file().operation(called->callee.name));
   }
+  if (const auto *all = dyn_cast<ast::QuantifierExpr>(&e); all && all->word >= ast::QuantifierExpr::Word::Set)
+    return all->word == ast::QuantifierExpr::Word::First
+               ? typeOfOperand(*all)
+               : &file().sequenceType(Type::Shape::SortedSet, *typeOfOperand(*all), 0);
   if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
     return quantifier->isAggregate() ? &intType() : &boolType();
   return isa<ast::DecimalExpr>(e) ? &realType() : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType() : nullptr;

@@ -41,6 +41,7 @@ struct Port {
   };
   Candidate candidate = {};
   bool isClearing = false; ///< It is the `clear` of a buffer, and has been renamed only along with its channel.
+  bool isStep = false;     ///< It is the name of a `step`.
 
   /// Whether it passes this message of its leaf.
   bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }

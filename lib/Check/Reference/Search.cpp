@@ -82,12 +82,14 @@ Replay replay(System &system, function_ref<std::optional<SeenStep>()> next, cons
       return result;
     }
     bool hasFailed = false;
+    result.breaksInvariant = false;
     for (auto [expansion, origin] : zip(*here, origins))
       for (const Step &step : expansion.steps) {
         if (!fits(system, step, *seen))
           continue;
         hasFailed = seen->fails;
         result.breaksWatcher |= step.breaksWatcher;
+        result.breaksInvariant |= step.breaksInvariant;
         if (!seen->fails && states.insert({step.target, taken.size() + 1}).second && onStep)
           taken.emplace_back(step, origin);
       }

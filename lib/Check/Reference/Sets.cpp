@@ -8,8 +8,10 @@ namespace tenon::reference {
 
 /// "Adding a number outside [the range] is an ERROR. Removing one does nothing."
 Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
-  if (isMember && !convert(value, *set.type->setOf))
-    return *convert(fail(), *set.type);
+  if (set.type->isSequence())
+    return withElement(set, value, isMember);
+  if (isMember && fitted(value, *set.type->setOf).has(Datum::Kind::Undefined))
+    return *convert({}, *set.type);
   if (value.has(Datum::Kind::Undefined))
     return *convert({}, *set.type);
   for (auto [flag, candidate] : zip(set.parts, file().candidatesOf(*set.type)))
@@ -20,10 +22,10 @@ Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
 
 void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
   if (frame.values.size() < e.items.size())
-    return evaluate(*e.items[frame.values.size()], frame.expected->setOf);
+    return evaluate(*e.items[frame.values.size()], &frame.expected->element());
   Datum set = Datum::filled(*frame.expected, Datum::Kind::Number);
   for (const Datum &value : frame.values)
-    set = withMember(std::move(set), value, true);
+    set = set.type ? withMember(std::move(set), value, true) : Datum();
   yield(std::move(set));
 }
 
@@ -32,27 +34,26 @@ void Machine::membership(Frame &frame, const ast::BinaryExpr &e) {
   const auto *listed = dyn_cast<ast::ListExpr>(e.rhs);
   ArrayRef<const ast::Expr *> operands = listed ? listed->items : ArrayRef(e.rhs);
   if (frame.values.empty()) {
-    const Type *set = typeOf(*e.rhs);
-    return evaluate(*e.lhs, set ? set->setOf : nullptr);
+    const Type *set = unlessOption(typeOf(*e.rhs));
+    return evaluate(*e.lhs, set ? &set->element() : nullptr);
   }
   if (frame.values.size() <= operands.size())
     return evaluate(*operands[frame.values.size() - 1], listed ? frame.values.front().type : nullptr);
   Datum members = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
-  if (const Datum &set = frame.values.back(); !listed && !set.has(Datum::Kind::Undefined)) {
-    members.parts.clear();
-    for (auto [flag, candidate] : zip(set.parts, file().candidatesOf(*set.type)))
-      if (isTrue(flag.number))
-        members.parts.push_back(candidate);
-  }
+  if (Datum set = listed ? Datum() : valueIn(frame.values.back()); !listed)
+    members.parts = set.has(Datum::Kind::Undefined) ? std::vector<Datum>(1) : membersIn(set);
   yield(*apply(e.op, frame.values.front(), members));
 }
 
 static bool hasSets(const Type &type) {
-  return type.setOf || any_of(make_pointee_range(type.parts), hasSets);
+  return type.setOf || type.shape != Type::Shape::Plain || any_of(make_pointee_range(type.parts), hasSets);
 }
 
 static size_t bracesOf(const Type *type) {
-  return type && type->isCompound() ? 1 + bracesOf(type->setOf ? type->setOf : &type->part(0)) : 0;
+  type = unlessOption(type);
+  return type && type->isCompound() && type->shape != Type::Shape::Union
+             ? 1 + bracesOf(isContainer(type) ? &type->element() : &type->part(0))
+             : 0;
 }
 
 /// One value can stand for all elements of an array. The braces of a set mean nothing without its type, so with sets
@@ -67,9 +68,12 @@ const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declare
     first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
   }
   const Type *set = &declared;
-  while (set->isCompound() && !set->setOf)
+  while (set->isCompound() && !set->setOf && set->shape == Type::Shape::Plain)
     set = &set->part(0);
-  braces += bracesOf(isa<ast::ListExpr>(first) ? set : typeOf(*first));
+  const auto *name = dyn_cast<ast::NameExpr>(first);
+  braces += bracesOf(isa<ast::ListExpr>(first)                       ? (set->isCompound() ? set : &declared)
+                     : name && name->name == "none" && isOption(set) ? set
+                                                                     : typeOf(*first));
   return braces < bracesOf(&declared) ? typeGiven(initializer, declared.part(0)) : declared;
 }
 

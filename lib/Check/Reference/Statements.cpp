@@ -5,6 +5,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -19,6 +20,8 @@ void Machine::run(Frame &frame, const ast::ComponentDefinition &component) {
 
 void Machine::run(Frame &frame, const ast::Statement &statement) {
   using Kind = ast::Statement::Kind;
+  if (guardsHead(frame, statement))
+    return;
   switch (statement.kind()) {
   case Kind::Block:
     return sequence(frame, cast<ast::BlockStatement>(statement).items);
@@ -51,11 +54,17 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     if (!beginsStep())
       return;
     frame.isAtomic = true;
+    if (!hasName(frame, cast<ast::AtomicStatement>(statement)))
+      return;
     return sequence(frame, cast<ast::AtomicStatement>(statement).body->items);
   case Kind::When:
     return when(frame, cast<ast::WhenStatement>(statement));
+  case Kind::ForEach:
+    return forEach(frame, cast<ast::ForEachStatement>(statement));
   case Kind::Choose:
     return choose(frame, cast<ast::ChooseStatement>(statement));
+  case Kind::Fair:
+    return fair(frame, cast<ast::FairStatement>(statement));
   case Kind::Unfair:
     return unfair(frame, cast<ast::UnfairStatement>(statement));
   case Kind::Idle:
@@ -304,18 +313,26 @@ void Machine::leave(Exit exit) {
   auto isTarget = [&](const Frame &frame) {
     if (exit == Exit::Return)
       return frame.as<ast::FunctionStatement>() != nullptr;
-    return frame.asStatement<ast::LoopStatement>() ||
+    return frame.asStatement<ast::LoopStatement>() || frame.asStatement<ast::ForEachStatement>() ||
            (exit == Exit::Break && frame.asStatement<ast::SwitchStatement>());
   };
   while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
     if (releasesFirst(exit))
       return;
-    if (isa_and_nonnull<ast::ChooseStatement, ast::UnfairStatement>(thread.frames.back().as<ast::Statement>()))
+    if (const Frame &left = thread.frames.back();
+        !left.isAtomic &&
+        isa_and_nonnull<ast::ChooseStatement, ast::UnfairStatement, ast::FairStatement, ast::WhenStatement>(
+            left.as<ast::Statement>()))
       endOpenStep();
     pop();
   }
-  if (exit == Exit::Break)
-    pop();
+  if (exit != Exit::Break)
+    return;
+  // "A `break` leaves all indices of a `for`", so the outer ones have no more values.
+  if (const auto *left = thread.frames.back().asStatement<ast::ForEachStatement>())
+    for (Frame &frame : MutableArrayRef(thread.frames).take_back(left->indices.size()))
+      frame.count = UINT32_MAX;
+  pop();
 }
 
 //===----------------------------------------------------------------------===//
@@ -339,6 +356,8 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
 
 /// "`when (free > 0) connect;` tests and acts in one step."
 void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
+  if (statement.guardsBranches())
+    return guardBranches(frame, statement);
   if (frame.values.empty()) {
     if (!beginsStep())
       return;
@@ -418,9 +437,10 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
   // "`s += x` and `s -= x` are one write."
-  if (const Type *member = simple.op >= ast::BinaryOperator::Add ? typeOf(root, steps)->setOf : nullptr) {
+  if (const Type *whole = simple.op >= ast::BinaryOperator::Add ? unlessOption(typeOf(root, steps)) : nullptr;
+      isContainer(whole)) {
     if (operands == 0)
-      return evaluate(*simple.value, member);
+      return evaluate(*simple.value, &whole->element());
     if (isShared(root) && !beginsAccess())
       return;
     Place place = locate(root, steps, frame.values);
@@ -429,7 +449,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     if (!set)
       return;
     hasReadShared = hadRead;
-    store(place, withMember(*set, frame.values.back(), simple.op == ast::BinaryOperator::Add));
+    store(place, withMember(valueIn(*set), frame.values.back(), simple.op == ast::BinaryOperator::Add));
     drop();
     return endStep();
   }
@@ -439,12 +459,14 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     Place place = locate(root, steps, frame.values);
     if (std::optional<Datum> old = load(place)) {
       noteReading({*old, place.cell});
-      frame.values.push_back(std::move(*old));
+      frame.values.push_back(valueIn(*old));
     }
     return;
   }
   if (simple.value && operands == (simple.op ? 1 : 0))
-    return evaluate(*simple.value, simple.op && takesCount(*simple.op) ? nullptr : typeOf(root, steps));
+    return evaluate(*simple.value, simple.op && takesCount(*simple.op) ? nullptr
+                                   : simple.op                         ? unlessOption(typeOf(root, steps))
+                                                                       : typeOf(root, steps));
   if (isShared(root) && !beginsAccess())
     return;
   Datum value = simple.value ? frame.values.back() : Datum::ofInt(1);
@@ -489,6 +511,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
     return evaluate(*simple.value, type);
   // The value has to fit in the step of the communication, and no sooner.
   bool isNow = !hasAccessed || isAtomic();
+  SaveAndRestore atOnce(file().hasBound, false);
   Datum message = type && isNow ? fitted(frame.values.back(), *type) : Datum();
   if (!communicate({Communication::Kind::Write, name, std::move(message)}))
     return;

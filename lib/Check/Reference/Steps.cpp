@@ -39,6 +39,9 @@ std::vector<Datum> valuesOf(const Type &type, const Type &other, bool &isPartial
     scalars[last]->number = scalars[last]->number.numerator + 1;
     all.push_back(value);
   }
+  // The free places of a list, an option or a union have only one value.
+  if (type.isCompound())
+    llvm::erase_if(all, [&](const Datum &one) { return one.words() != convert(one, type)->words(); });
   return all;
 }
 

@@ -1,6 +1,7 @@
 //===- System.cpp - The states of a whole system --------------------------===//
 
 #include "tenon/Check/Reference/System.h"
+#include "tenon/Front/Syntax/Walk.h"
 
 #include "ComposedFirst.h"
 #include "Conditions.h"
@@ -42,7 +43,7 @@ static void forEachScalar(const Datum &value, const Slot &slot, Cell &cell,
 
 namespace {
 
-class Interpreter final : public System, private Surroundings {
+class Interpreter final : public System {
 public:
   Interpreter(Source text, const ast::Definition *definition, SystemOptions given)
       : source(std::move(text)), options(std::move(given)), file(source),
@@ -53,17 +54,31 @@ public:
 
   State initial() const override { return rows.empty() ? ErrorState : 0; }
   std::vector<SMRange> ranOutsideOfSteps() const override;
-  Words channelOf(WordsRef label) const override { return labelOf(label, composition.visibleChannels()).path; }
+  Words channelOf(WordsRef label) const override {
+    auto step = spelled.find(label);
+    return step != spelled.end() ? *step->second : labelOf(label, composition.visibleChannels()).path;
+  }
   size_t leafCount() const override { return system.parts.size(); }
   size_t size() const override { return rows.size(); }
   Expansion expand(State state, std::optional<ArrayRef<Rational>> inputs) override;
   void forEachValue(State state, function_ref<void(const Slot &, const Rational &)> visit) override;
+  std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal, ArrayRef<Datum> like) override;
 
 private:
   /// The state of each leaf, that of the watcher, and that of a thread whose variables are the shared ones.
   using Row = SmallVector<uint32_t, 8>;
 
-  std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, StringRef name) const override;
+  /// The variables of the leaves in one row.
+  struct RowView final : Surroundings {
+    RowView(const Interpreter &owner, const Row &row) : owner(owner), row(row) {}
+    std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, StringRef name) const override {
+      return owner.find(row, key, name);
+    }
+    const Interpreter &owner;
+    const Row &row;
+  };
+
+  std::optional<std::pair<Variable *, uint32_t>> find(const Row &row, const Words &key, StringRef name) const;
   std::unique_ptr<Leaf> leafOf(uint32_t position);
   std::unique_ptr<Leaf> watcherFor(const ast::Definition &property);
   std::unique_ptr<Leaf> watcherFor(const Process &process);
@@ -71,11 +86,16 @@ private:
   Row rowOf(State state) const;
   void forEachScalar(const Row &row, function_ref<void(const Datum &, const Slot &, const Cell &)> visit);
   Expansion choose(const Cell &cell);
+  std::vector<Row> rowsWith(const Cell &cell, const Row &row, bool &isPartial);
+  bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined = false);
+  bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing);
+  std::optional<Expansion> chooseInitial();
+  Name labelFor(const Meeting &meeting);
   std::optional<Cell> testConditions(Expansion &expansion);
   bool isThread(uint32_t leaf) const;
   Step stepOf(const Meeting &meeting);
   void add(const Meeting &meeting, const Prospect &watcher, Expansion &expansion, std::optional<Cell> &missing);
-  std::vector<uint32_t> watch(const Composition::Event *event, const Prospect &watcher, std::optional<Cell> &missing);
+  std::vector<uint32_t> watch(const Meeting &meeting, const Prospect &watcher, std::optional<Cell> &missing);
   bool isDeadlock(ArrayRef<Prospect> prospects, bool isSure);
 
   const Source source;
@@ -91,6 +111,8 @@ private:
   DenseSet<Name> watched;
   StringSet<> usedShared;
   bool watcherBlocks = false;
+  const ast::Expr *stepInvariant = nullptr;
+  std::map<Words, Name> spelled; ///< The labels of steps with their arguments, each with the name alone.
   std::vector<Instance> conditionScopes;
   std::vector<Profile> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
   std::vector<SMRange> passed;
@@ -99,6 +121,7 @@ private:
 
   // The state that is being expanded.
   Row now;
+  RowView present{*this, now};
   Scene scene;
 };
 
@@ -124,6 +147,7 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   instance.parameters = variablesOf(part.parameters);
   instance.record = records[position];
   instance.isJoined = part.isJoined;
+  instance.hasFairness = part.uses.hasFairness;
   if (part.planned) // A single thread "also goes by `Worker[0]`".
     leavesNamed.emplace(followedBy(part.prefix, {"0"}), position);
   for (auto [leaf, other] : enumerate(system.parts))
@@ -142,7 +166,10 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const Process &process) {
 /// It is null for a property that only adds conditions.
 std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(&property)) {
-    options.conditions.push_back({invariant->condition});
+    if (ast::anyPart(*invariant->condition, [&](const ast::Expr &part) { return file.isOld(part); }))
+      stepInvariant = invariant->condition;
+    else
+      options.conditions.push_back({invariant->condition});
     return nullptr;
   }
   if (const auto *goal = dyn_cast<ast::GoalDefinition>(&property)) {
@@ -173,7 +200,8 @@ Error Interpreter::begin() {
   file.computed.clear(); // No run has needed the constants in the alphabets yet.
   for (const Condition &condition : options.conditions)
     conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
-  scene = {file.shared, this, options.notesStatements};
+  file.hasBound = any_of(options.restrictions, std::mem_fn(&ast::RestrictionDefinition::isBound));
+  scene = {file.shared, &present, options.notesStatements};
   Row row;
   for (const std::unique_ptr<Leaf> &leaf : leaves) {
     Outcome first = leaf ? leaf->start(scene) : Outcome{0};
@@ -220,12 +248,13 @@ Interpreter::Row Interpreter::rowOf(State state) const {
   return row;
 }
 
-std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Words &key, StringRef name) const {
+std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Row &row, const Words &key,
+                                                                 StringRef name) const {
   auto fits = [](const std::string &sought, const std::string &word) { return sought.empty() || sought == word; };
   auto candidates =
       is_contained(key, "") ? std::pair(leavesNamed.begin(), leavesNamed.end()) : leavesNamed.equal_range(key);
   for (const auto &[prefix, leaf] : make_range(candidates))
-    for (Variable &variable : store[now[leaf]].variables)
+    for (Variable &variable : store[row[leaf]].variables)
       if (variable.name->name == name && std::ranges::equal(key, prefix, fits))
         return std::pair(&variable, leaf);
   return std::nullopt;
@@ -260,35 +289,104 @@ void Interpreter::forEachValue(State state, function_ref<void(const Slot &, cons
 /// "A variable without an initializer starts with any value of its type, and a verdict covers all of them." Nothing
 /// depends on that value before it is read, so it is chosen then.
 Expansion Interpreter::choose(const Cell &cell) {
+  Expansion expansion;
+  for (const Row &row : rowsWith(cell, now, expansion.isPartial))
+    expansion.choices.push_back(numberOf(row));
+  return expansion;
+}
+
+std::vector<Interpreter::Row> Interpreter::rowsWith(const Cell &cell, const Row &row, bool &isPartial) {
   Slot slot{cell.leaf == Cell::Shared ? std::nullopt : std::optional(cell.leaf), cell.name->range.Start};
   const Type *type = cell.type;
   for (uint32_t position : cell.path) {
     slot = partOf(slot, *type, position);
     type = &type->part(position);
   }
-  Expansion expansion;
+  std::vector<Row> all;
   std::vector<Datum> values;
   for (const Rational &number : options.initialValues ? options.initialValues(slot) : std::vector<Rational>())
     if (std::optional<Datum> value = convert(Datum::ofNumber(number, *type), *type))
       values.push_back(std::move(*value));
   if (values.empty())
-    values = valuesOf(*type, *type, expansion.isPartial);
+    values = valuesOf(*type, *type, isPartial);
   uint32_t position = slot.leaf.value_or(sharedPosition);
   for (const Datum &value : values) {
-    Thread thread = store[now[position]];
+    Thread thread = store[row[position]];
     thread.set(cell, value);
-    Row next = now;
-    next[position] = store.numberOf(std::move(thread));
-    expansion.choices.push_back(numberOf(next));
+    all.emplace_back(row)[position] = store.numberOf(std::move(thread));
   }
+  return all;
+}
+
+/// `old` sees the state that is being expanded.
+bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined) {
+  RowView view(*this, row);
+  Machine machine(file.outside, {}, std::make_shared<Variables>(store[row[sharedPosition]].variables));
+  machine.surroundings = &view;
+  machine.oldShared = scene.shared;
+  machine.oldSurroundings = &present;
+  Ways ways = std::move(machine).test(condition);
+  if (ways.missing)
+    missing = ways.missing;
+  return !ways.missing && (ways.done.front().hasFailed ? ifUndefined : isTrue(ways.done.front().result.number));
+}
+
+bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing) {
+  return all_of(options.restrictions, [&](const ast::RestrictionDefinition *one) {
+    return (!one->isBound && !isInitial) || holdsIn(row, *one->condition, missing, /*ifUndefined=*/one->isBound);
+  });
+}
+
+/// "Only the initial states in which e holds count." There is no result if the first state needs no values for that.
+std::optional<Expansion> Interpreter::chooseInitial() {
+  if (std::optional<Cell> missing; isAllowed(now, /*isInitial=*/true, missing))
+    return std::nullopt;
+  Expansion expansion;
+  std::vector<Row> pending{now};
+  for (size_t tries = 0; !pending.empty() && tries < MaxWays; ++tries) {
+    Row row = std::move(pending.back());
+    pending.pop_back();
+    if (std::optional<Cell> missing; isAllowed(row, /*isInitial=*/true, missing))
+      expansion.choices.push_back(numberOf(row));
+    else if (missing)
+      append_range(pending, rowsWith(*missing, row, expansion.isPartial));
+  }
+  expansion.isPartial |= !pending.empty();
   return expansion;
+}
+
+/// The same type, as one of this file.
+static const Type &imported(Type type, Definitions &file) {
+  if (type.setOf)
+    return file.setType(imported(*type.setOf, file));
+  for (const Type *&part : type.parts)
+    part = &imported(*part, file);
+  return type.kind == Type::Kind::Bool ? boolType() : file.intern(std::move(type));
+}
+
+std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinition &goal, ArrayRef<Datum> like) {
+  now = rowOf(state);
+  auto shared = std::make_shared<Variables>(store[now[sharedPosition]].variables);
+  std::vector<Datum> values;
+  for (const ast::GoalDefinition::Mapped &one : goal.mapping)
+    PlainScope(file, goal).forEach(one.indices, [&](const Words &, const PlainScope &within) {
+      Instance scope(file);
+      scope.parameters = variablesOf(within.bindings);
+      Machine machine(scope, {}, shared);
+      machine.surroundings = &present;
+      const Type *type = like.empty() ? nullptr : &imported(*like[values.size()].type, file);
+      Ways ways = std::move(machine).test(type ? *one.value : *one.target, type);
+      Datum value = ways.missing || ways.done.front().hasFailed ? Datum() : ways.done.front().result;
+      values.push_back(type ? convert(value, *type).value_or(Datum()) : value);
+    });
+  return values;
 }
 
 /// "A condition counts as false where the values of its variables make it divide by zero or index outside of an array."
 std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
   for (auto [condition, scope] : zip(options.conditions, conditionScopes)) {
     Machine machine(scope, {}, scene.shared);
-    machine.surroundings = this;
+    machine.surroundings = &present;
     Ways ways = std::move(machine).test(*condition.expression);
     if (ways.missing)
       return ways.missing;
@@ -300,6 +398,17 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
 //===----------------------------------------------------------------------===//
 // Steps
 //===----------------------------------------------------------------------===//
+
+/// The label of a meeting that has an event. "A goal can also name the values of the arguments" of a step.
+Name Interpreter::labelFor(const Meeting &meeting) {
+  for (const Meeting::Part &part : meeting.parts)
+    if (const Offer &offer = *part.offer; offer.kind == Offer::Kind::Action && !offer.message.parts.empty() &&
+                                          source.spelledSteps.contains(offer.label->back()))
+      return file.nameOf(
+          spelled.try_emplace(followedBy(*meeting.event->label, offer.message.words()), meeting.event->label)
+              .first->first);
+  return meeting.event->label;
+}
 
 /// "Each component and process is a thread, except for buffers and properties."
 bool Interpreter::isThread(uint32_t leaf) const {
@@ -315,7 +424,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
   step.isHidden = event && event->junction->scope != 0;
   if (event && (!step.isHidden || event->junction->scope == system.ownScope)) {
     step.name = *event->junction->name;
-    step.label = *event->label;
+    step.label = *labelFor(meeting);
   }
   step.isDoubtful = meeting.isDoubtful;
   bool changesShared = meeting.shared && store.numberOf({.variables = *meeting.shared}) != now[sharedPosition];
@@ -327,6 +436,9 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.isCrash |= outcome.isCrash;
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
+    if (outcome.isSelfRuled)
+      step.selfRuled.push_back(leaf);
+    append_range(step.duties, outcome.duties);
     if (offer->kind == Offer::Kind::Answer)
       onlyReads = leaf != meeting.parts.front().leaf && !stores(meeting.parts.front().outcome) &&
                   (!offer->assigns || (offer->gives && outcome.state == now[leaf] && !changesShared));
@@ -350,9 +462,10 @@ Step Interpreter::stepOf(const Meeting &meeting) {
 
 /// The states that the watcher can be in after a step. "A state omits an action of the alphabet: [in a property] the
 /// action leads to ERROR; [in an observer] the action is blocked."
-std::vector<uint32_t> Interpreter::watch(const Composition::Event *event, const Prospect &watcher,
+std::vector<uint32_t> Interpreter::watch(const Meeting &meeting, const Prospect &watcher,
                                          std::optional<Cell> &missing) {
-  Name seen = !event ? nullptr : watched.contains(event->label) ? event->label : event->junction->name;
+  const Composition::Event *event = meeting.event;
+  Name seen = !event ? nullptr : watched.contains(labelFor(meeting)) ? labelFor(meeting) : event->junction->name;
   if (!event || event->junction->scope != 0 || !watched.contains(seen))
     return {now[watcherPosition]};
   std::vector<uint32_t> states;
@@ -379,7 +492,21 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   }
   if (meeting.shared)
     next[sharedPosition] = store.numberOf({.variables = *meeting.shared});
-  for (uint32_t state : watch(meeting.event, watcher, missing)) {
+  step.changesState = next != now;
+  bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
+  // "A step after which e is false is left out, before ranges are tested."
+  if (!isError && !isAllowed(next, /*isInitial=*/false, missing)) {
+    step.name = step.label = {};
+    step.target = ErrorState;
+    return expansion.cutSteps.push_back(std::move(step));
+  }
+  for (const auto &[leaf, offer, outcome] : meeting.parts)
+    if (outcome.failsLate) {
+      next[leaf] = ErrorState;
+      isError = hasFailed = step.changesState = true;
+    }
+  step.breaksInvariant = stepInvariant && !isError && !holdsIn(next, *stepInvariant, missing);
+  for (uint32_t state : watch(meeting, watcher, missing)) {
     next[watcherPosition] = state;
     step.target = numberOf(next);
     step.breaksWatcher = step.target == ErrorState && !hasFailed && state == ErrorState;
@@ -406,6 +533,8 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   now = rowOf(state);
   file.isPartial = false;
   scene.shared = std::make_shared<Variables>(store[now[sharedPosition]].variables);
+  if (std::optional<Expansion> first = state == 0 ? chooseInitial() : std::nullopt)
+    return std::move(*first);
   Expansion expansion;
   std::optional<Cell> missing;
   if (options.choosesAtOnce)
@@ -449,7 +578,7 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   if (missing)
     return choose(*missing);
   expansion.isPartial = meetings.isPartial || file.isPartial;
-  if (!inputs && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
+  if (!inputs && expansion.cutSteps.empty() && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
     expansion.mayBeDeadlock = isDeadlock(prospects, /*isSure=*/false);
     expansion.isDeadlock = expansion.mayBeDeadlock && expansion.steps.empty() && !expansion.isPartial &&
                            isDeadlock(prospects, /*isSure=*/true);

@@ -67,11 +67,14 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
   for (const ast::Expr *operand : operandsOf(index))
     this->visit(operand);
   Domain domain = life == Variable::Life::Index ? Domain(machine.valuesOf(index)) : allowedBy(index);
+  if (life == Variable::Life::Scoped) // The variable of a `for` is known only by its type.
+    domain = Domain::unknown(domain.size() > 0 ? *domain[0].type : intType());
   bool goesOn = true;
   for (uint32_t i = 0, size = domain.size(); i < size; ++i) {
     within([&] {
       if (Datum value = domain[i]; index.variable)
         declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Life::Scoped : life});
+      this->visit(index.filter);
       forEach(indices.drop_front(), life, [&] { return goesOn = visit(); });
     });
     if (!goesOn || !file.goesOn())
@@ -249,7 +252,16 @@ void Machine::UseFinder::visit(const ast::SynchronizedStatement &locked) {
 void Machine::UseFinder::visit(const ast::Statement *statement) {
   if (!statement || isa<ast::FunctionStatement>(statement))
     return;
-  SaveAndRestore oneStep(isAtomic, isAtomic || isa<ast::AtomicStatement, ast::WhenStatement>(statement));
+  const auto *atomic = dyn_cast<ast::AtomicStatement>(statement);
+  const auto *guarded = dyn_cast<ast::WhenStatement>(statement);
+  SaveAndRestore oneStep(isAtomic, isAtomic || atomic || (guarded && !guarded->guardsBranches()));
+  found.hasFairness |= isa<ast::FairStatement>(statement);
+  if (atomic && atomic->name)
+    for (const Words &prefix : prefixes) {
+      Name name = file.nameOf(followedBy(prefix, atomic->name->parts.front().name.str()));
+      found.actions.insert(name);
+      found.steps.insert(name);
+    }
   if (const auto *block = dyn_cast<ast::BlockStatement>(statement)) {
     visitBlock(block->items);
   } else if (const auto *back = dyn_cast<ast::ReturnStatement>(statement)) {
@@ -264,6 +276,11 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
   } else if (const auto *chosen = dyn_cast<ast::ChooseStatement>(statement)) {
     forEach(chosen->indices, Variable::Life::Constant, [&] {
       visit(chosen->body);
+      return true;
+    });
+  } else if (const auto *each = dyn_cast<ast::ForEachStatement>(statement)) {
+    forEach(each->indices, Variable::Life::Scoped, [&] {
+      visit(each->body);
       return true;
     });
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(statement)) {
@@ -285,7 +302,9 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
 void Machine::UseFinder::visit(const ast::Expr *e) {
   if (!e || !machine.instance->component)
     return;
-  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e))
+  const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e);
+  visit(quantifier ? quantifier->otherwise : nullptr);
+  if (quantifier)
     return forEach(quantifier->indices, Variable::Life::Constant, [&, acts = machine.effectsOf(*e).acts] {
       visit(quantifier->operand);
       return acts;

@@ -68,12 +68,16 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
   return replaced;
 }
 
+bool HeldFormula::isBounded() const {
+  return question.threads && question.threads->failsOnlyAtBound;
+}
+
 bool HeldFormula::hasNoRun() const {
-  if (question.choice != Choice::Arbitrary || question.byPrefix)
+  if ((question.choice != Choice::Arbitrary && !isBounded()) || question.byPrefix)
     return false;
   TemporalFormula never;
   never.op = TemporalFormula::Op::False;
-  return isViolated({question.model, never, Choice::Arbitrary, /*byPrefix=*/false, question.threads}) == false;
+  return isViolated({question.model, never, question.choice, /*byPrefix=*/false, question.threads}) == false;
 }
 
 } // namespace tenon

@@ -249,6 +249,11 @@ private:
   }
 
   void found(const Use &use, const Use &partner, StringRef advice) {
+    auto isStep = [](const Use &one) {
+      return one.who && one.who->leaf.component && one.who->leaf.component->isStep(one.part->written);
+    };
+    if (isStep(use) || isStep(partner)) // A step has no partners.
+      return;
     // The findings about two definitions are one, whichever of them has the slip.
     StringRef own = use.who->leaf.definition, other = partner.who ? StringRef(partner.who->leaf.definition) : "";
     auto [number, isNew] = numbers.try_emplace({std::min(own, other), std::max(own, other), advice}, findings.size());

@@ -71,7 +71,7 @@ void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering) {
       continue;
     auto isStranger = [&](const SystemActions::Use &use) { return use.who->leaf.definition != who.leaf.definition; };
     for (const Participant::Part &part : who.parts) {
-      if (part.isChannel || !part.isDone)
+      if (part.isChannel || !part.isDone || component->isStep(part.written))
         continue;
       StringRef word = actions.pathOf(part.written).back().text(), advice = adviceForCall(word);
       if (advice.empty() || any_of(actions.usesOf(part.label), isStranger) || isNamedOutsideCode(word, lowering) ||

@@ -404,7 +404,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
   if (question.aim == Goal::Kind::Refines) {
-    markIfNothingCompared(results.front(), question.property, subject.actions);
+    if (!question.goal || question.goal->mapping.empty())
+      markIfNothingCompared(results.front(), question.property, subject.actions);
   } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     // An observer gets this warning when it is bound to the system.

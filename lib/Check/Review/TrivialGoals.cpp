@@ -35,7 +35,7 @@ public:
       if (assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)))
         reviewAssertion(*assertion, mayHold);
     } else if (const ObserverModel *observer = model.findObserver(property)) {
-      if (mayHold && !observer->conditions.empty())
+      if (mayHold && !observer->conditions.empty() && !observer->isAboutSteps)
         reviewConditions(*observer);
     } else if (const ProcessModel *process = model.findProcess(property)) {
       if (mayHold && question.aim == Goal::Kind::Satisfies && process->modifiers.property)
@@ -152,7 +152,7 @@ void remarkOnTrivialGoals(const Question &question, ArrayRef<Answer> results, Lo
   if (question.expectation == Expectation::Vacuous || question.expectation == Expectation::Violated)
     return;
   if (question.aim == Goal::Kind::Refines) {
-    if (question.goal && question.system == question.property)
+    if (question.goal && question.goal->mapping.empty() && question.system == question.property)
       lowering.theDiagnostics()
           .remark(Warning::TrivialGoal, question.range(), "every system refines itself")
           .note("name the specification behind `refines`");

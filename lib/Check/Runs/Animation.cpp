@@ -4,6 +4,7 @@
 
 #include "tenon/Support/Numbers.h"
 
+#include "InitialValues.h"
 #include "Recorder.h"
 
 #include "tenon/Core/Program/ChosenMoves.h"
@@ -391,6 +392,7 @@ public:
       return value.takeError();
     std::vector<DataValue> initial = recorder.state().values;
     initial[static_cast<size_t>(found - system.variables.begin())] = std::move(*value);
+    fitToInitially(system, initial, found - system.variables.begin());
     return beginWith(std::move(initial)) ? Error::success()
                                          : createStringError("'" + name.str() + "' cannot be " + text.str());
   }

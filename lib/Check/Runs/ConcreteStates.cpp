@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
 
 using namespace llvm;
 
@@ -68,6 +69,8 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
   ConcreteState state = leastInitialState(system);
   std::vector<VariableId> open, onlyWatched;
   for (auto [id, variable] : enumerate(system.variables)) {
+    if (system.initialRows && is_contained(system.initialRows->variables, id))
+      continue;
     if (!variable.initial && isLive(state.place, id))
       open.push_back(id);
     else if (!variable.initial && watched[id])
@@ -85,8 +88,16 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
   for (const ValueSampler::Row &row : choices.rows) {
     for (auto [id, value] : zip(open, row))
       state.values[id] = value;
-    found.push_back(state);
+    for (size_t listed = 0; listed < (system.initialRows ? system.initialRows->rows.size() : 1); ++listed) {
+      if (system.initialRows)
+        setInitialRow(system, listed, state.values);
+      if (meetsInitially(system, state.values))
+        found.push_back(state);
+    }
   }
+  if (found.empty() && system.initially) // No sample meets it.
+    if (state = leastInitialState(system); meetsInitially(system, state.values))
+      found.push_back(state);
   return choices.isSampled ? Extent::Sampled : Extent::Whole;
 }
 

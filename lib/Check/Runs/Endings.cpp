@@ -237,8 +237,9 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
   for (const FailureCauses::Cause &cause : action.causes.all)
     if (isKnown(cause.condition) && holdsIn(state, cause.condition, received))
       return at(cause.kind, cause.range,
-                cause.value ? describeExcess(valueIn(state, received, cause.value), cause.low, cause.high)
-                            : cause.detail.str());
+                cause.value
+                    ? cause.detail.str() + describeExcess(valueIn(state, received, cause.value), cause.low, cause.high)
+                    : cause.detail.str());
   if (!holdsIn(state, action.defined))
     return at(action.isCompound ? std::nullopt : std::optional(Kind::Undefined), {});
   for (const ProgramAction::Store &store : action.stores)

@@ -7,6 +7,7 @@
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/ValueParts.h"
 #include "tenon/Support/LabelMaps.h"
 
 using namespace llvm;
@@ -34,7 +35,7 @@ static bool isCrash(const Program &program, const ProgramTransition &transition)
 }
 
 static void describeCommunication(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
-                                  ArrayRef<DataValue> message, Exchange &exchange) {
+                                  ArrayRef<DataValue> message, ValueWriter write, Exchange &exchange) {
   const ProgramTransition &first = transitionAt(system, step.movers.front());
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
@@ -47,7 +48,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
   }
   // Values that cannot be computed are shown as they are written.
   MessageText passed =
-      step.delivery == Delivery::Undefined ? MessageText{first.text, {}} : messageTextOf(first.action, message);
+      step.delivery == Delivery::Undefined ? MessageText{first.text, {}} : messageTextOf(first.action, message, write);
   std::string name = system.labels->plainText(first.action.label).str();
   exchange.kind = first.action.isOperation() ? Exchange::Kind::Call : Exchange::Kind::Message;
   exchange.result = passed.result;
@@ -78,7 +79,15 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   const ProgramAction &action = first.action;
   exchange.isHidden = binary_search(system.hidden, action.label);
   if (action.communicates()) {
-    describeCommunication(system, step, before, message, exchange);
+    describeCommunication(system, step, before, message, namedTextOf, exchange);
+    exchange.namedText = exchange.text;
+    exchange.namedResult = exchange.result;
+    describeCommunication(system, step, before, message, textOf, exchange);
+  } else if (action.signature && !exchange.isHidden) {
+    exchange.kind = Exchange::Kind::Action;
+    exchange.text = system.labels->plainText(action.label).str();
+    exchange.namedText = describeMessage(system, step, message, namedTextOf);
+    return exchange;
   } else if (first.isAccess()) {
     exchange.kind = storesShared(action, system.variables) ? Exchange::Kind::Write : Exchange::Kind::Read;
     exchange.from = step.movers.front().first;
@@ -94,20 +103,23 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
       if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
         exchange.kind = Exchange::Kind::Crash;
   }
+  if (std::string asides = namedAsidesOf(system, step); !asides.empty())
+    exchange.namedText = first.text + asides;
   return exchange;
 }
 
-std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
+void forEachStepOf(
+    const Run &run,
+    function_ref<void(size_t, const SystemStep &, ArrayRef<SystemStep>, const ConcreteState &, const ConcreteState &)>
+        visit) {
   constexpr size_t KeptPlaces = 1000;
   const ProgramSystem &system = *run.programs;
   ConcreteState now{initialPlace(system), {}};
   for (const Valuation &valuation : run.initialValues)
     now.values.push_back(valuation.value);
   std::map<Place, std::vector<SystemStep>> stepsAt;
-  std::vector<std::optional<Exchange>> exchanges;
-  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
-    std::optional<Exchange> &exchange = exchanges.emplace_back();
-    const ConcreteMove &move = step.inPrograms;
+  for (size_t position = 0; position < run.trace.size() + run.cycle.size(); ++position) {
+    const ConcreteMove &move = moveAt(run, position);
     if (move.movers.empty())
       continue;
     if (stepsAt.size() > KeptPlaces)
@@ -117,11 +129,19 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
       known->second = stepsFrom(system, now.place);
     for (const SystemStep &candidate : known->second)
       if (auto after = candidate.movers == move.movers ? successorOf(now, candidate, move.inputs) : std::nullopt) {
-        exchange = exchangeOf(system, candidate, now, messageOf(now, candidate, move.inputs));
+        visit(position, candidate, known->second, now, *after);
         now = std::move(*after);
         break;
       }
   }
+}
+
+std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
+  std::vector<std::optional<Exchange>> exchanges(run.trace.size() + run.cycle.size());
+  forEachStepOf(run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const auto &) {
+    exchanges[position] =
+        exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
+  });
   return exchanges;
 }
 
@@ -134,6 +154,10 @@ json::Value toJSON(const Exchange &exchange) {
     object["transitions"] = json::Array(exchange.transitions);
   if (!exchange.result.empty())
     object["result"] = utf8(exchange.result);
+  if (!exchange.namedText.empty() && exchange.namedText != exchange.text)
+    object["named_text"] = utf8(exchange.namedText);
+  if (!exchange.namedResult.empty() && exchange.namedResult != exchange.result)
+    object["named_result"] = utf8(exchange.namedResult);
   if (exchange.from)
     object["from"] = *exchange.from;
   if (exchange.to)

@@ -1,6 +1,7 @@
 //===- Recorder.cpp - A run in the making ---------------------------------===//
 
 #include "Recorder.h"
+#include "InitialValues.h"
 
 #include "QueueTexts.h"
 
@@ -8,6 +9,8 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Core/Program/ValueParts.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -49,6 +52,10 @@ ConcreteState leastInitialState(const ProgramSystem &system) {
   ConcreteState state{initialPlace(system), {}};
   for (const ProgramVariable &variable : system.variables)
     state.values.push_back(variable.initial ? valueIn(state, {}, variable.initial) : leastValue(variable));
+  if (system.initialRows)
+    setInitialRow(system, 0, state.values);
+  else
+    fitToInitially(system, state.values);
   return state;
 }
 
@@ -145,8 +152,25 @@ static Term withFewInstances(Term term, const ProgramSystem &system) {
   return expandBinders(plain, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}) ? term : plain;
 }
 
-std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state) {
+std::string namedAsidesOf(const ProgramSystem &system, const SystemStep &step) {
+  const ProgramTransition &first = transitionAt(system, step.movers.front());
+  bool areShown = !first.namedAsides.empty() && writtenStep(system, step) == first.shownText();
+  return areShown ? " (" + join(first.namedAsides, ") (") + ")" : "";
+}
+
+std::string fewReadsOf(ArrayRef<std::string> reads) {
   constexpr size_t FewReads = 4;
+  return join(reads.take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
+}
+
+/// Single flags of a set and places of a queue would tell people nothing.
+bool isToldAsRead(VariableId id, const ProgramSystem &system) {
+  const ProgramVariable &variable = system.variables[id];
+  return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables);
+}
+
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
+                          std::vector<std::pair<VariableId, size_t>> *elements) {
   // The remark on the step of a lock says more than the value of its mutex.
   if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
     return {};
@@ -159,23 +183,22 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
     for (Term part : subtermsOf(withFewInstances(term, system))) {
       Term whole = part->op() == TermOp::Select ? part->operand(0) : part;
       if (whole->op() != TermOp::Variable || part->sort().kind == SortKind::Array || mentionsInputs(part) ||
-          !part->freeIndices().empty() || !system.variables[whole->variable()].isShared)
+          !part->freeIndices().empty() || !isToldAsRead(whole->variable(), system))
         continue;
       const ProgramVariable &variable = system.variables[whole->variable()];
-      // Single flags of a set and places of a queue would tell people nothing.
-      if (variable.item.isSet() || variable.isScratch || belongsToQueue(whole->variable(), system.variables))
-        continue;
+      size_t element = 0;
       std::string name = variable.name;
       if (whole != part) {
         DataValue index = valueIn(state, {}, part->operand(1));
         if (index.scalar().numerator < 0 || index.scalar().numerator >= static_cast<int64_t>(variable.sort.length))
           continue;
-        name = valuationOf(system, whole->variable(), {variable.sort, {}})
-                   .shownName(static_cast<size_t>(static_cast<int64_t>(index.scalar().numerator)));
+        element = static_cast<size_t>(static_cast<int64_t>(index.scalar().numerator));
+        name = valuationOf(system, whole->variable(), {variable.sort, {}}).shownName(element);
       }
-      reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.item));
+      if (reads.insert(name + " = " + printValue(valueIn(state, {}, part), variable.item)) && elements)
+        elements->emplace_back(whole->variable(), element);
     }
-  return join(reads.getArrayRef().take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
+  return fewReadsOf(reads.getArrayRef());
 }
 
 /// The values of a step are those of the variables that it assigns or reads into. Of an `atomic` block, they are only
@@ -183,11 +206,17 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
 void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described) {
   const ProgramSystem &system = *recorded.programs;
   described.inPrograms = moveOf(system, step, inputs);
-  described.text = describeMessage(system, step, messageOf(now, step, inputs));
+  std::vector<DataValue> message = messageOf(now, step, inputs);
+  described.text = describeMessage(system, step, message);
+  described.namedAsides = namedAsidesOf(system, step);
+  if (!described.namedAsides.empty())
+    described.namedText = transitionAt(system, step.movers.front()).text;
+  else if (std::string named = describeMessage(system, step, message, namedTextOf); named != described.text)
+    described.namedText = std::move(named);
   if (!memoriesOf(system, step.movers).empty()) {
     if (std::string hidden = hiddenNameOf(system, step); described.text.empty())
       described.text = hidden.empty() ? writtenStep(system, step) : "tau (" + hidden + ")";
-    described.reads = sharedReadsOf(system, step, now);
+    described.reads = sharedReadsOf(system, step, now, &described.readElements);
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }

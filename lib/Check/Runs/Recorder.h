@@ -25,8 +25,17 @@ std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep 
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
 /// The action or channel of a step that the system hides. It is empty for any other step.
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
-/// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none.
-std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state);
+/// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none. All that it reads of
+/// them is added to `elements`.
+std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
+                          std::vector<std::pair<VariableId, size_t>> *elements = nullptr);
+/// Whether sharedReadsOf() tells the value of this variable.
+bool isToldAsRead(VariableId id, const ProgramSystem &system);
+/// Joins the first few of such texts.
+std::string fewReadsOf(llvm::ArrayRef<std::string> reads);
+/// What stands behind the text of a step that chooses a record, as in ` (with m = {id: 1})`. It is empty for other
+/// steps.
+std::string namedAsidesOf(const ProgramSystem &system, const SystemStep &step);
 
 /// The parts of a guard without inputs that all have to become true, each with the value that its term needs.
 std::vector<std::pair<Term, bool>> unmetPartsOf(Term guard, const ConcreteState &state);
@@ -86,6 +95,11 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
 /// These are runOf() and unwatchedRun() for a system with choices. A Recorder takes only copies.
 Run runOfCopies(const ProgramSystem &system, const ProgramRun &run);
 Run unwatchedRunOfCopies(const Run &run, std::shared_ptr<const ProgramSystem> system);
+
+/// What the programs do at a position that counts on through the cycle.
+inline const ConcreteMove &moveAt(const Run &run, size_t position) {
+  return (position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()]).inPrograms;
+}
 
 Run::Ending endingOf(ReplayOutcome outcome);
 

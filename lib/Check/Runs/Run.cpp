@@ -4,6 +4,7 @@
 
 #include "Waits.h"
 
+#include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Front/Sema/ComponentSource.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/Advice.h"
@@ -28,6 +29,10 @@ Run runOfWord(ArrayRef<std::string> word) {
 
 std::string SourcePlace::text() const {
   return line == 0 ? "" : (isIncluded ? sys::path::filename(file).str() + ":" : "line ") + std::to_string(line);
+}
+
+std::string Run::Step::named() const {
+  return namedText.empty() ? shown() : namedText + namedAsides + (reads.empty() ? "" : " " + shownReads());
 }
 
 std::string Run::Step::lines() const {
@@ -100,7 +105,8 @@ std::string Run::Condition::describe() const {
   if (isPartOpposite)
     sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
   return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
-         (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
+         (reads.empty() ? ""
+                        : (readsMutex ? ", where " : ", with ") + join(namedReads.empty() ? reads : namedReads, ", "));
 }
 
 /// What follows describeLeaf(), as in `, held by b since step 2`.
@@ -228,8 +234,11 @@ static void quoteWholeCall(Run &run, const Model &model) {
   if (!run.programs || run.trace.empty() || run.trace.back().inPrograms.movers.empty())
     return;
   const ProgramTransition &last = transitionAt(*run.programs, run.trace.back().inPrograms.movers.front());
-  if (last.action.label == LabelTable::Tau && last.range.Start == argument.Start && last.range.End == argument.End)
-    run.trace.back().text = last.withAsides(run.failure->statement);
+  if (last.action.label == LabelTable::Tau && last.range.Start == argument.Start && last.range.End == argument.End) {
+    Run::Step &step = run.trace.back();
+    step.text = last.withAsides(run.failure->statement);
+    step.namedText = step.namedAsides.empty() ? "" : run.failure->statement;
+  }
 }
 
 void locate(ArrayRef<Run *> runs, Lowering &lowering) {
@@ -238,8 +247,10 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   for (Run *run : runs) {
     for (Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       locate(step, lowering);
-    if (run->programs)
+    if (run->programs) {
       markInnerVariables(*run, lowering);
+      nameValues(*run);
+    }
     if (run->failure) {
       locate(run->failure->source, lowering);
       quoteWholeCall(*run, lowering.theModel());

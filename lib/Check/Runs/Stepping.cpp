@@ -8,6 +8,7 @@
 #include "tenon/Check/Runs/LazyGraph.h"
 #include "tenon/Check/Runs/StateNumbers.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/StepConditions.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Base64.h"
@@ -175,6 +176,9 @@ private:
   static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
     if (watchers.empty())
       return system;
+    for (const Watcher &watcher : watchers)
+      if (watchesSteps(*watcher.programs))
+        append_range(system.observed, observedVariables(*watcher.programs));
     Program &keeper = system.monitor.emplace().program;
     keeper.locations.resize(2);
     for (const Watcher &watcher : watchers)
@@ -263,6 +267,16 @@ private:
                         {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
   }
 
+  /// The variables that sharedReadsOf() depends on. Any of those that are read may be part of an index.
+  std::vector<VariableId> variablesOfLabel(const ProgramAction &access) const {
+    std::vector<VariableId> read = access.variablesRead();
+    if (none_of(read, [&](VariableId id) {
+          return isToldAsRead(id, system) && system.variables[id].sort.kind == SortKind::Array;
+        }))
+      llvm::erase_if(read, [&](VariableId id) { return system.variables[id].item.isSet(); });
+    return read;
+  }
+
   /// Steps read alike if the same transitions pass the same values, and those with shared variables read the same.
   uint32_t labelOf(const SystemStep &step, const FiniteStates::Successor &successor, const Unpacked &state) {
     std::vector<DataValue> message;
@@ -276,7 +290,7 @@ private:
       const ProgramAction &access = transitionAt(system, mover).action;
       auto [read, isNew] = variablesReadBy.try_emplace(&access);
       if (isNew)
-        read->second = access.variablesRead();
+        read->second = variablesOfLabel(access);
       for (VariableId id : read->second)
         append_range(key, numbersOf(id, state));
     }
@@ -284,9 +298,16 @@ private:
     for (const DataValue &value : concat<const DataValue>(message, successor.inputs))
       append_range(values, value.elements);
     auto [known, isNew] = labelNumbers.try_emplace({std::move(key), std::move(values)}, labels.size());
-    if (isNew)
-      labels.push_back(describe(step, message, successor.inputs, state));
-    return known->second;
+    if (!isNew)
+      return known->second;
+    // A label tells only a few of the values that are read, so many keys have the same.
+    json::Value label = describe(step, message, successor.inputs, state);
+    std::string text;
+    raw_string_ostream(text) << static_cast<int>(step.delivery) << label;
+    auto [same, isFirst] = labelsByText.try_emplace({std::move(text), known->first.second}, labels.size());
+    if (isFirst)
+      labels.push_back(std::move(label));
+    return known->second = same->second;
   }
 
   /// Where the watchers are after a step with this label.
@@ -295,12 +316,24 @@ private:
     if (watchers.empty())
       return node.second;
     Unpacked next = unpacked(successor.state);
-    Numbers key{label, is_contained(next.place, ErrorLocation)};
+    // For an invariant without `old`, Watcher::follow() looks only at the state after the step.
+    bool stepMatters = any_of(watchers, [](const Watcher &one) {
+      const Monitor &monitor = *one.programs->monitor;
+      return monitor.role != Monitor::Role::Invariant ||
+             any_of(monitor.program.transitions, std::mem_fn(&ProgramTransition::breach));
+    });
+    Numbers key{stepMatters ? label : 0, is_contained(next.place, ErrorLocation)};
     for (VariableId id : watched) {
-      append_range(key, numbersOf(id, state));
+      if (stepMatters)
+        append_range(key, numbersOf(id, state));
       append_range(key, numbersOf(id, next));
     }
     appendStandings(node.second, key);
+    key.push_back(step.isCut);
+    for (VariableId id : system.observed) { // An invariant with `old` reads both states.
+      append_range(key, numbersOf(id, state));
+      append_range(key, numbersOf(id, next));
+    }
     auto [known, isNew] = standingsAfter.try_emplace(std::move(key));
     if (isNew) {
       Run::Step taken;
@@ -354,6 +387,7 @@ private:
   StringMap<uint32_t> textNumbers;
   std::vector<std::map<Numbers, uint32_t>> textsOfValues;
   std::map<std::pair<Numbers, std::vector<Rational>>, uint32_t> labelNumbers;
+  std::map<std::pair<std::string, std::vector<Rational>>, uint32_t> labelsByText;
   DenseMap<const ProgramAction *, std::vector<VariableId>> variablesReadBy;
   std::map<Numbers, std::vector<Watcher::Standing>> standingsAfter;
 };

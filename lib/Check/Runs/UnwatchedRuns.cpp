@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -20,6 +21,7 @@ static void addReason(Run::Condition &condition, const ConditionReason &reason, 
   condition.isPartOpposite = reason.isTrue != (condition.outcome == Run::Condition::Outcome::Holds);
   condition.indices = join(reason.indices, ", ");
   condition.failure = reason.failure;
+  condition.readElements = reason.reads;
   std::map<VariableId, std::vector<size_t>> elements;
   for (auto [id, element] : reason.reads)
     elements[id].push_back(element);
@@ -35,6 +37,8 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
                     : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
                                                                            : Outcome::Undefined;
   Run::Condition condition{outcome, quoteOf(constraint.range), {}, {constraint.range}};
+  if (constraint.breach) // Its reason needs the state before the step.
+    return condition;
   std::vector<Valuation> all = recorder.values();
   std::vector<VariableId> read = constraint.action.variablesRead();
   for (VariableId id : std::set(read.begin(), read.end()))
@@ -49,6 +53,28 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   condition.reads = describeValues(condition.values, /*withInner=*/true);
   condition.readsMutex =
       any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.changes().empty(); });
+  return condition;
+}
+
+/// Why the last step breaks an invariant with `old`.
+static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &test, ArrayRef<Valuation> before,
+                               const Recorder &recorder) {
+  Run::Condition condition = conditionOf(monitor, test, recorder);
+  std::vector<DataValue> values = recorder.state().values;
+  append_range(values, map_range(before, std::mem_fn(&Valuation::value)));
+  std::optional<ConditionReason> reason =
+      monitor.explain ? monitor.explain(test.range.Start, twoRowsOf(recorder.run().programs->variables), values)
+                      : std::nullopt;
+  if (!reason)
+    return condition;
+  ConditionReason earlier = *reason;
+  earlier.reads.clear();
+  for (auto [id, element] : std::exchange(reason->reads, {}))
+    (id < before.size() ? *reason : earlier).reads.emplace_back(id % before.size(), element);
+  addReason(condition, earlier, before);
+  for (std::string &read : condition.reads)
+    read += " before the step";
+  addReason(condition, *reason, recorder.values());
   return condition;
 }
 
@@ -81,6 +107,8 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
         condition = conditionOf(*monitor, taken, recorder);
       break;
     }
+    const ProgramTransition &last = transitionAt(*run.programs, step.inPrograms.movers.back());
+    std::vector<Valuation> before = last.breach ? recorder.values() : std::vector<Valuation>();
     erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });
     for (const SystemStep &candidate : stepsFrom(own, recorder.state().place))
       if (auto after =
@@ -89,6 +117,8 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
         break;
       }
     assert(std::ssize(recorder.run().trace) == &step - run.trace.data() + 1 && "a monitor adds no step");
+    if (last.breach)
+      condition = breachOf(*monitor, last, before, recorder);
   }
   bool fails = is_contained(recorder.state().place, ErrorLocation);
   Run result = std::move(recorder).endedBy(fails ? Run::Ending::Error : Run::Ending::Open);

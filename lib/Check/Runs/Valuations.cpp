@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/Run.h"
 
+#include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -40,7 +41,7 @@ public:
     std::string steps;
     for (const WrittenVariable::Step &step : reverse(whole.written->steps))
       if (step.size != 0)
-        steps.insert(0, "[" + std::to_string(std::exchange(item, item / step.size) % step.size) + "]");
+        steps.insert(0, "[" + indexText(step.index, std::exchange(item, item / step.size) % step.size) + "]");
       else if (withMembers)
         steps.insert(0, "." + step.member);
     return steps;
@@ -175,10 +176,12 @@ std::vector<std::string> Valuation::describeElements(ArrayRef<size_t> elements) 
   return orWhole(*this, std::move(texts));
 }
 
-std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
+static std::vector<std::string> textsOfValues(ArrayRef<Valuation> values, bool withInner, bool withNames) {
   std::vector<std::string> parts;
   StringSet<> names;
   for (Valuation value : values) {
+    if (value.named && (withNames || (value.written && value.written->type.isPadded())))
+      (value.queues ? value.queues : value.changed) = value.named;
     if (value.queues)
       append_range(parts, *value.queues);
     if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))
@@ -191,6 +194,14 @@ std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInn
         parts.push_back(isNamesake ? "another " + text : text);
   }
   return parts;
+}
+
+std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
+  return textsOfValues(values, withInner, /*withNames=*/true);
+}
+
+std::vector<std::string> describeColumns(ArrayRef<Valuation> values, bool withInner) {
+  return textsOfValues(values, withInner, /*withNames=*/false);
 }
 
 } // namespace tenon

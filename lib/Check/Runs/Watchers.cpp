@@ -3,6 +3,7 @@
 #include "tenon/Check/Runs/Watchers.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -64,7 +65,8 @@ Watcher::Standing Watcher::follow(const Standing &from, const ConcreteState &bef
     if (action) {
       for (const Transition &transition : lts->successors(own, *action))
         reached.push_back(transition.target);
-    } else if (lts || step.inPrograms.movers.empty() || programs->monitor->role == Monitor::Role::Invariant) {
+    } else if (lts || step.inPrograms.movers.empty() ||
+               (programs->monitor->role == Monitor::Role::Invariant && !watchesSteps(*programs))) {
       reached.push_back(own);
     } else {
       ConcreteState state = withMonitorAt(before, own);

@@ -1,6 +1,7 @@
-tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program
-  COLD CodeWriter CopiedPlans ElementLinks FusedRules PackedCode PackedLayout PackedScans PrivateCalls
-       ReachedValues RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
+tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
+  COLD Asymmetry CodeWriter CopiedPlans DataSymmetries DeclaredData ElementLinks ExchangeProof
+       FusedRules PackedCode PackedLayout PackedScans PrivateCalls
+       ReachedValues RealSteps RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
        ShortLoops StepAccess StepPlan StepSymmetries StepTable SymmetryProof ValueMatching)
 
 tenon_add_to_host(tenonPlainHost NoMachineCode NoMachineCode tenonCompiledSteps)

@@ -4,8 +4,8 @@
 
 #include "tenon/Core/Program/ChosenMoves.h"
 
+#include "RealSteps.h"
 #include "StepMemo.h"
-#include "StepReducers.h"
 #include "StepSampler.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -407,7 +407,7 @@ static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true
     while ((hasSameActions && buffer.action(i) != action) || buffer.isError(i) != !target ||
            (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
       ++i;
-    real.append(generator.trails[i], generator.symmetries[i], steps);
+    real.append(generator.trails[i], generator.symmetries[i], path.states[depth], target, steps);
   }
   return steps;
 }
@@ -427,10 +427,12 @@ struct InputCursor {
 
 } // namespace
 
-/// The first inputs for each step with which the last one ends as wanted. It searches depth first.
+/// The first inputs for each step with which the last one ends as wanted. It searches depth first. The first states
+/// have to be those of `through`.
 static std::optional<std::vector<InputCursor>>
 leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
-            function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, const Budget &budget) {
+            function_ref<bool(StepRunner::Result, const uint64_t *)> isFault, ArrayRef<std::vector<uint64_t>> through,
+            const Budget &budget) {
   std::vector<uint64_t> states((steps.size() + 1) * words);
   std::vector<InputCursor> cursors;
   auto descend = [&] {
@@ -450,6 +452,8 @@ leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words
     }
     uint64_t *after = &states[cursors.size() * words];
     StepRunner::Result result = runner.takeWith(*last.step, last.lastTried(runner), after - words, after);
+    if (cursors.size() < through.size() && !equal(through[cursors.size()], ArrayRef(after, words)))
+      continue;
     if (cursors.size() == steps.size() && isFault(result, after))
       return cursors;
     if (cursors.size() < steps.size() && result == StepRunner::Result::Taken &&
@@ -460,23 +464,32 @@ leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words
 }
 
 std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
+  return runOn(path, /*keepsStates=*/false, budget);
+}
+
+std::optional<ProgramRun> CompiledSteps::runThrough(const StatePath &path, const Budget &budget) const {
+  return runOn(path, /*keepsStates=*/true, budget);
+}
+
+std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keepsStates, const Budget &budget) const {
   const ProgramSystem &system = table->system;
   size_t words = table->layout.words();
   StepGenerator<0, true> recorder(*table, *reducers);
   SuccessorBuffer buffer(words);
-  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table), !loops);
+  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RealSteps(*table, *reducers), !loops);
   auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
     if (path.states.size() == path.actions.size())
       return result == StepRunner::Result::Failed;
-    if (result != StepRunner::Result::Taken)
-      return false;
+    if (result != StepRunner::Result::Taken || keepsStates)
+      return result == StepRunner::Result::Taken;
     buffer.clear();
     table->isIncomplete = false; // The search may not have got to this state.
     recorder.expand(state, buffer);
     return buffer.size() == 0 && !table->isIncomplete;
   };
   StepRunner runner(*table, false);
-  std::optional<std::vector<InputCursor>> inputs = leastInputs(trail, runner, words, isFault, budget);
+  std::optional<std::vector<InputCursor>> inputs =
+      leastInputs(trail, runner, words, isFault, ArrayRef(path.states).take_front(keepsStates ? SIZE_MAX : 0), budget);
   if (!inputs)
     return std::nullopt;
   auto inputsOf = [&](size_t depth) { return trail[depth]->code.inputValues((*inputs)[depth].lastTried(runner)); };

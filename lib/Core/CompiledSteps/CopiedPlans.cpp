@@ -22,6 +22,10 @@ Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // The passes are included.
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
     return 0;
+  // Copies would lose the marks of OrderMarks.h, and each of them would be as long as the set.
+  if (any_of(system.variables,
+             [](const ProgramVariable &one) { return one.written && one.written->type.sortedCapacity() > 1; }))
+    return 0;
   // A good part of the copies often turns out to be impossible.
   size_t most = 2 * (passes.symmetry && hasTwins(system) ? MaxListedSteps : MaxPersistentSteps);
   auto [copies, instances] = sizeOfExpansion(system);
@@ -33,13 +37,33 @@ Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
   auto copies = workOfCopies(system, passes) == 0 ? nullptr : std::make_shared<ProgramSystem>(system);
   if (!copies || expandBinders(*copies, budget))
-    return planSteps(system, passes);
-  StepPlan plan = planSteps(*copies, passes);
+    return planSteps(system, passes, budget);
+  StepPlan plan = planSteps(*copies, passes, budget);
+  // Narrowed fields show that the steps were few enough to be listed. If not, those with loops may be.
+  if (passes.symmetry && !plan.reductions && plan.domains.empty())
+    if (StepPlan withLoops = planSteps(system, passes, budget);
+        withLoops.reductions && !withLoops.reductions->symmetries.empty())
+      return withLoops;
   plan.copies = std::move(copies);
   return plan;
 }
 
+bool hasVariants(const ProgramSystem &system) {
+  return any_of(system.variables,
+                [](const ProgramVariable &one) { return one.written && one.written->type.isPadded(); });
+}
+
+/// Only a loop over a large set of flags passes over much. One over a list tries each place anyway.
+static bool areCopiesQuicker(const ProgramSystem &system) {
+  constexpr uint32_t FewFlags = 32;
+  return hasVariants(system) && none_of(system.variables, [](const ProgramVariable &one) {
+           return one.item.isSet() && one.item.size() > FewFlags;
+         });
+}
+
 std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan) {
+  if (areCopiesQuicker(system))
+    return std::nullopt;
   if (!hasChoices(system))
     return plan;
   for (auto [program, locations] : zip(plan.copies->components, plan.components))

@@ -78,6 +78,10 @@ bool FiniteStates::hasOverflowed() const {
   return table->isIncomplete;
 }
 
+Work FiniteStates::takeWork() {
+  return runner->takeWork();
+}
+
 bool FiniteStates::isLive(const Place &place, VariableId variable) const {
   return table->isLive(place, variable);
 }
@@ -181,6 +185,12 @@ uint64_t FiniteStates::initialCount() const {
 void FiniteStates::initialStates(function_ref<bool(uint32_t)> visit) {
   std::fill(present.begin(), present.end(), 0);
   bool goesOn = true;
+  if (const PackedStep &first = table->start(); system.initialRows) {
+    for (uint64_t number = 0; goesOn && number < first.inputCount; ++number)
+      if (take(first, first.code.inputValues(runner->inputsOf(first, number, {}))))
+        goesOn = visit(numberOfNext());
+    return;
+  }
   forEachValue(table->start().source.inputs, [&](ArrayRef<DataValue> values) {
     if (goesOn && take(table->start(), values))
       goesOn = visit(numberOfNext());
@@ -213,12 +223,15 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<v
 
 bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, Loose &state) {
   std::vector<DataValue> values;
+  const InitialRows *listed = system.initialRows.get();
+  const int64_t *number = listed ? listed->rows[choose({0, std::ssize(listed->rows) - 1})].data() : nullptr;
   for (const SystemStep::Update &update : table->start().source.updates) {
     if (system.variables[update.variable].initial)
       continue;
     DataValue &value = values.emplace_back(DataValue{update.value->sort(), {}});
     for (const BitField &field : table->layout.cellsOf(update.variable))
-      value.elements.emplace_back(DynamicAPInt(choose(field.domain)));
+      value.elements.emplace_back(
+          DynamicAPInt(listed && is_contained(listed->variables, update.variable) ? *number++ : choose(field.domain)));
   }
   std::fill(present.begin(), present.end(), 0);
   if (!take(table->start(), values))

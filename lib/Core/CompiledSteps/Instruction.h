@@ -23,7 +23,7 @@ enum class Opcode : uint8_t {
   ScaleAndAdd,  ///< [a] * x + [b] + y
   Operate,      ///< `op` of [a] and [b], which wraps around unless `bits` is 0
   SetIndex,     ///< [a], and the clock `bits` ticks
-  Demand,       ///< the result of routine b, which runs only if that is not known yet
+  Demand,       ///< the result of routine b, which runs only if that is not known since the clocks x have ticked
   Call,         ///< the result of routine b, which gets [a] in register x
   GiveUp,       ///< any value, and the run is not exact
 

@@ -14,11 +14,26 @@
 
 namespace tenon {
 
+/// A clock tells when a value has last changed. The inputs have the first one, and the indices share the others.
+constexpr unsigned ClocksOfMachine = 32;
+constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3;
+
+/// The result of a routine, unless something has changed since its epoch.
+struct KnownResult {
+  uint64_t epoch = 0;
+  int64_t value = 0;
+};
+
 /// The part of a PackedMachine that machine code works on.
 struct MachineFrame {
   int64_t *registers = nullptr;
   const uint64_t *state = nullptr;
   uint64_t *successor = nullptr, *nextOutcome = nullptr;
+  const int64_t *inputs = nullptr;
+  uint64_t *noted = nullptr; ///< The bits that have been read or written.
+  KnownResult *known = nullptr;
+  uint64_t epoch = 0, loadedAt = 0;
+  uint64_t changedAt[ClocksOfMachine + 1] = {}; ///< Nothing depends on the last clock.
   size_t outcomesLeft = 0;
   Work work = 0; ///< The machine adds what it does.
   bool isExact = true;
@@ -26,8 +41,7 @@ struct MachineFrame {
   bool (*interpret)(MachineFrame *, const Instruction *) = nullptr;
 };
 
-/// Each routine does what the machine would, but does not note the bits that it uses. It adds a unit of work for each
-/// instruction.
+/// Each routine does what the machine would. Code that notes no bits adds only one unit of work for each instruction.
 struct MachineCode {
   std::vector<int64_t (*)(MachineFrame *)> routines;
   std::shared_ptr<void> memory;
@@ -36,7 +50,7 @@ struct MachineCode {
 /// Translates the routines that begin at these positions, in linear time. The instructions and the layout must outlive
 /// the result. It has no routines if the host has no machine code, or the system gives no executable memory.
 MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
-                            const PackedLayout &layout);
+                            const PackedLayout &layout, bool notesBits);
 
 } // namespace tenon
 

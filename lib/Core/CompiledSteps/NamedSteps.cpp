@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/Support/LEB128.h"
 
 using namespace llvm;
 
@@ -22,13 +23,22 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   key.append({isEager ? "e" : "-", changesReader ? "c" : "-"});
   for (PackedCode::Root value : step.message)
     machine.spell(value, key);
+  bool changesState = !step.duties.empty() && (step.fails || !std::equal(state, state + words, after));
+  std::vector<std::string> dutyValues;
+  for (ArrayRef<PackedCode::Root> values : changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
+    size_t first = (key += '/').size();
+    for (PackedCode::Root value : values)
+      machine.spell(value, key);
+    dutyValues.emplace_back(key.substr(first));
+  }
   if (auto own = names.find(key); own != names.end())
     return own->second;
   std::lock_guard guard(table.named.lock);
   auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
   if (isNew) {
-    NamedStep &named = table.named.steps.emplace_back(NamedStep{&step.source, {}, isEager, changesReader});
-    for (Term value : step.source.message)
+    NamedStep &named = table.named.steps.emplace_back(
+        NamedStep{&step.source, {}, isEager, changesReader, changesState, std::move(dutyValues)});
+    for (Term value : ArrayRef(step.source.message).take_front(step.message.size()))
       named.message.push_back(machine.slowly(value));
   }
   return names[key] = entry->second;
@@ -55,6 +65,30 @@ std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) cons
     machine.load(code, state, nullptr);
     return machine.holds(root);
   };
+}
+
+std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::keyOf(ArrayRef<Term> scalars) const {
+  PackedCode code(table->layout, {});
+  std::vector<PackedCode::Root> roots;
+  for (Term scalar : scalars)
+    roots.push_back(code.add(scalar));
+  return
+      [code, roots, machine = PackedMachine(table->layout)](const uint64_t *state, SmallVectorImpl<char> &key) mutable {
+        machine.load(code, state, nullptr);
+        for (PackedCode::Root root : roots) {
+          // A small number may come of a computation with long ones.
+          SmallString<16> spelled;
+          machine.spell(root, spelled);
+          int64_t number = 0;
+          if (spelled.front() == '=')
+            std::memcpy(&number, &spelled[1], sizeof(number));
+          else
+            number = static_cast<int64_t>(
+                std::clamp(machine.slowly(root.term).scalar().numerator, Integer(INT64_MIN), Integer(INT64_MAX)));
+          uint8_t bytes[10];
+          key.append(bytes, bytes + encodeSLEB128(number, bytes));
+        }
+      };
 }
 
 } // namespace tenon

@@ -108,10 +108,10 @@ PackedCode::Root PackedCode::addAssignment(VariableId variable, Term value) {
   return {value, RoutineBuilder(*this).buildAssignment(variable, value)};
 }
 
-void PackedCode::translate() {
-  isTranslated = true;
-  translation =
-      makeMachineCode(instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout);
+void PackedCode::translate(bool notesBits) {
+  translations[notesBits].isMade = true;
+  translations[notesBits].code = makeMachineCode(
+      instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, notesBits);
 }
 
 uint32_t PackedCode::addCommands(ArrayRef<Command> commands) {

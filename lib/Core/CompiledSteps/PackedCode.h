@@ -49,8 +49,13 @@ public:
   /// Compiles the search for the values of an input with which a condition may hold. Only the inputs from `firstKnown`
   /// up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
   uint32_t addScan(Term condition, Term input, VariableId firstKnown);
-  /// Adds machine code for all routines, if the host has that. The code must not be changed or copied afterwards.
-  void translate();
+  /// Counts the work of a run. Once that is about what machine code costs, it adds that for all routines, if the host
+  /// has any. The code must not be changed or copied after the first call.
+  void noteRun(Work work, bool notesBits) {
+    if (Translation &own = translations[notesBits]; !own.isMade && (own.work += work) > workOfTranslation())
+      translate(notesBits);
+  }
+  Work workOfTranslation() const { return 30'000 + 600 * size(); }
 
   /// The domain of each number of the inputs.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }
@@ -63,8 +68,7 @@ private:
   friend class RoutineBuilder;
   class ScanBuilder;
 
-  /// A clock tells when a value has last changed. The inputs have the first one, and the indices share the others.
-  static constexpr unsigned Clocks = 32;
+  static constexpr unsigned Clocks = ClocksOfMachine;
   static constexpr uint32_t None = UINT32_MAX;
 
   /// What the compiler knows of a term.
@@ -103,6 +107,13 @@ private:
     llvm::SmallVector<uint32_t, 2> parts = {};
   };
 
+  struct Translation {
+    MachineCode code;
+    Work work = 0;
+    bool isMade = false; ///< It is also set if the host has made no routines.
+  };
+
+  void translate(bool notesBits);
   Usage &usageOf(Term term) { return usages.find(term)->second; }
   Usage analyze(Term term);
   void analyzeAll(Term term);
@@ -120,9 +131,8 @@ private:
   std::vector<SmallDomain> domains;
   std::vector<Instruction> instructions;
   std::vector<Routine> routines;
-  MachineCode translation;
-  bool isTranslated = false; ///< It is also set if the host has made no routines.
-  std::vector<Scan> scans;   ///< It is empty without loops.
+  Translation translations[2]; ///< The second notes bits.
+  std::vector<Scan> scans;     ///< It is empty without loops.
   uint32_t registerCount = 1,
            indexCount = 0; ///< The first register stands for operands and results that do not matter.
   llvm::SmallDenseMap<Term, Usage, 16> usages;

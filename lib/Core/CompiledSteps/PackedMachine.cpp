@@ -13,7 +13,7 @@ namespace tenon {
 
 /// The loops of one step may take so many values in one state, which takes about a second. The interpreter is slower.
 static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
-static constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3, WorkOfScan = 8, WorkOfSlowNumber = 100;
+static constexpr Work WorkOfScan = 8, WorkOfSlowNumber = 100;
 
 //===----------------------------------------------------------------------===//
 // Instructions
@@ -96,7 +96,7 @@ inline int64_t PackedMachine::demand(uint32_t routine) {
   uint64_t changed = loadedAt;
   for (uint32_t clocks = code->routines[routine].clocks; clocks != 0; clocks &= clocks - 1)
     changed = std::max(changed, changedAt[countr_zero(clocks)]);
-  Known &result = known[routine];
+  KnownResult &result = known[routine];
   if (result.epoch < changed && isExact) {
     result.value = run(routine);
     result.epoch = isExact ? epoch : 0;
@@ -235,7 +235,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       [[fallthrough]];
     case Opcode::Return:
       // Hosts without machine code have to count the same work.
-      work += code->isTranslated && !notesBits ? done : WorkOfInstruction * done;
+      work += !notesBits && code->translations[0].isMade ? done : WorkOfInstruction * done;
       return r[i.a];
     default:
       runRare(i);
@@ -251,8 +251,8 @@ bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) 
 
 int64_t PackedMachine::run(uint32_t routine) {
   work += WorkOfRoutine;
-  if (!notesBits && !code->translation.routines.empty())
-    return code->translation.routines[routine](this);
+  if (const MachineCode &translation = code->translations[notesBits].code; !translation.routines.empty())
+    return translation.routines[routine](this);
   return runFrom<false>(&code->instructions[code->routines[routine].start]);
 }
 
@@ -331,8 +331,10 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   if (registerFile.size() < source.registerCount)
     registerFile.resize(source.registerCount);
   registers = registerFile.data();
-  if (known.size() < source.routines.size())
-    known.resize(source.routines.size());
+  if (results.size() < source.routines.size())
+    results.resize(source.routines.size());
+  known = results.data();
+  noted = touched.data();
 }
 
 uint64_t *PackedMachine::runCommands(uint32_t routine, uint64_t *outcomes, size_t enough) {

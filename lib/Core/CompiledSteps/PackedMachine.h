@@ -52,7 +52,7 @@ public:
   llvm::SmallVector<uint64_t, 8> touched;
   /// If it is set, the machine raises it and goes on with any value where a number or a loop is too long to compute.
   std::atomic<bool> *isIncomplete = nullptr;
-  /// Without this, `touched` may be incomplete, and machine code runs where there is some.
+  /// Without this, `touched` may be incomplete.
   bool notesBits = true;
   using MachineFrame::work;
 
@@ -79,15 +79,8 @@ private:
 
   const PackedLayout &layout;
   const PackedCode *code = nullptr;
-  const int64_t *inputs = nullptr;
   std::vector<int64_t> registerFile;
-  struct Known {
-    uint64_t epoch = 0;
-    int64_t value = 0;
-  };
-  std::vector<Known> known; ///< The results of routines, unless something has changed since their epoch.
-  uint64_t epoch = 0, loadedAt = 0;
-  std::array<uint64_t, PackedCode::Clocks + 1> changedAt{}; ///< Nothing depends on the last clock.
+  std::vector<KnownResult> results;
   int64_t roundsLeft = 0;
 };
 

@@ -155,6 +155,10 @@ void ValueAnalysis::take(const StaticStep &step) {
 /// A search also stores images of reachable states. The tables of a symmetry count from the least value of the type.
 void ValueAnalysis::addImages() {
   for (const StepSymmetry &symmetry : reductions.symmetries)
+    for (const StepSymmetry::SortedSet &set : symmetry.sets)
+      for (unsigned slot : set.items)
+        reached[slot] = types[slot];
+  for (const StepSymmetry &symmetry : reductions.symmetries)
     for (auto [slot, image] : enumerate(symmetry.images)) {
       if (!image.values.empty())
         reached[slot].low = types[slot].low;

@@ -34,8 +34,31 @@ Representatives::Representatives(const ProgramSystem &system, const PackedLayout
       });
       (same != move.shifts.end() ? *same : move.shifts.emplace_back(wanted)).mask |= from.mask;
     }
+    for (const StepSymmetry::SortedSet &set : symmetry.sets) {
+      move.sets.push_back({layout.fieldOf(set.length), set.width});
+      for (unsigned slot : set.items) {
+        const BitField &field = move.sets.back().items.emplace_back(layout.fieldOf(slot));
+        plain[field.word] &= ~field.mask;
+      }
+      cost += set.items.size();
+    }
     cost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());
   }
+}
+
+void Representatives::SortedSet::sort(uint64_t *state) const {
+  auto isLess = [&](const BitField &a, const BitField &b) { return a.get(state) < b.get(state); };
+  for (int64_t last = 1, count = length.get(state); last < count; ++last)
+    for (const BitField *item = &items[last * width]; item != items.data(); item -= width) {
+      const BitField *earlier = item - width;
+      if (!std::lexicographical_compare(item, item + width, earlier, item, isLess))
+        break;
+      for (size_t i = 0; i < width; ++i) {
+        int64_t value = item[i].get(state);
+        item[i].set(state, earlier[i].get(state));
+        earlier[i].set(state, value);
+      }
+    }
 }
 
 } // namespace tenon

@@ -43,6 +43,12 @@ public:
       }
   }
 
+  /// Makes the image of a state under the symmetry with this number.
+  void apply(size_t symmetry, const uint64_t *state, uint64_t *image) const {
+    shift<0>(moves[symmetry], state, image);
+    rename(moves[symmetry], state, image);
+  }
+
   /// What choose() takes if the state is the least already.
   Work work() const { return cost; }
 
@@ -58,11 +64,19 @@ private:
     const uint32_t *values;
     llvm::SmallVector<std::pair<BitField, const llvm::BitVector *>, 1> exemptions;
   };
+  struct SortedSet {
+    void sort(uint64_t *state) const;
+
+    BitField length;
+    size_t width;
+    std::vector<BitField> items = {};
+  };
   struct Move {
     std::vector<uint64_t> kept;
     std::vector<Shift> shifts;
     std::vector<Renamed> renamed;
     unsigned order;
+    std::vector<SortedSet> sets = {};
   };
 
   template <unsigned Words> size_t words() const { return Words ? Words : plain.size(); }
@@ -83,6 +97,8 @@ private:
         renamed = (*values)[valueOf(field)] ? value : renamed;
       image[one.to.word] |= renamed << one.to.shift;
     }
+    for (const SortedSet &set : move.sets)
+      set.sort(image);
   }
 
   /// Compares the bits in `plain`, or else the others.

@@ -121,7 +121,7 @@ RoutineBuilder::Register RoutineBuilder::valueOf(Term term) {
   Edges knowing;
   out.divert(isComputed(result), knowing);
   if (out.isReached() && isDemanded(term))
-    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term)});
+    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term), .x = code.usageOf(term).clocks});
   else if (out.isReached())
     compute(term, result);
   out.learn(isComputed(result));

@@ -25,8 +25,13 @@ struct ShortLoopUnroller {
 
 Term ShortLoopUnroller::writtenOut(Term binder) {
   constexpr uint64_t FewInstances = 32;
+  // A scan for the members of a set pays only if there are more than a handful of flags.
+  constexpr int64_t FewFlags = 6;
   auto isFiltered = [](Term part) {
-    return isBinder(part->op()) && part->op() != TermOp::Tabulate && BinderParts(part).filter->hasVariables();
+    if (!isBinder(part->op()) || part->op() == TermOp::Tabulate || !BinderParts(part).filter->hasVariables())
+      return false;
+    const auto &[least, most] = part->operand(0)->range();
+    return !least || !most || *most - *least >= FewFlags;
   };
   if (any_of(subtermsOf(binder), isFiltered) ||
       expandBinders(binder, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}))
@@ -44,7 +49,16 @@ Term ShortLoopUnroller::unrolled(Term term) {
   for (Term operand : term->operands())
     operands.push_back(unrolled(operand));
   Term result = system.terms->make(term->op(), operands, term->sort());
-  Term plain = isBinder(result->op()) && result->freeIndices().empty() ? writtenOut(result) : nullptr;
+  // Nor does the shortest of loops pay within another one.
+  constexpr int64_t FewRounds = 5;
+  auto isTiny = [](const IndexRange &range) {
+    return range.least && range.most && *range.most - *range.least < FewRounds;
+  };
+  auto mayGo = [&] {
+    return result->freeIndices().empty() ||
+           (isTiny(result->operand(0)->range()) && none_of(term->operands(), std::mem_fn(&TermNode::hasBinders)));
+  };
+  Term plain = isBinder(result->op()) && mayGo() ? writtenOut(result) : nullptr;
   return results[term] = plain ? plain : result;
 }
 

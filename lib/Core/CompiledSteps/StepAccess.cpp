@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -267,7 +268,9 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
     }
   }
   Choice monitor{count, {ErrorLocation}};
-  bool isEverUrgent = false;
+  bool isEverUrgent = watchesSteps(system);
+  if (isEverUrgent) // No search goes on behind a breach.
+    monitor.locations.clear();
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at) {
     monitor.locations.push_back(at);
     isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);

@@ -8,9 +8,9 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 
 #include "tenon/Core/Program/Clean.h"
-#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
 
 #include "llvm/ADT/SCCIterator.h"
 #include "llvm/ADT/STLExtras.h"
@@ -61,7 +61,7 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
   for (const ProgramTransition &transition : program.transitions) {
     const ProgramAction &action = transition.action;
     std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
-    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits})
       markVariables(term, own.front());
     for (const StepChoice &choice : action.choices)
       for (Term bound : {choice.low, choice.high})
@@ -130,7 +130,7 @@ namespace {
 
 class Planner {
 public:
-  Planner(const ProgramSystem &source, StepPasses wanted);
+  Planner(const ProgramSystem &source, StepPasses wanted, const Budget &limits);
   StepPlan run();
 
 private:
@@ -161,6 +161,7 @@ private:
 
   const ProgramSystem &system;
   StepPasses passes;
+  const Budget &budget;
   TermContext &terms = *system.terms;
   BitVector watched, alwaysNeeded;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
@@ -172,12 +173,14 @@ private:
 
 } // namespace
 
-Planner::Planner(const ProgramSystem &source, StepPasses wanted)
-    : system(source), passes(wanted), watched(source.variables.size()), safe(source.components.size()) {
+Planner::Planner(const ProgramSystem &source, StepPasses wanted, const Budget &limits)
+    : system(source), passes(wanted), budget(limits), watched(source.variables.size()), safe(source.components.size()) {
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (Term term : transition.action.terms())
         markVariables(term, watched);
+  for (VariableId id : observedVariables(system))
+    watched.set(id);
   if (passes.resetDead && passes.dropUnused)
     alwaysNeeded = neededShared(system, watched);
   alwaysNeeded |= watched;
@@ -205,8 +208,11 @@ void Planner::keepVariables(uint32_t component) {
     locations.push_back({std::move(variables)});
 }
 
-/// A monitor's verdict counts only where all components accept, so it would see each of their steps.
+/// A monitor's verdict counts only where all components accept, so it would see each of their steps. So does a breach,
+/// and under a bound, the variables of others decide whether a step is possible.
 bool Planner::mayReorder() const {
+  if (system.bound || watchesSteps(system))
+    return false;
   return !system.monitor || all_of(system.components, [](const Program &program) {
     return all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
   });
@@ -441,10 +447,10 @@ void Planner::reduce() {
   }
   if (passes.persistentSets && mayReorder() && reductions->steps.size() <= MaxPersistentSteps)
     reductions->advances = findAdvancingSteps(system, *reductions);
-  if (passes.symmetry && !needsExpansion(system))
-    reductions->symmetries = findSymmetries(system, plan, *reductions->slots, reductions->steps);
+  if (passes.symmetry)
+    addSymmetries(system, plan, *reductions, budget);
   plan.reduces |= !reductions->symmetries.empty();
-  if (reductions->advances || !reductions->symmetries.empty())
+  if (reductions->advances || !reductions->symmetries.empty() || !reductions->asymmetries.empty())
     plan.reductions = reductions;
 }
 
@@ -472,7 +478,11 @@ StepPlan Planner::run() {
 }
 
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes) {
-  return Planner(system, passes).run();
+  return planSteps(system, passes, Budget());
+}
+
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
+  return Planner(system, passes, budget).run();
 }
 
 static std::string describeReductions(const ProgramSystem &system, const StepReductions &reductions) {

@@ -80,27 +80,9 @@ StepReducers::StepReducers(StepTable &table) {
   representatives.emplace(table.system, table.layout, reductions->symmetries);
   const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
   representsAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
-    return all_of(ending.set_bits(), [&](unsigned step) { return ending[symmetry.steps[step]]; });
+    return all_of(ending.set_bits(),
+                  [&](unsigned step) { return !symmetry.steps.empty() && ending[symmetry.steps[step]]; });
   });
-}
-
-RealSteps::RealSteps(StepTable &steps) : table(steps) {
-  if (!table.plan.reductions || table.plan.reductions->symmetries.empty())
-    return;
-  for (const StaticStep &step : table.plan.reductions->steps) {
-    real.push_back(&table.compiledOf(step));
-    numbers[real.back()] = real.size() - 1;
-  }
-}
-
-void RealSteps::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, StepRunner::Trail &run) {
-  for (const PackedStep *step : taken)
-    run.push_back(real.empty() || step == &table.start() ? step : real[numbers.at(step)]);
-  for (uint32_t symmetry : symmetries) {
-    std::vector<const PackedStep *> before = real;
-    for (auto [step, image] : zip(before, table.plan.reductions->symmetries[symmetry].steps))
-      real[image] = step;
-  }
 }
 
 } // namespace tenon

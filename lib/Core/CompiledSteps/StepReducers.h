@@ -21,20 +21,6 @@ struct StepReducers {
   bool representsAll = false;
 };
 
-/// Turns the steps between representatives into a run of the system.
-class RealSteps {
-public:
-  explicit RealSteps(StepTable &steps);
-
-  /// Appends the steps that these stand for, after which the search has applied these symmetries.
-  void append(const StepRunner::Trail &taken, llvm::ArrayRef<uint32_t> symmetries, StepRunner::Trail &run);
-
-private:
-  StepTable &table;
-  llvm::DenseMap<const PackedStep *, uint32_t> numbers;
-  std::vector<const PackedStep *> real; ///< By the number of a step of the present representative.
-};
-
 } // namespace tenon
 
 #endif // TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCERS_H

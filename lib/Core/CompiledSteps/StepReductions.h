@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCTIONS_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPREDUCTIONS_H
 
+#include "tenon/Core/CompiledSteps/Asymmetry.h"
 #include "tenon/Core/CompiledSteps/StepAccess.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 
@@ -23,10 +24,19 @@ struct StepSymmetry {
 
     uint32_t operator()(uint32_t value) const { return values.empty() ? value : values[value]; }
   };
+  /// The slots of a set whose members ascend.
+  struct SortedSet {
+    unsigned length, width;
+    std::vector<unsigned> items; ///< Each member has `width` of them, of which the first counts most.
+
+    int64_t capacity() const { return std::ssize(items) / width; }
+  };
 
   std::vector<Image> images;   ///< By slot.
-  std::vector<uint32_t> steps; ///< The counterpart of each step. This is a permutation.
-  unsigned order = 2;          ///< It exchanges two threads, or rotates so many.
+  std::vector<SortedSet> sets; ///< These are sorted again in the image, one after the other.
+  /// The counterpart of each step. This is a permutation, or empty if the counterparts may depend on the state.
+  std::vector<uint32_t> steps;
+  unsigned order = 2; ///< It exchanges two threads, or rotates so many.
   std::string description;
 };
 
@@ -45,11 +55,15 @@ struct StepReductions {
   /// either.
   std::optional<llvm::BitVector> advances;
   std::vector<StepSymmetry> symmetries;
+  std::vector<Asymmetry> asymmetries;
 };
 
-/// What a plan with copies means for the system with its loops. There is none if some copy is eager. Of its reductions,
-/// only the images of the symmetries apply.
+/// What a plan with copies means for the system with its loops. There is none if some copy is eager, or if the copies
+/// are quicker. Of its reductions, only the images of the symmetries apply.
 std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan);
+
+/// Whether some variable has a list, a sorted set, an option or a union in it.
+bool hasVariants(const ProgramSystem &system);
 
 /// The values of each slot.
 std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
@@ -64,6 +78,18 @@ llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReduct
 /// Finds exchanges and rotations of copies of a component, and proves them. Its work is bounded.
 std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
                                          llvm::ArrayRef<StaticStep> steps);
+
+/// Fills the symmetries and asymmetries. It takes those of findSymmetries(), or else exchanges that follow the declared
+/// types of the variables, whichever join more copies. For the latter, binders and choices may stay. Its work is
+/// bounded.
+void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions, const Budget &budget);
+
+/// As the public planSteps(), but a proof of symmetry also ends with the budget.
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+
+/// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
+/// symmetry before that, and their first steps need no counterparts. Here these do nothing.
+std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps);
 
 } // namespace tenon
 

@@ -61,10 +61,15 @@ bool StepRunner::addRows(const PackedStep &step, size_t settled, Chosen &rows, u
 }
 
 void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows) {
+  machine.load(step.code, state, nullptr);
+  listChoicesOfLoaded(step, rows);
+}
+
+void StepRunner::listChoicesOfLoaded(const PackedStep &step, Chosen &rows) {
   rows.values.clear();
   rows.count = 0;
   sent.resize(step.code.inputDomains().size());
-  machine.load(step.code, state, sent.data());
+  machine.resend(sent.data());
   if (uint64_t tries = 0; !addRows(step, 0, rows, tries)) {
     table.isIncomplete = true;
     rows.count = 0;
@@ -76,11 +81,16 @@ const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, Ar
   sent.resize(domains.size() + chosenValues.size());
   llvm::copy(chosenValues, sent.begin() + std::ssize(domains));
   for (size_t i = domains.size(); i-- > 0;) {
+    if (!step.columns.empty() && step.columns[i])
+      continue;
     uint64_t size = domains[i].size();
     auto digit = static_cast<int64_t>(std::exchange(sending, sending / size) % size);
     int64_t upwards = std::max<int64_t>(domains[i].low, 0) + digit;
     sent[i] = upwards <= domains[i].high ? upwards : domains[i].high - digit;
   }
+  for (auto [i, column] : enumerate(step.columns))
+    if (column)
+      sent[i] = table.system.initialRows->rows[sending][*column];
   return sent.data();
 }
 
@@ -152,12 +162,26 @@ void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint6
 
 void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
   machine.work += WorkOfStep;
-  machine.load(step.code, state, nullptr);
-  if (!machine.holds(step.guard))
+  if (step.source.inputs.empty()) {
+    if (holds(step, step.guard, nullptr, state))
+      addOutcome(step, action, state, into);
     return;
-  if (step.source.inputs.empty())
-    return addOutcome(step, action, state, into);
-  listChoices(step, state, chosen);
+  }
+  OwnCode &own = ownCodes[&step];
+  Work before = machine.work;
+  machine.load(own.copy ? *own.copy : step.code, state, nullptr);
+  if (machine.holds(step.guard))
+    collectWithInputs(step, action, state, into);
+  own.work += machine.work - before;
+  if (!own.copy && own.work > step.code.workOfTranslation())
+    own.copy = std::make_unique<PackedCode>(step.code);
+  if (own.copy)
+    own.copy->noteRun(std::exchange(own.work, 0), machine.notesBits);
+}
+
+/// The step is loaded, and its guard holds.
+void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+  listChoicesOfLoaded(step, chosen);
   if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
     table.isIncomplete = true;
     return;
@@ -234,8 +258,10 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
   if (into.data.size() < room)
     into.data.resize(room);
+  Work before = machine.work;
   machine.load(*part.code, state, nullptr);
   uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  part.code->noteRun(machine.work - before, machine.notesBits);
   if (!end)
     return collect(part.rules, action, state, into);
   for (; head != end; head += words + 1) {
@@ -247,7 +273,7 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
 
 /// There are none until the group has run for about as long as it takes to compile them.
 LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
-  constexpr unsigned RunsBeforeFusing = 200, RunsBeforeMachineCode = 1000;
+  constexpr unsigned RunsBeforeFusing = 200;
   if (group.versions.empty())
     group.isWatched = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
   size_t number = group.isWatched ? machine.read(table.layout.locations.back(), state) + 1 : 0;
@@ -256,10 +282,6 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleG
   RuleGroup::Version &version = group.versions[number];
   if (version.parts.empty() && ++version.runs == RunsBeforeFusing)
     version.parts = fuse(group.rules, state);
-  if (!machine.notesBits && ++version.runsWithoutFootprint == RunsBeforeMachineCode) [[unlikely]]
-    for (RuleGroup::Part &part : version.parts)
-      if (part.code)
-        part.code->translate();
   return version.parts;
 }
 

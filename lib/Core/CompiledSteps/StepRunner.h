@@ -28,7 +28,7 @@ inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words,
 }
 
 /// Rules of one station that run together. Once they have done so often, a StepRunner compiles neighbors to one
-/// routine, and later to machine code if nobody needs their footprint.
+/// routine, and later to machine code .
 class RuleGroup {
 public:
   explicit RuleGroup(llvm::ArrayRef<uint32_t> members) : rules(members) {}
@@ -44,7 +44,7 @@ private:
     uint32_t routine = 0;
   };
   struct Version {
-    uint64_t runs = 0, runsWithoutFootprint = 0;
+    uint64_t runs = 0;
     std::vector<Part> parts;
   };
   std::vector<Version> versions; ///< By the location of the monitor, if that matters.
@@ -110,6 +110,11 @@ private:
     std::vector<const PackedStep *> steps = {};
   };
 
+  /// A step with inputs cannot be fused. Once it has run for long, it gets a copy of its code to translate.
+  struct OwnCode {
+    Work work = 0;
+    std::unique_ptr<PackedCode> copy;
+  };
   struct KnownGuard {
     struct Word {
       uint64_t mask, bits;
@@ -127,6 +132,8 @@ private:
   uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
   uint32_t collect(RuleGroup &group, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
+  void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
+  void listChoicesOfLoaded(const PackedStep &step, Chosen &rows);
   bool addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries);
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
@@ -143,6 +150,7 @@ private:
   llvm::DenseMap<uint64_t, uint32_t> children;
   llvm::StringMap<Action> names; ///< It spares the lock of the table.
   std::vector<KnownGuard> guards;
+  llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
   bool isEager = false;
   std::vector<int64_t> sent;
   Chosen chosen;

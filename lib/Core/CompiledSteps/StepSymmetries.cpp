@@ -17,9 +17,8 @@ class SymmetryFinder {
 public:
   SymmetryFinder(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers, ArrayRef<StaticStep> all,
                  PlaceMatching &matching)
-      : system(source), plan(given), slots(numbers), steps(all), places(matching),
-        proof(source, given, numbers, formulas), values(source, numbers, all, proof, formulas),
-        isWritten(numbers.size()), orbits(source.components.size()) {
+      : system(source), slots(numbers), steps(all), places(matching), proof(source, given, numbers, formulas),
+        values(source, numbers, all, proof, formulas), isWritten(numbers.size()), orbits(source.components.size()) {
     for (const StaticStep &step : steps)
       isWritten |= step.access.writes;
   }
@@ -38,12 +37,9 @@ private:
   std::map<VariableId, std::vector<SystemStep::Update>> findResets(const StepSymmetry &symmetry,
                                                                    const PlaceMatch &match) const;
   void exempt(StepSymmetry &symmetry, VariableId variable, SystemStep::Update flag) const;
-  void exemptDead(StepSymmetry &symmetry) const;
   bool matchSteps(StepSymmetry &symmetry, const PlaceMatch &match);
-  std::string describeData(const StepSymmetry &symmetry) const;
 
   const ProgramSystem &system;
-  const StepPlan &plan;
   const StepSlots &slots;
   ArrayRef<StaticStep> steps;
   PlaceMatching &places;
@@ -138,21 +134,6 @@ void SymmetryFinder::exempt(StepSymmetry &symmetry, VariableId variable, SystemS
   }
 }
 
-void SymmetryFinder::exemptDead(StepSymmetry &symmetry) const {
-  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
-    StepSymmetry::Image &image = symmetry.images[slot];
-    if (image(0) == 0)
-      continue;
-    VariableId id = proof.variableOf(slot);
-    uint32_t component = system.variables[id].component;
-    BitVector isDead;
-    for (const StepPlan::AtLocation &at : plan.components[component])
-      isDead.push_back(!at.live[id]);
-    if (isDead.any())
-      image.exemptions.push_back({component, std::move(isDead)});
-  }
-}
-
 bool SymmetryFinder::matchSteps(StepSymmetry &symmetry, const PlaceMatch &match) {
   BitVector concerned(slots.size());
   for (auto [slot, image] : enumerate(symmetry.images)) {
@@ -178,32 +159,6 @@ bool SymmetryFinder::matchSteps(StepSymmetry &symmetry, const PlaceMatch &match)
     }
   }
   return true;
-}
-
-std::string SymmetryFinder::describeData(const StepSymmetry &symmetry) const {
-  std::vector<std::string> locations, elements, numbers;
-  for (auto [slot, image] : enumerate(symmetry.images)) {
-    if (slot < slots.slotOf(0)) {
-      if (!image.values.empty())
-        locations.push_back(programAt(system, slot).name);
-      continue;
-    }
-    VariableId id = proof.variableOf(slot);
-    const std::string &name = system.variables[id].name;
-    if (image.slot - slots.slotOf(proof.variableOf(image.slot)) != slot - slots.slotOf(id) &&
-        !is_contained(elements, name))
-      elements.push_back(name);
-    if (image.values.empty() || slot != slots.slotOf(id))
-      continue;
-    numbers.push_back(name);
-    for (const StepSymmetry::Exemption &exemption : image.exemptions)
-      if (exemption.slot >= slots.slotOf(0))
-        numbers.back() += " (depending on " + system.variables[proof.variableOf(exemption.slot)].name + ")";
-  }
-  auto line = [](const std::string &what, ArrayRef<std::string> names) {
-    return names.empty() ? "" : "  with the " + what + " of " + join(names, ", ") + "\n";
-  };
-  return line("locations", locations) + line("elements", elements) + line("values", numbers);
 }
 
 std::string SymmetryFinder::describeThreads(const StepSymmetry &symmetry, ArrayRef<uint32_t> cycle) const {
@@ -233,7 +188,7 @@ std::optional<StepSymmetry> SymmetryFinder::prove(const PlaceMatch &match) {
   }
   if (!tried.insert(std::move(key)).second || !proof.keepsPlaces(plain) || !keepsConstants(plain))
     return std::nullopt;
-  exemptDead(plain);
+  proof.exemptDead(plain);
   std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(plain, match);
   size_t choices = 0;
   for (const std::vector<SystemStep::Update> &flags : make_second_range(resets))
@@ -255,7 +210,7 @@ bool SymmetryFinder::attempt(PlaceMatching &graph, const PlaceMatch &match, Arra
   if (!symmetry)
     return false;
   symmetry->order = cycle.size();
-  symmetry->description = describeThreads(*symmetry, cycle) + describeData(*symmetry);
+  symmetry->description = describeThreads(*symmetry, cycle) + proof.describeData(*symmetry);
   for (unsigned component = 0; component < system.components.size(); ++component)
     orbits.join(component, symmetry->images[component].slot);
   found.push_back(std::move(*symmetry));
@@ -341,9 +296,7 @@ std::vector<StepSymmetry> SymmetryFinder::run() {
   return std::move(found);
 }
 
-/// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
-/// symmetry before that, and their first steps need no counterparts. Here these do nothing.
-static std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps) {
+std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps) {
   for (StaticStep &step : steps)
     if (const Program &leader = programAt(system, step.parts.front().component);
         leader.isSpawned && step.parts.front().from == leader.initial) {

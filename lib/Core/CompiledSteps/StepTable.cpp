@@ -5,6 +5,7 @@
 #include "ShortLoops.h"
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/StepParts.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -24,6 +25,10 @@ static BitVector movedVariables(const ProgramSystem &system, const StepPlan &pla
       for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
         if (symmetry.images[slot].slot != slot || !symmetry.images[slot].values.empty())
           moved.set(id);
+  // The columns of a variable with variants depend on each other.
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!plan.reductions->symmetries.empty() && variable.written && variable.written->type.isPadded())
+      moved.set(id);
   return moved;
 }
 
@@ -38,7 +43,7 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
   asksWholePlace = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
                      return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
                    });
-  bool isEverUrgent = false;
+  bool isEverUrgent = watchesSteps(system);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
   findPartners();
@@ -139,6 +144,24 @@ bool StepTable::isLive(const Place &place, VariableId variable) const {
   return place[owner] != ErrorLocation && plan.components[owner][place[owner]].live[variable];
 }
 
+/// Makes the step to the initial states try only the solutions of `initially`.
+static void takeInitialRows(PackedStep &start, const ProgramSystem &system) {
+  std::vector<StepInput> others;
+  const StepInput *input = start.source.inputs.data();
+  uint32_t column = 0;
+  for (const SystemStep::Update &update : start.source.updates) {
+    if (system.variables[update.variable].initial)
+      continue;
+    bool isListed = is_contained(system.initialRows->variables, update.variable);
+    for (uint64_t i = 0; i < std::max<uint64_t>(input->name->sort().length, 1); ++i)
+      start.columns.push_back(isListed ? std::optional(column++) : std::nullopt);
+    if (!isListed)
+      others.push_back(*input);
+    ++input;
+  }
+  start.inputCount = SaturatingMultiply<uint64_t>(countValues(others), system.initialRows->rows.size());
+}
+
 void StepTable::addStart() {
   SystemStep step;
   step.guard = system.terms->boolean(true);
@@ -152,7 +175,11 @@ void StepTable::addStart() {
     step.updates.push_back(
         {static_cast<VariableId>(id), variable.initial ? variable.initial : step.inputs.back().name});
   }
+  if (system.initially)
+    step.guard = conditionAfter(system.initially, step, system);
   beginning.emplace(compile(std::move(step), nullptr));
+  if (system.initialRows)
+    takeInitialRows(*beginning, system);
   layout.hasBegun.set(beginning->raised.data(), 1);
 }
 
@@ -196,6 +223,7 @@ void StepTable::compileGuard(PackedStep &step) const {
 
 /// Without a place to come from, it is the step to the initial states.
 PackedStep StepTable::compile(SystemStep source, const Place *from) const {
+
   unrollShortLoops(source, system);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
@@ -203,8 +231,13 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
     if (isLive(target, update.variable))
       step.code.announce(update.value);
   compileGuard(step);
-  for (Term value : plan.namesSteps ? ArrayRef(step.source.message) : ArrayRef<Term>())
+  // The arguments of a step are only shown.
+  bool namesValues = plan.namesSteps && from && transitionAt(system, step.source.movers.front()).action.communicates();
+  for (Term value : namesValues ? ArrayRef(step.source.message) : ArrayRef<Term>())
     step.message.push_back(step.code.add(value));
+  for (const StepDuty &duty : plan.namesSteps ? ArrayRef(step.source.duties) : ArrayRef<StepDuty>())
+    for (std::vector<PackedCode::Root> &values = step.duties.emplace_back(); Term value : duty.values)
+      values.push_back(step.code.add(value));
   step.inputCount = countValues(step.received());
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());

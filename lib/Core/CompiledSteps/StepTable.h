@@ -36,7 +36,11 @@ struct PackedStep {
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< Of the components that go elsewhere.
   llvm::SmallVector<uint32_t, 2> goOn;                         ///< These may have eager local steps next.
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
-  llvm::SmallVector<PackedCode::Root, 1> message; ///< It is compiled only if steps are named.
+  llvm::SmallVector<PackedCode::Root, 1> message;    ///< It is compiled only if steps are named.
+  std::vector<std::vector<PackedCode::Root>> duties; ///< So are the values of these.
+  /// For the step to the initial states, this says where each number of its inputs stands in
+  /// ProgramSystem::initialRows.
+  std::vector<std::optional<uint32_t>> columns;
   /// An input that a mover chooses.
   struct Choice {
     uint32_t scan;

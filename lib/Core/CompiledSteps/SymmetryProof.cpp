@@ -5,6 +5,7 @@
 #include "PackedLayout.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -55,6 +56,46 @@ Location SymmetryProof::imageOf(SlotImages images, uint32_t component, Location 
 //===----------------------------------------------------------------------===//
 // Places
 //===----------------------------------------------------------------------===//
+
+void SymmetryProof::exemptDead(StepSymmetry &symmetry) const {
+  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
+    StepSymmetry::Image &image = symmetry.images[slot];
+    if (image(0) == 0)
+      continue;
+    VariableId id = variableOf(slot);
+    uint32_t component = system.variables[id].component;
+    BitVector isDead;
+    for (const StepPlan::AtLocation &at : plan.components[component])
+      isDead.push_back(!at.live[id]);
+    if (isDead.any())
+      image.exemptions.push_back({component, std::move(isDead)});
+  }
+}
+
+std::string SymmetryProof::describeData(const StepSymmetry &symmetry) const {
+  std::vector<std::string> locations, elements, numbers;
+  for (auto [slot, image] : enumerate(symmetry.images)) {
+    if (slot < slots.slotOf(0)) {
+      if (!image.values.empty())
+        locations.push_back(programAt(system, slot).name);
+      continue;
+    }
+    VariableId id = variableOf(slot);
+    const std::string &name = system.variables[id].name;
+    if (image.slot - slots.slotOf(variableOf(image.slot)) != slot - slots.slotOf(id) && !is_contained(elements, name))
+      elements.push_back(name);
+    if (image.values.empty() || slot != slots.slotOf(id))
+      continue;
+    numbers.push_back(name);
+    for (const StepSymmetry::Exemption &exemption : image.exemptions)
+      if (exemption.slot >= slots.slotOf(0))
+        numbers.back() += " (depending on " + system.variables[variableOf(exemption.slot)].name + ")";
+  }
+  auto line = [](const std::string &what, ArrayRef<std::string> names) {
+    return names.empty() ? "" : "  with the " + what + " of " + join(names, ", ") + "\n";
+  };
+  return line("locations", locations) + line("elements", elements) + line("values", numbers);
+}
 
 bool SymmetryProof::keepsRest(SlotImages images) const {
   for (auto [component, program] : enumerate(system.components)) {

@@ -28,6 +28,11 @@ public:
   /// The formulas of the terms of a step, in the states within its bounds. The step must outlive them.
   TermFormulas formulasOf(const StaticStep &step);
 
+  /// Keeps variables from being renamed where they are dead.
+  void exemptDead(StepSymmetry &symmetry) const;
+  /// The lines of StepSymmetry::description that say what moves with the threads.
+  std::string describeData(const StepSymmetry &symmetry) const;
+
   /// Where a location goes, within the image of its component.
   Location imageOf(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
   /// The variable that a slot after the locations belongs to.

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Program/Choices.h"
 
+#include "tenon/Core/Program/ValueParts.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -54,22 +56,28 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
   return condition;
 }
 
-std::string chosenText(const StepChoice &choice, int64_t value) {
+std::string chosenText(const StepChoice &choice, int64_t value, ValueWriter write) {
   return choice.type == DataType() ? std::to_string(value)
-                                   : textOf(choice.type, choice.type.valueAt(DynamicAPInt(value)));
+                                   : write(choice.type, choice.type.valueAt(DynamicAPInt(value)));
 }
 
 ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> values, ProgramAction action) {
   ProgramTransition copy = transition;
   copy.action = std::move(action);
   copy.chosen = values;
-  std::vector<std::string> shown;
+  std::vector<std::string> shown, named;
   for (auto [choice, value] : zip_equal(transition.action.choices, values))
-    if (!choice.name.empty())
+    if (!choice.name.empty()) {
       shown.push_back(choice.name + " = " + chosenText(choice, value));
+      named.push_back(choice.name + " = " + chosenText(choice, value, namedTextOf));
+    }
   if (shown.empty() || copy.action.communicates() || !copy.action.isCompound || copy.text.empty())
     return copy;
   bool endsInRemark = !copy.remark.empty() && !copy.asides.empty();
+  if (named != shown) {
+    copy.namedAsides = copy.asides;
+    copy.namedAsides.insert(copy.namedAsides.end() - endsInRemark, "with " + join(named, ", "));
+  }
   copy.asides.insert(copy.asides.end() - endsInRemark, "with " + join(shown, ", "));
   return copy;
 }

@@ -4,6 +4,7 @@
 
 #include "TermExpander.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/StepConditions.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/SourceMgr.h"
@@ -152,7 +153,16 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
   if (system.monitor)
     expander.expand(system.monitor->program);
   expander.expand(system.variables);
-  return expander.failure;
+  system.initially = expander.expanded(system.initially);
+  if (expander.failure || (!system.bound && !watchesSteps(system)))
+    return expander.failure;
+  std::vector<ProgramVariable> variables = twoRowsOf(system.variables);
+  TermExpander overSteps(variables, *system.terms, budget, options);
+  if (system.monitor)
+    for (ProgramTransition &transition : system.monitor->program.transitions)
+      transition.breach = overSteps.expanded(transition.breach);
+  system.bound = overSteps.expanded(system.bound);
+  return overSteps.failure;
 }
 
 namespace {
@@ -187,6 +197,8 @@ struct ExpansionCounter {
       for (const StepChoice &choice : transition.action.general().choices)
         copies *= widths[choice.index] = valuesOf(choice.index, choice.low, choice.high);
       size.copies += copies;
+      if (transition.breach)
+        add(transition.breach);
       for (Term term : transition.action.terms())
         add(term);
     }
@@ -202,7 +214,12 @@ struct ExpansionCounter {
 
 ExpansionSize sizeOfExpansion(const ProgramSystem &system) {
   Budget unlimited;
-  ExpansionCounter counter{TermExpander(system.variables, *system.terms, unlimited, {})};
+  std::vector<ProgramVariable> both =
+      watchesSteps(system) ? twoRowsOf(system.variables) : std::vector<ProgramVariable>();
+  ExpansionCounter counter{TermExpander(both.empty() ? system.variables : both, *system.terms, unlimited, {})};
+  for (Term condition : {system.bound, system.initially})
+    if (condition)
+      counter.add(condition);
   for (const Program &program : system.components)
     counter.add(program);
   if (system.monitor)
@@ -218,10 +235,11 @@ std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Bud
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options) {
   auto changes = [&](Term term) { return isToBeExpanded(term, options); };
   auto hasSuchTerms = [&](const Program &program) {
-    return any_of(program.transitions, [&](const ProgramTransition &t) { return any_of(t.action.terms(), changes); });
+    return any_of(program.transitions,
+                  [&](const ProgramTransition &t) { return changes(t.breach) || any_of(t.action.terms(), changes); });
   };
-  return (options.choices && hasChoices(system)) || any_of(system.components, hasSuchTerms) ||
-         (system.monitor && hasSuchTerms(system.monitor->program)) ||
+  return (options.choices && hasChoices(system)) || changes(system.bound) || changes(system.initially) ||
+         any_of(system.components, hasSuchTerms) || (system.monitor && hasSuchTerms(system.monitor->program)) ||
          any_of(system.variables, [&](const ProgramVariable &variable) { return changes(variable.initial); });
 }
 

@@ -104,6 +104,8 @@ std::optional<std::vector<DataValue>> tenon::chooseValues(llvm::ArrayRef<StepInp
 
 LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                           Delivery delivery) {
+  if (action.signature && !action.communicates()) // The arguments of a step are only shown.
+    message = {};
   llvm::SmallVector<std::string, 4> texts;
   for (auto [i, value] : llvm::enumerate(message)) {
     Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;

@@ -81,7 +81,9 @@ void MonitorProduct::addConstraints(Location from) {
   for (auto [monitor, at] : zip(monitors, tuples[from]))
     for (const ProgramTransition &transition : monitor.program.from(at))
       if (transition.action.kind == ActionKind::Constraint)
-        product.transitions.push_back({from, transition.action, ErrorLocation, transition.range, transition.text});
+        product.transitions
+            .emplace_back(ProgramTransition{from, transition.action, ErrorLocation, transition.range, transition.text})
+            .breach = transition.breach;
 }
 
 /// Where one monitor has no transition for the label, neither has the product, and so both go to ERROR.

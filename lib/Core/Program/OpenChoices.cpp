@@ -50,6 +50,9 @@ void OpenChoices::close(SystemStep &step) const {
                                 terms.instantiate(step.guard, index, name)});
       for (Term &value : step.message)
         value = terms.instantiate(value, index, name);
+      for (StepDuty &duty : step.duties)
+        for (Term &value : duty.values)
+          value = terms.instantiate(value, index, name);
       for (SystemStep::Update &update : step.updates)
         update.value = terms.instantiate(update.value, index, name);
     }

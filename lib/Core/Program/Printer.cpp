@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/Printer.h"
 
 #include "tenon/Core/Formats/Formats.h"
+#include "tenon/IR/Types/ValueText.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -154,15 +155,63 @@ private:
         inputs.push_back(llvm::join_items("", "(", member, " in ", place, ")"));
       return;
     }
+    if (type.hasVariants())
+      return receiveVariant(type, place);
     std::vector<DataType> parts = type.parts();
     for (auto [i, part] : llvm::enumerate(parts))
-      receive(part, place + (type.isArray() ? "[" + std::to_string(i) + "]" : "." + type.members()[i]));
+      receive(part, place + (type.isArray() ? "[" + indexText(type.index(), i) + "]" : "." + type.members()[i]));
     if (!parts.empty())
       return;
     std::string number;
     for (size_t i = 1; type.isEnum() && i < type.members().size(); ++i)
       number += place + " == '" + type.members()[i] + " ? " + std::to_string(i) + " : ";
     inputs.push_back(type.isEnum() ? "(" + number + "0)" : place);
+  }
+
+  /// Each slot is copied into a variable that has the least value unless the slot is in use.
+  void receiveVariant(const DataType &type, const std::string &place) {
+    std::string variant = type.isOption() ? place + " != none" : type.isUnion() ? "0" : "#" + place;
+    for (auto [tag, record] : llvm::enumerate(type.alternatives()))
+      variant.insert(0, llvm::join_items("", place, " is ", record.name(), " ? ", std::to_string(tag), " : "));
+    inputs.push_back("(" + variant + ")");
+    std::string list = type.isSortedSet() ? names.unique("members") : place;
+    if (type.isSortedSet()) {
+      add(toString(DataType::list(type.element(), type.size())) + " " + list + " = {}");
+      add("for [member:" + place + "] " + list + " += member");
+    }
+    for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
+      std::string name = names.unique("slot"), at = std::to_string(slot);
+      auto copyIf = [&](const llvm::Twine &isUsed, const llvm::Twine &value) {
+        add(("if (" + isUsed + ") " + name + " = " + value).str());
+      };
+      add(toString(type.slot(slot)) + " " + name + " = {}");
+      if (type.isOption())
+        copyIf(variant, place);
+      else if (type.isSequence())
+        copyIf(llvm::Twine(variant) + " > " + at, llvm::Twine(list) + "[" + at + "]");
+      for (auto [tag, record] : llvm::enumerate(type.alternatives()))
+        for (auto [member, field] : llvm::zip(record.members(), type.fieldsOf(tag)))
+          if (field == slot + 1)
+            copyIf(llvm::Twine(place) + " is " + record.name(), llvm::Twine(place) + "." + member);
+      receive(type.slot(slot), name);
+    }
+  }
+
+  std::string nextSentVariant(const DataType &type) {
+    std::string variant = "int(" + print(action.sent[sent++]) + ")", name = names.unique("value");
+    std::vector<std::string> slots(type.slotCount());
+    for (auto [slot, value] : llvm::enumerate(slots))
+      value = nextSent(type.slot(slot));
+    add(toString(type) + " " + name + " = {}");
+    for (size_t slot = 0; slot < slots.size() && !type.isUnion(); ++slot)
+      add(llvm::join_items("", "if (", variant, " > ", std::to_string(slot), ") ", name,
+                           type.isOption() ? " = " : " += ", slots[slot]));
+    for (auto [tag, record] : llvm::enumerate(type.alternatives()))
+      add(llvm::join_items(
+          "", "if (", variant, " == ", std::to_string(tag), ") ", name, " = ", record.name(), "{",
+          llvm::join(llvm::map_range(type.fieldsOf(tag), [&](uint32_t field) { return slots[field - 1]; }), ", "),
+          "}"));
+    return name;
   }
 
   std::string nextSent(llvm::ArrayRef<DataType> types) {
@@ -180,6 +229,8 @@ private:
         add(llvm::join_items("", "if (", print(action.sent[sent++]), ") ", name, " += ", member));
       return name;
     }
+    if (type.hasVariants())
+      return nextSentVariant(type);
     if (std::vector<DataType> parts = type.parts(); !parts.empty())
       return "{" + nextSent(parts) + "}";
     Term value = action.sent[sent++];

@@ -128,7 +128,9 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
     visit(store.value);
   }
   llvm::for_each(action.sent, visit);
-  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
+  for (auto &duty : action.duties)
+    llvm::for_each(duty.values, visit);
+  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits})
     unlessNull(*term);
   for (auto &choice : action.choices) {
     visit(choice.low);
@@ -162,6 +164,8 @@ std::vector<VariableId> ProgramAction::variablesWritten() const {
 
 void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
   forEachTerm(*this, [&](Term &term) { term = replacement(term); });
+  for (Term &argument : arguments)
+    argument = replacement(argument);
   for (FailureCauses::Cause &cause : causes.all) {
     cause.condition = replacement(cause.condition);
     if (cause.value)
@@ -220,6 +224,8 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
     return nameOf(store.variable) + (store.index ? "[" + print(store.index) + "]" : "");
   };
   std::string label = labels.text(action.label).str();
+  if (action.signature)
+    return label;
   if (action.isOperation())
     return label + "(" + text.str() + ")";
   if (action.isCompound && action.label == LabelTable::Tau)

@@ -10,6 +10,7 @@
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageText.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Support/LabelMaps.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -256,6 +257,10 @@ private:
 
   const ProgramAction &actionOf(const Part &part) { return choices.actionOf(part.component, *part.transition); }
 
+  const ProgramAction &actionOf(std::pair<uint32_t, uint32_t> mover) {
+    return choices.actionOf(mover.first, transitionAt(system, mover));
+  }
+
   uint32_t positionOf(const Part &part) const {
     const Program &program = programAt(system, part.component);
     return static_cast<uint32_t>(part.transition - program.transitions.data());
@@ -277,8 +282,76 @@ private:
   void add(SystemStep step) {
     if (step.movers.front().first != monitorPosition())
       step.guard = both(mayMove, step.guard);
+    if (step.guard == never)
+      return;
+    for (auto mover : step.movers)
+      if (const ProgramAction &written = transitionAt(system, mover).action;
+          written.signature || !written.duties.empty()) {
+        const ProgramAction &action = actionOf(mover);
+        llvm::append_range(step.duties, action.duties);
+        if (action.signature && !action.communicates())
+          step.message.assign(action.arguments.begin(), action.arguments.end());
+      }
+    if ((!system.bound && !hasBreaches) || step.movers.front().first == monitorPosition())
+      return keep(std::move(step));
+    if (llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation))
+      return keepFailure(std::move(step));
+    if (system.bound)
+      applyBound(step);
+    for (const ProgramTransition &transition : monitorTransitions())
+      if (transition.breach) {
+        Term breaks = conditionAfter(transition.breach, step, system);
+        SystemStep broken = unwatched(step, breaks);
+        step.guard = both(step.guard, negated(breaks));
+        move(broken, {monitorPosition(), &transition});
+        keep(std::move(broken));
+      }
+    keep(std::move(step));
+  }
+
+  void keep(SystemStep step) {
     if (step.guard != never)
       choices.close(steps.emplace_back(std::move(step)));
+  }
+
+  void keepFailure(SystemStep step) {
+    if (system.cuts != CutSteps::FailAlone)
+      keep(std::move(step));
+  }
+
+  /// The step without the part of the monitor, where a condition holds.
+  SystemStep unwatched(SystemStep step, Term condition) const {
+    step.guard = both(step.guard, condition);
+    if (step.movers.back().first == monitorPosition())
+      step.movers.pop_back();
+    return step;
+  }
+
+  /// Leaves the step only where it stays within the bound and the ranges, and adds steps for the other cases.
+  void applyBound(SystemStep &step) {
+    auto instead = [&](Term condition, std::optional<uint32_t> failing) {
+      SystemStep other = unwatched(step, condition);
+      other.updates.clear();
+      other.target = place;
+      if (failing)
+        other.target[*failing] = ErrorLocation;
+      return other;
+    };
+    Term stays = unlessKnown(conditionAfter(system.bound, step, system), system.bound, terms);
+    if (system.cuts != CutSteps::Vanish) {
+      SystemStep cut = instead(negated(stays),
+                               system.cuts == CutSteps::Stay ? std::nullopt : std::optional(step.movers.front().first));
+      cut.isCut = true;
+      keep(std::move(cut));
+    }
+    step.guard = both(step.guard, stays);
+    for (auto mover : step.movers)
+      if (const ProgramAction &action = actionOf(mover); action.fits) {
+        size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
+        Term fits = unlessKnown(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
+        keepFailure(instead(negated(fits), mover.first));
+        step.guard = both(step.guard, fits);
+      }
   }
 
   /// Notes that the component goes to ERROR where the step has got so far and `condition` holds, and that nothing else
@@ -486,6 +559,7 @@ private:
   OpenChoices choices{system};
   Term truth, never;
   Term mayMove; ///< Where the monitor lets the components move.
+  bool hasBreaches = llvm::any_of(monitorTransitions(), [](const ProgramTransition &t) { return t.breach != nullptr; });
   std::optional<uint32_t> onlyReader;
   llvm::ArrayRef<const ProgramTransition *> knownReads;
   std::vector<SystemStep> steps;
@@ -508,6 +582,10 @@ std::vector<SystemStep> tenon::stepsLedBy(const ProgramSystem &system, const Pla
 // Description
 //===----------------------------------------------------------------------===//
 
+static const char *asideOf(const SystemStep &step) {
+  return step.isCut ? " (left out by the bound)" : "";
+}
+
 std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &step) {
   auto [component, position] = step.movers.front();
   bool isMonitor = component == system.components.size();
@@ -518,46 +596,62 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
     return "tau";
   action.label = system.visible(action.label);
   std::string prefix = program.name + ".";
-  return describeAction(action, transition.shownText(), *system.labels, [&](VariableId id) {
-    llvm::StringRef name = system.variables[id].name;
-    if (!isMonitor)
-      name.consume_front(prefix);
-    return name.str();
-  });
+  return describeAction(action, transition.shownText(), *system.labels,
+                        [&](VariableId id) {
+                          llvm::StringRef name = system.variables[id].name;
+                          if (!isMonitor)
+                            name.consume_front(prefix);
+                          return name.str();
+                        }) +
+         asideOf(step);
 }
 
 /// Takes the single values of one of this type off the front of `rest`.
-static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest) {
+static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest, ValueWriter write) {
   std::vector<Rational> scalars;
   while (scalars.size() < type.scalarCount())
     scalars.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
-  return textOf(type, scalars);
+  return write(type, scalars);
 }
 
-MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message) {
+MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write) {
   if (!action.message)
     return {message.empty() ? "" : printValue(message.front()), {}};
   std::vector<std::string> values;
   for (const DataType &type : action.message->parameters)
-    values.push_back(takeValue(type, message));
+    values.push_back(takeValue(type, message, write));
   return {llvm::join(values, ", "),
-          action.isOperation() && !message.empty() ? takeValue(*action.message->result, message) : ""};
+          action.isOperation() && !message.empty() ? takeValue(*action.message->result, message, write) : ""};
+}
+
+/// `n.0.gossip(1)`. A step that fails may lack its arguments.
+static std::string describeNamed(const ProgramSystem &system, const ProgramAction &action,
+                                 llvm::ArrayRef<DataValue> message, ValueWriter write = textOf) {
+  std::vector<std::string> values;
+  for (const DataType &type : action.signature->parameters)
+    if (!message.empty())
+      values.push_back(takeValue(type, message, write));
+  std::string text =
+      system.labels->plainText(action.label).str() + (values.empty() ? "" : "(" + llvm::join(values, ", ") + ")");
+  return has(system.hidden, action.label) ? "tau (" + text + ")" : text;
 }
 
 std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep &step,
-                                   llvm::ArrayRef<DataValue> message) {
+                                   llvm::ArrayRef<DataValue> message, ValueWriter write) {
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;
   bool isCompound = false;
-  std::string remarks;
+  std::string remarks = asideOf(step);
   for (auto mover : step.movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
+    if (transition.action.signature)
+      return describeNamed(system, transition.action, message, write) + remarks;
     isCompound |= transition.action.isCompound;
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
   if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
     return {};
-  auto [values, result] = messageTextOf(action, message);
+  auto [values, result] = messageTextOf(action, message, write);
   std::string text = system.labels->plainText(action.label).str();
   if (action.isOperation())
     text += "(" + values + ")" + (result.empty() ? "" : " = " + result);

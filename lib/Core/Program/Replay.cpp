@@ -3,6 +3,8 @@
 #include "tenon/Core/Program/Replay.h"
 
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Error.h"
@@ -60,8 +62,28 @@ public:
 
   Interpreter(const ProgramSystem &system, const ConcreteState &state) : system(system), next(state), state(state) {}
 
-  llvm::Expected<ConcreteState> run(const ConcreteMove &move) {
+  llvm::Expected<ConcreteState> run(ConcreteMove move) {
+    if (move.movers.size() > 1 && system.monitor && move.movers.back().first == monitorNumber() &&
+        move.movers.back().second < system.monitor->program.transitions.size() &&
+        transitionOf(move.movers.back()).breach)
+      breach = &transitionOf(move.movers.pop_back_val());
+    bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
+    // The monitor has no part in a step that passes the bound or a range, and that shows only at its end.
+    if (system.bound && !isWatched && !breach) {
+      Interpreter unseen(system, state);
+      unseen.ignoresMonitor = true;
+      if (unseen.attempt(move).empty() && unseen.isTurnedAway(move)) {
+        if (unseen.isCut && system.cuts == CutSteps::Vanish)
+          return llvm::createStringError("the bound leaves this step out");
+        return std::move(unseen.next);
+      }
+    }
+    ignoresMonitor = breach != nullptr;
     Reason reason = attempt(move);
+    if (reason.empty() && system.bound && isTurnedAway(move))
+      reason = "nobody else sees a step that passes the bound or a range";
+    if (reason.empty() && breach)
+      reason = takeBreach();
     if (!reason.empty())
       return llvm::createStringError(reason);
     return std::move(next);
@@ -195,6 +217,45 @@ private:
     return reason.empty() ? follow(parts, count) : reason;
   }
 
+  bool holdsAfter(Term condition) const {
+    size_t count = state.values.size();
+    return isTrue(evaluate(condition, [&](VariableId id) {
+                    return id < count ? next.values[id] : state.values[id - count];
+                  }).scalar());
+  }
+
+  bool hasErred() const {
+    return llvm::is_contained(llvm::ArrayRef(next.place).take_front(monitorNumber()), ErrorLocation);
+  }
+
+  /// Tests the bound behind a move, and then the ranges. If one of them is passed, it undoes the move.
+  bool isTurnedAway(const ConcreteMove &move) {
+    if (hasErred())
+      return false;
+    isCut = !holdsAfter(system.bound);
+    if (isCut) {
+      next = state;
+      if (system.cuts != CutSteps::Stay)
+        fail(move.movers.front());
+      return true;
+    }
+    for (const Mover &mover : move.movers)
+      if (const ProgramAction &action = actionOf(mover);
+          !holds(action.fits,
+                 llvm::ArrayRef(message).drop_front(action.kind == ActionKind::Write ? action.sent.size() : 0))) {
+        fail(mover);
+        return true;
+      }
+    return false;
+  }
+
+  Reason takeBreach() {
+    if (breach->from != state.place.back() || hasErred() || !holdsAfter(breach->breach))
+      return "this step does not break the invariant";
+    next.place.back() = breach->to;
+    return {};
+  }
+
   static Reason checkInputs(llvm::ArrayRef<StepInput> wanted, llvm::ArrayRef<DataValue> given) {
     if (wanted.size() != given.size())
       return wanted.empty() ? "nothing is read from the environment" : "the environment has to send a value";
@@ -229,9 +290,9 @@ private:
     return {};
   }
 
-  /// Returns false if the value does not fit.
+  /// Returns false if the value does not fit. Under a bound, that is left to ProgramAction::fits.
   bool store(const ProgramAction::Store &where, DataValue value, DataValue &target) const {
-    if (!fits(system.variables[where.variable], where.index != nullptr, value))
+    if (!system.bound && !fits(system.variables[where.variable], where.index != nullptr, value))
       return false;
     if (!where.index)
       target = std::move(value);
@@ -296,6 +357,8 @@ private:
   }
 
   bool hasEvent(uint32_t number) const {
+    if (ignoresMonitor && number == monitorNumber())
+      return false;
     const Program &program = programOf(number);
     return llvm::is_contained(program.events, labelFor(number)) ||
            (number == monitorNumber() && llvm::is_contained(program.channels, labelFor(number)));
@@ -413,8 +476,10 @@ private:
   LabelId label = LabelTable::Tau;
   std::map<uint32_t, ProgramAction> chosen; ///< By component.
   std::vector<DataValue> message;
-  bool isWhole = true;          ///< All of the message could be computed.
-  bool failed = false;          ///< By leaving a range or being undefined, not by a transition into ERROR.
+  bool isWhole = true; ///< All of the message could be computed.
+  bool failed = false; ///< By leaving a range or being undefined, not by a transition into ERROR.
+  const ProgramTransition *breach = nullptr;
+  bool ignoresMonitor = false, isCut = false;
   std::optional<Mover> culprit; ///< The first partner that has failed in one of its halves.
   bool waits = false;           ///< Some partner has to wait in one of its halves.
 };
@@ -436,7 +501,7 @@ bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataV
     if (variable.initial && evaluate(variable.initial, [&](VariableId id) { return values[id]; }) != values[i])
       return false;
   }
-  return true;
+  return meetsInitially(system, values);
 }
 
 //===----------------------------------------------------------------------===//

@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/StepConditions.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -66,6 +67,9 @@ std::vector<llvm::BitVector> liveVariables(const ProgramSystem &system, uint32_t
   for (const ProgramTransition *use : usesOfMemory(system, component))
     for (VariableId id : use->action.variablesRead())
       live.front().set(id);
+  for (VariableId id : observedVariables(system))
+    for (llvm::BitVector &at : live)
+      at.set(id);
   return live;
 }
 

@@ -1,5 +1,6 @@
 //===- TermBinders.cpp - Making binders, and giving indices values --------===//
 
+#include "tenon/Core/Program/OrderMarks.h"
 #include "tenon/Core/Program/Term.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 
@@ -12,7 +13,8 @@ namespace tenon {
 /// The value of a binder without variables and free indices, if a short loop finds it.
 static Term foldedBinder(Term binder, TermContext &terms) {
   constexpr uint64_t FewRounds = 1 << 17;
-  if (binder->hasVariables() || !binder->freeIndices().empty())
+  if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::Sorts) ||
+      hasMark(binder, OrderMark::NeedsOrder))
     return binder;
   TermInterpreter interpreter(nullptr, FewRounds);
   Rational value = interpreter.numberOf(binder);

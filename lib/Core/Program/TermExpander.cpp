@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr Work WorkOfInstance = 1500, WorkOfNewTerm = 300;
+static constexpr Work WorkOfInstance = 1500, WorkOfNewTerm = 900;
 
 void TermExpander::fail(ExpansionFailure::Kind kind) {
   if (!failure)

@@ -30,6 +30,8 @@ TraceFormula::TraceFormula(const ProgramSystem &programSystem, VariableId firstO
   for (VariableId id = 0; id < count; ++id)
     if (Term value = system.variables[id].initial)
       assign(id, at(value, 0));
+  if (system.initially)
+    conditions.push_back(at(system.initially, 0));
   required.back() = terms.andOf(conditions);
 }
 

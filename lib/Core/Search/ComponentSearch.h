@@ -404,6 +404,7 @@ public:
   /// Visits states from `start` on, which itself counts as reached only where a cycle leads back to it. `enter(s)` is
   /// asked once for each state reached, in the order of their paths; after it, last() is the position of the state.
   template <typename Function> Budget::Limit run(StateId start, Function enter);
+  std::vector<bool> allowed; ///< Unless it is empty, paths pass only these states.
   size_t last() const { return order.size() - 1; }
   /// The path to a state visited, or to the one that stopped the search.
   std::vector<Step> pathTo(size_t position);
@@ -434,7 +435,8 @@ template <unsigned Words> bool PathSearch<Words>::collectEdges(size_t first, siz
     if (!states.expand(order[k].state))
       return false;
     for (const auto &successor : states.successors())
-      if (successor.target != ErrorState)
+      if (successor.target != ErrorState &&
+          (allowed.empty() || (successor.target < allowed.size() && allowed[successor.target])))
         edges.push_back({successor.action, successor.target, static_cast<uint32_t>(k)});
   }
   if (last - first > 1)

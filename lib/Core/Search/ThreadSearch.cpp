@@ -1,10 +1,12 @@
 //===- ThreadSearch.cpp - What single threads can do for ever -------------===//
 
 #include "tenon/Core/Search/ThreadSearch.h"
+#include "tenon/Support/StrongComponents.h"
 
 #include "ComponentSearch.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include <map>
 
 using namespace llvm;
 
@@ -128,7 +130,9 @@ StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, 
 
 /// A cycle within the component of `start` on which each `open` thread moves or is not due. Its prefix is left empty.
 Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
-  auto isInside = [&](StateId s) { return s != ErrorState && components.tag(s) == components.tag(start); };
+  auto isInside = [&](StateId s) {
+    return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);
+  };
   Lasso run{{}, {}, states.componentStates(start)};
   StateId at = start;
   while ((open &= dueAt(at)).any() && limit == Budget::Limit::None) {
@@ -179,6 +183,7 @@ private:
     return network;
   }
   BitVector dueAt(StateId s);
+  bool hasStronglyFairPart(ArrayRef<StateId> members);
 
   const std::vector<bool> &accepting;
   /// A thread is able to move even where the observer blocks it. The observer's field is the last, so the vectors of
@@ -189,6 +194,9 @@ private:
   SuccessorBuffer buffer;
   BitVector isMember;
   bool hasFound = false;
+  /// Under strong fairness, the cycle has to stay within these states, where the `owed` threads are able to move.
+  std::vector<bool> fairPart;
+  BitVector owed;
 };
 
 BitVector FairCycles::dueAt(StateId s) {
@@ -198,6 +206,56 @@ BitVector FairCycles::dueAt(StateId s) {
   for (size_t i = 0; i < buffer.size(); ++i)
     due |= byAction[buffer.action(i)]->due;
   return due;
+}
+
+/// A cycle has to avoid the states where a strong thread is able to move, unless it moves. So these are taken out, and
+/// what is left falls into smaller components (Emerson and Lei, "Modalities for Model Checking", 1987).
+bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
+  struct Part {
+    std::vector<StateId> states;
+    BitVector always, sometimes, moves;
+  };
+  for (SmallVector<std::vector<StateId>, 1> pending{members.vec()}; !pending.empty() && mayGoOn();) {
+    std::vector<StateId> left = pending.pop_back_val();
+    DenseMap<StateId, uint32_t> positions;
+    for (auto [position, s] : enumerate(left))
+      positions[s] = position;
+    std::vector<SmallVector<Transition, 0>> rows(left.size());
+    for (size_t i = 0; i < left.size() && mayGoOn(); ++i)
+      for (const Transition &t : successorsOf(left[i]))
+        if (t.target != ErrorState && positions.contains(t.target))
+          rows[i].push_back({t.action, positions[t.target]});
+    Components found = findComponents(left.size(), [&](uint32_t node, size_t i) {
+      return i < rows[node].size() ? std::optional(rows[node][i].target) : std::nullopt;
+    });
+    std::map<uint32_t, Part> parts;
+    for (auto [s, row, number] : zip(left, rows, found.of)) {
+      if (found.trivial[number])
+        continue;
+      Part &part = parts.try_emplace(number, Part{{}, everybody, {}, {}}).first->second;
+      part.states.push_back(s);
+      BitVector due = dueAt(s);
+      part.always &= due;
+      part.sometimes |= due;
+      for (const Transition &t : row)
+        if (found.of[t.target] == number)
+          part.moves |= byAction[t.action]->moves;
+    }
+    for (Part &part : make_second_range(parts)) {
+      if (part.always.test(part.moves) || none_of(part.states, [&](StateId s) { return isAccepting(s); }))
+        continue;
+      owed = part.sometimes &= threads.strong;
+      if (part.sometimes.reset(part.moves).none()) {
+        fairPart.resize(states.bound());
+        for (StateId s : part.states)
+          fairPart[s] = true;
+        return true;
+      }
+      llvm::erase_if(part.states, [&](StateId s) { return dueAt(s).anyCommon(part.sometimes); });
+      pending.push_back(std::move(part.states));
+    }
+  }
+  return false;
 }
 
 std::optional<uint32_t> FairCycles::complete(const detail::ComponentView &component) {
@@ -213,7 +271,7 @@ std::optional<uint32_t> FairCycles::complete(const detail::ComponentView &compon
         open.reset(byAction[t.action]->moves);
   for (StateId s : component.members)
     isMember.reset(s);
-  hasFound = open.none();
+  hasFound = open.none() && (threads.strong.none() || hasStronglyFairPart(component.members));
   return hasFound || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
 }
 
@@ -223,8 +281,11 @@ AcceptanceSearch FairCycles::run() {
   if (hasFound && limit == Budget::Limit::None) {
     Trace prefix;
     StateId start = goTo(
-        Lts::initial(), [&](StateId s) { return components.tag(s) != 0 && isAccepting(s); }, prefix.steps);
-    result.found = lassoThrough(start, everybody, [&](StateId s) { return dueAt(s); });
+        Lts::initial(),
+        [&](StateId s) { return components.tag(s) != 0 && isAccepting(s) && (fairPart.empty() || fairPart[s]); },
+        prefix.steps);
+    paths.allowed = fairPart;
+    result.found = lassoThrough(start, everybody, [&](StateId s) { return BitVector(dueAt(s) |= owed); });
     result.found->prefix = std::move(prefix);
   }
   if ((result.limit = limit) != Budget::Limit::None)

@@ -73,7 +73,7 @@ struct OrderWriter {
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
         action.message != nullptr, action.isOperation());
-    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter})
+    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits})
       putTerm(term);
     put(action.sent.size());
     for (Term term : action.sent)
@@ -93,6 +93,12 @@ struct OrderWriter {
     for (const StepChoice &choice : action.choices)
       for (Term term : {choice.index, choice.low, choice.high})
         putTerm(term);
+    put(action.duties.size());
+    for (const StepDuty &duty : action.duties) {
+      put(duty.values.size());
+      for (Term term : duty.values)
+        putTerm(term);
+    }
     put(action.halves.size());
     for (const ProgramAction &half : action.halves)
       putAction(half, context);
@@ -109,12 +115,23 @@ struct OrderWriter {
     for (const ProgramTransition &transition : program.transitions) {
       put(transition.from, transition.to, transition.isBystander);
       putList(transition.memories);
+      putTerm(transition.breach);
       putAction(transition.action, context);
     }
   }
   void putSystem(const ProgramSystem &system) {
     // A new member of ProgramSystem is an error here, until it is sent, too.
-    const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers] = system;
+    const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers, initially,
+                 initialRows, bound, cuts, observed] = system;
+    putTerm(initially);
+    putTerm(bound);
+    putList(observed);
+    put(static_cast<uint64_t>(cuts), initialRows ? initialRows->rows.size() : 0);
+    if (initialRows) {
+      putList(initialRows->variables);
+      for (const std::vector<int64_t> &row : initialRows->rows)
+        putList(row);
+    }
     put(variables.size());
     for (auto [id, variable] : llvm::enumerate(variables)) {
       put(variable.component, variable.isShared, variable.isScratch, variable.linksThreads);
@@ -190,7 +207,7 @@ struct OrderReader {
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
     action.message = hasMessage ? message : nullptr;
-    for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
+    for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits})
       *term = getTerm();
     action.sent.resize(get());
     for (Term &term : action.sent)
@@ -206,6 +223,12 @@ struct OrderReader {
     action.choices.resize(get());
     for (StepChoice &choice : action.choices)
       choice = {getTerm(), getTerm(), getTerm()};
+    action.duties.resize(get());
+    for (StepDuty &duty : action.duties) {
+      duty.values.resize(get());
+      for (Term &term : duty.values)
+        term = getTerm();
+    }
     action.halves.resize(get());
     for (ProgramAction &half : action.halves)
       getAction(half);
@@ -227,6 +250,7 @@ struct OrderReader {
       transition.to = get();
       transition.isBystander = getFlag();
       llvm::append_range(transition.memories, getList());
+      transition.breach = getTerm();
       getAction(transition.action);
     }
   }
@@ -237,6 +261,16 @@ struct OrderReader {
     auto text = getList<std::string>();
     for (TermReader reader(*system.terms, text); !reader.rest().empty();)
       terms.push_back(reader.term());
+    system.initially = getTerm();
+    system.bound = getTerm();
+    system.observed = getList();
+    system.cuts = static_cast<CutSteps>(get());
+    if (size_t count = get()) {
+      InitialRows listed{getList(), {}};
+      while (listed.rows.size() < count)
+        listed.rows.push_back(getList<std::vector<int64_t>>());
+      system.initialRows = std::make_shared<const InitialRows>(std::move(listed));
+    }
     system.variables.resize(get());
     for (ProgramVariable &variable : system.variables) {
       variable.component = get();

@@ -392,6 +392,34 @@ static bool sharesVariables(Lowering &lowering, const InterfaceQuestion &questio
   return false;
 }
 
+/// An interface takes what its environment sees for common actions, and a step is none.
+static std::string whyStepsMatter(const InterfaceReport &report, const SystemModel &system, LabelTable &labels) {
+  for (const SystemLeaf &leaf : system.leaves)
+    for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
+      for (LabelId label : labelsInSystem(step.label, leaf, labels)) {
+        std::string name = labels.plainText(label).str();
+        if (any_of(report.alphabet, [&](StringRef seen) { return seen == name || seen.starts_with(name + "."); }))
+          return "environments would see the step '" + name +
+                 "', in which they cannot take part; hide it, or make it an action";
+      }
+  return "";
+}
+
+static InterfaceEvidence declinedInterface(std::string reason) {
+  InterfaceEvidence unknown;
+  unknown.verdict = Verdict::Unknown;
+  unknown.reason = std::move(reason);
+  return unknown;
+}
+
+static std::optional<InterfaceEvidence> declineWholeConditions(const InterfaceQuestion &question, const Model &model) {
+  const SystemModel *data = model.findSystem(question.componentName(model));
+  const ObserverModel *observer = model.findObserver(question.observer);
+  if ((data && !data->restrictions.empty()) || (observer && observer->isAboutSteps))
+    return declinedInterface("`initially`, `bound` and `old` are about a whole system, and not about a part");
+  return std::nullopt;
+}
+
 /// An environment can only watch and block what the parts of a system say to each other. If the model has one that
 /// joins in, a run to ERROR still stands, but no claim of safety does.
 static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
@@ -400,6 +428,8 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   const SystemModel *data = model.findSystem(question.componentName(model));
   if (!data || !found || !found->report || (!found->report->safe && !found->report->bestSafe))
     return found;
+  if (std::string obstacle = whyStepsMatter(*found->report, *data, *model.labels); !obstacle.empty())
+    return declinedInterface(std::move(obstacle));
   Lowered<std::vector<LabelId>> channels = innerChannelsUsedOutside(lowering, *data);
   if (!channels && !channels.failure().isLimit())
     return std::nullopt;
@@ -420,6 +450,8 @@ std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const Interfa
                                                const InterfaceOptions &options) {
   if (sharesVariables(lowering, question))
     return std::nullopt;
+  if (std::optional<InterfaceEvidence> declined = declineWholeConditions(question, lowering.theModel()))
+    return declined;
   if (options.method == InterfaceOptions::Method::MayMust || isOpenComposite(lowering, question))
     return unlessOthersJoinIn(findDataInterface(lowering, question, options), lowering, question);
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).find(), lowering, question);
@@ -429,6 +461,8 @@ std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const Interf
                                                 const InterfaceOptions &options) {
   if (sharesVariables(lowering, question))
     return std::nullopt;
+  if (std::optional<InterfaceEvidence> declined = declineWholeConditions(question, lowering.theModel()))
+    return declined;
   if (isOpenComposite(lowering, question)) {
     lowering.theDiagnostics().error(
         SMRange(), "--given cannot be used for a composite that shares operations with its environment");

@@ -42,7 +42,7 @@ static void addFields(const std::string &name, const DataType &type, std::vector
       addFields(name + "[" + std::to_string(i) + "]", type.element(), fields);
   else if (type.isSet())
     addFields(name + ".has", type.columns().front().type, fields);
-  else if (type.kind() == DataType::Kind::Record)
+  else if (type.hasFields())
     for (auto [member, inner] : zip(type.members(), type.parts()))
       addFields((Twine(name) + "." + member).str(), inner, fields);
   else

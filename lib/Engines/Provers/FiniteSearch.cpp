@@ -14,20 +14,8 @@ namespace tenon {
 static constexpr uint64_t FewInputsOfStep = 256;
 static constexpr unsigned FirstListLength = 4, GrowthOfLists = 4;
 
-bool hasCompoundSteps(const ProgramSystem &system) {
-  return any_of(system.components, [](const Program &component) {
-    return any_of(component.transitions, [](const ProgramTransition &t) { return t.action.isCompound; });
-  });
-}
-
-bool startsThreads(const ProgramSystem &system) {
-  return any_of(system.components, std::mem_fn(&Program::isSpawned));
-}
-
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
-    : system(source), options(std::move(wanted)),
-      opening((all_of(system.variables, smallDomainOf) || startsThreads(system)) && hasCompoundSteps(system) ? 2'000
-                                                                                                             : 50'000),
+    : system(source), options(std::move(wanted)), opening(statesBeforePasses(system)),
       listLength(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
@@ -55,17 +43,20 @@ SafetyOptions FiniteSearch::searchOptions(bool isLarge) const {
 }
 
 /// The search reads its budget while it is made.
-static const Budget &watchingSteps(Budget &own, const Budget &limits, const CompiledSteps &steps) {
+static const Budget &watchingSteps(Budget &own, const Budget &limits, const CompiledSteps &steps, Work &done) {
   own.inherit(limits);
   own.onProgress = limits.onProgress;
-  own.onWork = [&steps](Work) { return !steps.isIncomplete(); };
+  own.onWork = [&steps, &done](Work work) {
+    done += work;
+    return !steps.isIncomplete();
+  };
   return own;
 }
 
 FiniteSearch::Stage::Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options,
                            const Budget &limits)
     : plan(std::move(given)), steps(system, plan, options.wantError),
-      search(steps, options, watchingSteps(budget, limits, steps)) {}
+      search(steps, options, watchingSteps(budget, limits, steps, work)) {}
 
 SearchStatistics FiniteSearch::Stage::statistics() const {
   SearchStatistics result = seen.statistics;
@@ -107,9 +98,9 @@ void FiniteSearch::advance(std::optional<Stage> &stage, bool inPortions) {
 /// If the passes need many copies, the opening first gets as much work as these would take.
 bool FiniteSearch::isOpeningOver() const {
   constexpr Work Trifle = 300 * WorkPerMillisecond;
-  if (counts.states <= opening)
+  if (counts.states <= opening && !(options.hasHadGlance && hasCompoundSteps(system)))
     return false;
-  Work done = counts.transitions * (200 + 20 * plain->steps.endsOfFields().size());
+  Work done = plain ? plain->work : 0;
   return !options.makesCopies || done + Trifle >= workOfCopies(system, options.passes);
 }
 

@@ -3,8 +3,10 @@
 #ifndef TENON_LIB_ENGINES_PROVERS_FINITESEARCH_H
 #define TENON_LIB_ENGINES_PROVERS_FINITESEARCH_H
 
+#include "tenon/Core/CompiledSteps/Asymmetry.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/SharedSteps.h"
+#include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 
 namespace tenon {
@@ -22,6 +24,7 @@ public:
     bool opens = true;             ///< Otherwise it begins with the passes.
     SharedStepsSearch shared = {}; ///< If it is set, it does the search after the opening.
     bool makesCopies = true;       ///< The passes may write loops out. A shared search always does.
+    bool hasHadGlance = false;     ///< An earlier search has shown that the system is not tiny.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
@@ -40,6 +43,9 @@ public:
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->steps.reduces(); }
+  llvm::ArrayRef<Asymmetry> asymmetries() const {
+    return large ? asymmetriesOf(large->plan) : llvm::ArrayRef<Asymmetry>();
+  }
   bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
@@ -58,6 +64,7 @@ private:
     SearchStatistics statistics() const;
 
     StepPlan plan;
+    Work work = 0;
     Budget budget; ///< It ends as soon as the steps are incomplete.
     CompiledSteps steps;
     StateSearch search;
@@ -82,12 +89,6 @@ private:
   std::optional<Stage> plain, large;
   SearchStatistics counts;
 };
-
-/// Whether the system has buffers, operations or atomic blocks. Finite data in these makes large terms, on which the
-/// solvers are rarely faster than single states.
-bool hasCompoundSteps(const ProgramSystem &system);
-/// A system with `spawn` mostly has many orders of steps and few values, also if its numbers are of the type `int`.
-bool startsThreads(const ProgramSystem &system);
 
 /// What the values are at each place, by listing all states of a system that a FiniteSearch has exhausted without
 /// reducing. Nullopt if the budget ends.

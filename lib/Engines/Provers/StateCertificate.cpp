@@ -5,6 +5,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TraceFormula.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -108,12 +109,18 @@ void StateChecker::addInitialStates() {
   std::vector<StepInput> choices;
   std::vector<VariableId> open;
   for (auto [id, variable] : enumerate(system.variables))
-    if (!variable.initial && isLive(now.place, id))
+    if (!variable.initial && isLive(now.place, id) &&
+        !(system.initialRows && is_contained(system.initialRows->variables, id)))
       choices.push_back({system.terms->variable(open.emplace_back(id), variable.sort), variable.low, variable.high});
   forEachValue(choices, [&](ArrayRef<DataValue> values) {
     for (auto [id, value] : zip(open, values))
       now.values[id] = value;
-    add(now);
+    for (size_t row = 0; row < (system.initialRows ? system.initialRows->rows.size() : 1); ++row) {
+      if (system.initialRows)
+        setInitialRow(system, row, now.values);
+      if (meetsInitially(system, now.values))
+        add(now);
+    }
   });
 }
 

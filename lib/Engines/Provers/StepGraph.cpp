@@ -94,6 +94,9 @@ void StepGraph::setInitialStep() {
   for (size_t i = arbitraryCount; i < initial.updates.size(); ++i)
     initial.updates[i].second =
         terms().substitute(initial.updates[i].second, [&](VariableId id) { return known.lookup(id); });
+  if (system.initially)
+    initial.guard = terms().andOf({initial.guard, terms().substitute(cells.view(system.initially),
+                                                                     [&](VariableId id) { return known.lookup(id); })});
   initial.target = numberOf(initialPlace(system));
 }
 

@@ -100,13 +100,20 @@ public:
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps, !isGlance},
+                         !task.wantsPasses, options.sharedSteps, !isGlance, task.wantsOnlyProof},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
       return problem("a step has too many inputs to try them all");
     ProgramAnswer answer;
     answer.states = search.stateCount();
+    auto conclude = [&] {
+      Finding finding = findingOf(answer, task, budget);
+      for (const Asymmetry &asymmetry : search.asymmetries())
+        std::get<ProgramEvidence>(finding.found)
+            .verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
+      return finding;
+    };
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
       answer.run = search.run();
     if (hasWrongTrace(answer, task))
@@ -123,13 +130,13 @@ public:
       Budget::Limit limit = status == FiniteSearch::Status::Running ? Budget::Limit::States : budget.causeOfFailure();
       answer.reason = budget.describe(limit);
       budget.progress({search.stateCount(), search.statistics().transitions, search.statistics().depth});
-      Finding finding = findingOf(answer, task, budget);
+      Finding finding = conclude();
       finding.limit = limit;
       return finding;
     }
     answer.engine = ProgramEngine::States;
     answer.searched = search.statistics();
-    return findingOf(answer, task, budget);
+    return conclude();
   }
 
 private:

@@ -68,6 +68,8 @@ static std::string whyNoCommands(const ProgramSystem &system) {
   auto count = static_cast<VariableId>(system.variables.size());
   if (system.components.size() + RowLayout(system.variables).offset(count) >= MaxSaturatedComponents)
     return "the system has " + std::to_string(MaxSaturatedComponents) + " components and numbers or more";
+  if (system.initially)
+    return "`initially` ties the initial values of the variables together";
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 

@@ -152,7 +152,7 @@ public:
   // ResolveProperties.cpp
   void defineProgress(const ast::ProgressDefinition &definition);
   /// Notes what the names of a condition stand for in the present scope, and reports unknown ones.
-  UnboundConstraint unboundConstraint(const ast::Expr &e);
+  UnboundConstraint unboundConstraint(const ast::Expr &e, bool allowsOld = false);
   void resolveCondition(const ast::Expr &condition, FormulaPattern &pattern);
   void defineCondition(const FormulaPattern &pattern, Fluent fluent);
   void defineFluent(const ast::FluentDefinition &definition);
@@ -197,6 +197,11 @@ public:
 
   // ResolveTypes.cpp
   void defineRecord(const ast::StructDefinition &definition);
+  DataType resolveMembers(llvm::StringRef name, llvm::ArrayRef<ast::Declaration> declarations, llvm::StringRef owner);
+  std::optional<DataType> resolveContainer(const ast::TypeName &type, ExprChecker &checker);
+  std::vector<DataType> unionsWith(llvm::StringRef tag) const;
+  /// The range or the enumeration of which an expression is the name, unless a constant has that name too.
+  std::optional<DataType> valuesNamed(const ast::Expr &e) const;
   std::optional<DataType> resolveType(const ast::TypeName &type, ExprChecker &checker);
   /// Whether a type is the built-in one of this word, or an array of that.
   bool isBuiltinType(const ast::TypeName &type, llvm::StringRef word) const {
@@ -270,6 +275,15 @@ public:
   void checkConditions();
   void checkConditionsOf(const Goal &goal);
   void refuseConditionsIn(const Name &name, llvm::StringRef what);
+
+  // ResolveSteps.cpp
+  void collectSpelledSteps(llvm::ArrayRef<const ast::Definition *> definitions);
+  /// Whether an expression is `old(…)`, and no definition hides that word.
+  bool isOld(const ast::Expr &e) const;
+  /// Gives each system the `initially` and `bound` whose variables it has.
+  void defineRestrictions(llvm::ArrayRef<const ast::Definition *> definitions);
+  /// Returns false after an error.
+  bool defineMapping(const ast::GoalDefinition &definition, Goal &goal);
 
   // ResolveContracts.cpp
   /// Gives the goal its contract and its name. Returns false after an error.

@@ -25,8 +25,79 @@ bool hasNamedDomain(const ast::IndexSpec &index) {
 }
 
 static Op binderOf(const ast::QuantifierExpr &e) {
-  constexpr Op Binders[] = {Op::Forall, Op::Exists, Op::Sum, Op::Sum, Op::Min, Op::Max};
+  constexpr Op Binders[] = {Op::Forall, Op::Exists, Op::Sum, Op::Sum, Op::Min, Op::Max, Op::Collect, Op::Min};
   return Binders[static_cast<int>(e.word)];
+}
+
+/// A quantifier on its way through its indices.
+struct ExprChecker::Quantified {
+  const ast::QuantifierExpr &e;
+  Expected expected;
+  DynamicAPInt count = DynamicAPInt(1); ///< How many values the indices so far can have together.
+  /// The operand of a minimum or maximum is this option. It counts as a number, of which the least stands for `none`.
+  Expected option = {};
+};
+
+/// `subsets(e)` or `permutations(e)`
+std::optional<IndexDomain> ExprChecker::arrangements(const ast::CallExpr &e) {
+  bool permutes = e.callee.name == "permutations";
+  uint32_t most = permutes ? 8 : 16; // These give at most 65,536 values.
+  std::string word = "'" + e.callee.name.str() + "'";
+  ExprRef whole = e.arguments.size() == 1 ? operators().asSet(check(*e.arguments.front()), word)
+                                          : operators().reject(e.range, word + " takes one set");
+  if (whole && whole->type.isList() && !permutes)
+    whole =
+        operators().reject(whole->range, word + " needs a set, and this is a list", "`set [x:l] (x)` has its elements");
+  if (whole && whole->type.size() > most)
+    whole = operators().reject(
+        whole->range, word + " takes up to " + Twine(most) + " members, and this can have " + Twine(whole->type.size()),
+        "keep them in a `set<T, " + Twine(most) + ">`, or in a smaller one");
+  return whole ? std::optional(
+                     IndexDomain{whole, {}, permutes ? ir::Values::Form::Permutations : ir::Values::Form::Subsets})
+               : std::nullopt;
+}
+
+/// The set in `[x:{a, b}]`, whose type only its members tell.
+ExprRef ExprChecker::listedValues(const ast::ListExpr &e) {
+  std::optional<DataType> type;
+  for (const ast::Expr *item : e.items) {
+    ExprRef value = check(*item, type && !type->isScalar() ? type : std::nullopt);
+    if (!value)
+      return nullptr;
+    type = type ? ir::commonType(*type, storedType(*value)) : storedType(*value);
+    if (!type)
+      return operators().reject(item->range, "this has another type than the values before it");
+  }
+  if (!type)
+    return operators().reject(e.range, "an index needs at least one value in its braces");
+  return setOf(e, type->isEnumerable() ? DataType::set(*type) : DataType::sortedSet(*type, e.items.size()));
+}
+
+bool ExprChecker::checkFilter(const ast::IndexSpec &index, ExprRef &filter) {
+  if (const DataSymbol &symbol = symbols.back(); !index.tag.name.empty()) {
+    filter = hasTag(symbol.value ? symbol.value : ir::use(symbol.variable), index.tag);
+    if (!filter)
+      return false;
+  }
+  if (!index.filter)
+    return true;
+  ExprRef written = condition(*index.filter, "the filter of an index");
+  filter = filter && written ? placed(bothOf(filter, written), written->range) : written;
+  return filter != nullptr;
+}
+
+/// In a set of flags, the members with one tag are neighbors, so a loop need not look at the others.
+static ExprRef withTagOnly(const ExprRef &set, StringRef name) {
+  if (!set || !set->type.isSet() || !set->type.element().isUnion())
+    return set;
+  DataType member = set->type.element();
+  std::optional<uint32_t> tag = member.part(0).find(name);
+  if (!tag)
+    return set;
+  std::vector<Rational> flags(set->type.size());
+  std::fill(flags.begin() + int64_t(member.firstOfVariant(*tag)),
+            flags.begin() + int64_t(member.firstOfVariant(*tag + 1)), Rational(DynamicAPInt(1)));
+  return placed(ir::binary(Op::Intersection, set, ir::literal(set->type, std::move(flags))), set->range);
 }
 
 std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
@@ -42,8 +113,15 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     return analyzer.domainOf(index);
   } else if (index.isOverBool()) {
     domain = ir::make({Op::Every, DataType::boolean()});
+  } else if (index.setVariable() &&
+             (isBuiltinCall(*index.low, "subsets") || isBuiltinCall(*index.low, "permutations"))) {
+    std::optional<IndexDomain> all = arrangements(cast<ast::CallExpr>(*index.low));
+    analyzer.recorder.domain(index, all ? ir::make({Op::Every, ir::Values{all->domain, all->form}.type()}) : nullptr);
+    return all;
+  } else if (const auto *listed = dyn_cast_or_null<ast::ListExpr>(index.setVariable())) {
+    domain = listedValues(*listed);
   } else if (index.setVariable()) {
-    domain = operators().asSet(check(*index.low), "an index without a range");
+    domain = withTagOnly(operators().asSet(check(*index.low), "an index without a range"), index.tag.name);
   } else {
     auto bound = [&](const ast::Expr &e) {
       return operators().convert(check(e), DataType(), "the bound of an index", /*isNeeded=*/true);
@@ -80,7 +158,8 @@ bool ExprChecker::takesPartInNames(const ast::QuantifierExpr &e, StringRef varia
   return selects || (hasSelector && isInBound);
 }
 
-ExprRef ExprChecker::instantiate(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices, IndexDomain values) {
+ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> indices, IndexDomain values) {
+  const ast::QuantifierExpr &e = whole.e;
   constexpr int64_t MaxQuantified = 65536;
   DynamicAPInt count(std::ssize(values.listed));
   count = values.domain ? capacityOf(*values.domain).value_or(count) : count;
@@ -105,29 +184,86 @@ ExprRef ExprChecker::instantiate(const ast::QuantifierExpr &e, ArrayRef<ast::Ind
     symbol.variable = ir::newVariable(symbol.name.name, shown->type, ir::Storage::Bound, symbol.name.range);
     symbol.kind = DataSymbol::Kind::Quantified;
     symbols.push_back(symbol);
-    ExprRef part = bind(e, indices.drop_front());
+    ExprRef part = bindBehindFilter(whole, indices);
     if (!part)
       return nullptr;
     if (decides(binderOf(e), *parts.emplace_back(let(symbol.variable, shown, part))))
       break;
   }
-  return joinInstances(binderOf(e), parts, e.range);
+  if (binderOf(e) != Op::Collect || parts.empty())
+    return joinInstances(binderOf(e), parts, e.range, DataType::set(DataType::positions(1)));
+  return ir::joinAll(parts, [&](const ExprRef &a, const ExprRef &b) {
+    return operators().binary(ast::BinaryOperator::BitOr, e.range, a, b);
+  });
 }
 
-ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec> indices) {
-  if (indices.empty()) {
-    if (!e.isAggregate() && isa<ast::ParenExpr>(e.operand))
-      return condition(*e.operand, "what '" + e.spelling() + "' is given");
-    // If a number would do here, `forall [i:R] x[i] == 0` would mean `(forall [i:R] x[i]) == 0`.
-    if (!e.isAggregate())
-      return operators().convert(check(*e.operand), DataType::boolean(),
-                                 "what '" + e.spelling() + "' is given (put a comparison in parentheses)",
-                                 /*isNeeded=*/true);
-    DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
-    ExprRef value =
-        operators().convert(check(*e.operand), type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
-    return value ? ordinalOf(value) : nullptr;
+/// The set of the one value that a `set [i:R] (e)` has for each i. It has flags unless a sorted one is much smaller.
+ExprRef ExprChecker::singleMember(const Quantified &whole) {
+  Expected wanted = whole.expected && whole.expected->isContainer() ? whole.expected : std::nullopt;
+  ExprRef value = check(*whole.e.operand, wanted ? Expected(wanted->element()) : std::nullopt);
+  if (value && wanted && !wanted->element().isOption())
+    value = unwrapped(value);
+  if (!value)
+    return nullptr;
+  DataType type = storedType(*value);
+  if (wanted && value->type == wanted->element().valueType() &&
+      (!type.isEnumerable() || staysWithin(*value, wanted->element())))
+    type = wanted->element();
+  bool areFew = whole.count <= ir::MaxElements;
+  if (!areFew && !type.isEnumerable())
+    return operators().reject(
+        whole.e.range, "this set can have more than " + Twine(ir::MaxElements) + " members of the type " + type.name(),
+        "give its members or its indices smaller ranges");
+  bool isSorted = areFew && (!type.isEnumerable() || (wanted ? !wanted->isSet() : type.valueCount() > ir::MaxElements));
+  return ir::make({Op::SetOf, isSorted ? DataType::sortedSet(type, 1) : DataType::set(type), {value}, value->range});
+}
+
+ExprRef ExprChecker::operandOf(Quantified &whole) {
+  const ast::QuantifierExpr &e = whole.e;
+  if (!e.isAggregate() && isa<ast::ParenExpr>(e.operand))
+    return condition(*e.operand, "what '" + e.spelling() + "' is given");
+  // If a number would do here, `forall [i:R] x[i] == 0` would mean `(forall [i:R] x[i]) == 0`.
+  if (!e.isAggregate())
+    return operators().convert(check(*e.operand), DataType::boolean(),
+                               "what '" + e.spelling() + "' is given (put a comparison in parentheses)",
+                               /*isNeeded=*/true);
+  if (binderOf(e) == Op::Collect)
+    return singleMember(whole);
+  ExprRef value = check(*e.operand);
+  if (value && value->type.isOption() && value->type.element().is(DataType::Kind::Range) && binderOf(e) != Op::Sum) {
+    DataType option = *(whole.option = whole.option.value_or(value->type));
+    return ir::withValue(value, [&](const ExprRef &one) {
+      return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(option.element().low() - 1));
+    });
   }
+  DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
+  value = operators().convert(value, type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
+  return value ? ordinalOf(value) : nullptr;
+}
+
+/// What stands behind an index that takes no value need not make sense.
+ExprRef ExprChecker::withoutValues(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
+  ExprRef unused;
+  checkUnused([&] { unused = bind(whole, indices.drop_front()); });
+  return neutralOf(binderOf(whole.e), unused ? unused->type : DataType::set(DataType::positions(1)));
+}
+
+ExprRef ExprChecker::bindBehindFilter(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
+  symbols.back().tag = indices.front().tag.name;
+  ExprRef filter;
+  if (!checkFilter(indices.front(), filter))
+    return nullptr;
+  if (filter && filter->isSurely(false))
+    return withoutValues(whole, indices);
+  SaveAndRestore defers(situation.defersFailures, situation.defersFailures || (filter && !filter->constant));
+  ExprRef body = bind(whole, indices.drop_front());
+  return body ? filtered(binderOf(whole.e), filter, body) : nullptr;
+}
+
+ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
+  const ast::QuantifierExpr &e = whole.e;
+  if (indices.empty())
+    return operandOf(whole);
   std::optional<IndexDomain> values = domainOf(indices.front());
   if (!values)
     return nullptr;
@@ -135,36 +271,84 @@ ExprRef ExprChecker::bind(const ast::QuantifierExpr &e, ArrayRef<ast::IndexSpec>
   const ExprRef &domain = values->domain;
   DynamicAPInt count = (domain && isFixed(*domain) ? capacityOf(*domain) : std::nullopt).value_or(DynamicAPInt(-1));
   if (!domain || (count > 0 && takesPartInNames(e, name.name)))
-    return instantiate(e, indices, *values);
+    return instantiate(whole, indices, *values);
+  ir::Values all{domain, values->form};
+  SaveAndRestore together(whole.count, whole.count * all.capacity().value_or(DynamicAPInt(ir::MaxElements + 1)));
 
   Region region(*this);
   situation.defersFailures |= count < 0;
-  std::shared_ptr<ir::Variable> variable =
-      ir::newVariable(name.name, memberType(*domain), ir::Storage::Bound, name.range);
+  std::shared_ptr<ir::Variable> variable = ir::newVariable(name.name, all.type(), ir::Storage::Bound, name.range);
   symbols.push_back({name, variable, DataSymbol::Kind::Quantified});
-  if (count == 0) {
-    checkUnused([&] { bind(e, indices.drop_front()); });
-    return neutralOf(binderOf(e));
-  }
+  if (count == 0)
+    return withoutValues(whole, indices);
   // The index may rule out what would fail. Instances tell whether it does, and a few are worth their time.
   constexpr int64_t FewInstances = 1024;
   bool defers = std::exchange(situation.defersFailures, true);
-  ExprRef body = bind(e, indices.drop_front());
+  ExprRef body = bindBehindFilter(whole, indices);
   situation.defersFailures = defers;
   if (!body ||
-      (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(e, indices, *values)))
+      (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(whole, indices, *values)))
     return nullptr;
-  return ir::make({binderOf(e), body->type, {domain, body}, e.range, variable});
+  return bindOver(binderOf(e), all, variable, body, e.range);
 }
 
-ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e) {
+static StringRef lackOfValue(const ast::QuantifierExpr &e) {
+  using Word = ast::QuantifierExpr::Word;
+  return e.word == Word::First ? "`first` finds no value"
+         : e.word == Word::Min ? "`min` is taken of no values"
+                               : "`max` is taken of no values";
+}
+
+ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, const ExprRef &value) {
+  const ast::QuantifierExpr &e = whole.e;
+  return operators().conditional(
+      exists, value, e.otherwise ? check(*e.otherwise, storedType(*value)) : ir::failure(value->type, lackOfValue(e)),
+      e.range);
+}
+
+ExprRef ExprChecker::first(const Quantified &whole) {
+  const ast::IndexSpec &index = whole.e.indices.front();
+  std::optional<IndexDomain> values = domainOf(index);
+  if (!values || !values->domain)
+    return values ? operators().reject(index.range, "`first` needs a range, a type, a set or a list") : nullptr;
+  ir::Values all{values->domain, values->form};
+  ast::Identifier name = index.variable.value_or(ast::Identifier());
+  DataSymbol symbol{name, ir::newVariable(name.name, all.type(), ir::Storage::Bound, name.range),
+                    DataSymbol::Kind::Quantified};
+  symbol.tag = index.tag.name;
+  ExprRef filter;
+  {
+    Region region(*this);
+    situation.defersFailures = true;
+    symbols.push_back(symbol);
+    if (!checkFilter(index, filter))
+      return nullptr;
+  }
+  return firstOf(all, symbol.variable, filter,
+                 [&](const ExprRef &exists, const ExprRef &value) { return orElse(whole, exists, value); });
+}
+
+ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected) {
   if (!operators().isLazy)
     instances = 0;
-  ExprRef value = bind(e, e.indices);
-  if (!value || binderOf(e) <= Op::Sum)
+  Quantified whole{e, expected};
+  // An index that is written out finds its first number as the least one.
+  const ast::IndexSpec &index = e.indices.front();
+  bool searches =
+      e.word == ast::QuantifierExpr::Word::First && !(index.variable && takesPartInNames(e, index.variable->name));
+  ExprRef value = searches ? first(whole) : bind(whole, e.indices);
+  if (!value || searches || (binderOf(e) != Op::Min && binderOf(e) != Op::Max))
     return value ? placed(value, e.range) : nullptr;
-  StringRef why = binderOf(e) == Op::Min ? "`min` is taken of no values" : "`max` is taken of no values";
-  return ir::make(ir::Expr{.op = Op::Present, .type = {}, .operands = {value}, .range = e.range, .text = why});
+  if (!e.otherwise && !whole.option)
+    return ir::make(
+        ir::Expr{.op = Op::Present, .type = {}, .operands = {value}, .range = e.range, .text = lackOfValue(e)});
+  return ir::withValue(value, [&](const ExprRef &extreme) {
+    ExprRef found = valueIfPresent(extreme);
+    if (whole.option)
+      found = choiceOf(isWithin(found, whole.option->element()), converted(found, *whole.option),
+                       ir::leastOf(*whole.option));
+    return orElse(whole, ir::make({Op::HasValue, DataType::boolean(), {extreme}}), found);
+  });
 }
 
 } // namespace tenon

@@ -121,7 +121,7 @@ private:
       return nullptr;
     if (type->is(DataType::Kind::Range))
       return anyOf(ir::binary(ir::Op::Span, ir::number(type->low()), ir::number(type->high())), call.range);
-    if (!type->isFinite() || type->valueCount() > MaxValues || *type == ir::threadType() || *type != type->valueType())
+    if (!type->isEnumerable() || *type == ir::threadType() || *type != type->valueType())
       return reject("'any' needs a range, or another type with at most " + Twine(MaxValues) + " values", Usage);
     return anyOf(ir::make({ir::Op::Every, *type}), call.range);
   }

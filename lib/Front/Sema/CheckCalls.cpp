@@ -25,7 +25,7 @@ std::shared_ptr<ir::Name> ExprChecker::nameOf(const ast::LabelElement &label) {
     ArrayRef<ast::LabelPart> fixed = rest.take_until([&](const ast::LabelPart &part) { return isDataIndex(part); });
     ir::Name::Part &own = name->parts.emplace_back();
     if (fixed.empty())
-      own.index = check(*rest.front().index.low);
+      own.index = unwrapped(check(*rest.front().index.low));
     if (fixed.empty() ? !own.index : !expandFixed({label.range, fixed}, own.labels))
       return nullptr;
     rest = rest.drop_front(std::max<size_t>(fixed.size(), 1));
@@ -148,7 +148,30 @@ ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::E
   return function ? callFunction(*function, callee, arguments, range) : callOperation(callee, arguments, range);
 }
 
+ExprRef ExprChecker::old(const ast::CallExpr &e) {
+  auto refuse = [&](StringRef message, StringRef note) {
+    analyzer.diagnostics.error(e.range, message).note(note);
+    return nullptr;
+  };
+  if (!situation.allowsOld || unit.writtenCall().isValid())
+    return refuse("`old` can stand only in the text of an invariant",
+                  unit.ports() ? "keep the earlier value in a variable"
+                               : "write `invariant I = x >= old(x);`, and pass `old(x)` to a function as an argument");
+  if (e.arguments.size() != 1)
+    return refuse("`old` takes one expression", "`old(x)` is the value of x before the step");
+  if (situation.isOld)
+    return refuse("this `old` stands within another one", "an invariant sees one step, so leave the inner one out");
+  Region region(*this);
+  situation.isOld = true;
+  ExprRef value = check(*e.arguments.front());
+  return value ? placed(value, e.range) : nullptr;
+}
+
 ExprRef ExprChecker::call(const ast::CallExpr &e) {
+  if (analyzer.isOld(e) && !unit.functionOf(*e.label))
+    return old(e);
+  if (isBuiltinCall(e, "min") || isBuiltinCall(e, "max"))
+    return extremeOfTwo(e);
   if (e.callee.name == "int" || e.callee.name == "real" || e.width)
     return conversion(e);
   if (e.label && e.label->parts.size() > 1 && isMutex(e.label->parts.front().name)) {

@@ -110,23 +110,30 @@ ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, c
 
 /// How many braces are open at the first scalar of a value.
 static size_t braceDepthOf(DataType type) {
-  return type.isScalar() ? 0 : 1 + braceDepthOf(type.isSet() ? type.element() : type.part(0));
+  if (type.isOption())
+    return braceDepthOf(type.element());
+  return type.isScalar() || type.isUnion() ? 0 : 1 + braceDepthOf(type.isContainer() ? type.element() : type.part(0));
 }
 
-/// How many of them a `{}` stands for with which a value of the type begins.
-static size_t depthOfEmptySet(DataType type) {
-  return type.isSet() || type.isScalar() ? braceDepthOf(type) : depthOfEmptySet(type.part(0));
+/// How many of them a `{}` or a `none` stands for with which a value of the type begins, if such a part comes first.
+static std::optional<size_t> depthOfEmpty(DataType type) {
+  if (type.isScalar())
+    return std::nullopt;
+  return type.isContainer() || type.hasVariants() ? braceDepthOf(type) : depthOfEmpty(type.part(0));
 }
 
 ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
   size_t depth = 0;
   const ast::Expr *first = &e;
-  while (lacksType(*first) && !subexpressionsOf(*first).empty()) { // It is a list, a `?:` or in parentheses.
+  while (lacksType(*first) && !isa<ast::ContainerExpr>(first) &&
+         !subexpressionsOf(*first).empty()) { // It is a list, a `?:` or in parentheses.
     depth += isa<ast::ListExpr>(first);
     first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
   }
   if (isa<ast::ListExpr>(first))
-    depth += depthOfEmptySet(wanted);
+    depth += depthOfEmpty(wanted).value_or(braceDepthOf(wanted));
+  else if (labelOf(*first) == "none" && analyzer.enumerationsWith("none").empty())
+    depth += depthOfEmpty(wanted).value_or(0);
   if (wanted.isArray() && !lacksType(*first))
     attempt([&] {
       ExprRef value = check(*first);
@@ -167,38 +174,55 @@ ExprRef ExprChecker::numeral(StringRef spelling, SMRange range) {
 ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
   std::vector<ExprRef> members;
   for (const ast::Expr *item : e.items) {
-    ExprRef value = members.emplace_back(checkAs(*item, type.element(), "a member of this set"));
+    ExprRef value = members.emplace_back(
+        checkAs(*item, type.element(), type.isList() ? "an element of this list" : "a member of this set"));
     if (!value)
       return nullptr;
     if (value->constant && !type.element().holds(*value->constant) && !situation.defersFailures)
       return operators().reject(item->range, "a " + type.name() + " cannot hold this value");
   }
+  if (type.isSequence() && members.size() > ir::MaxElements)
+    return operators().reject(e.range, "a " + type.name() + " cannot hold so many values");
+  if (type.isSequence())
+    type = type.isList() ? DataType::list(type.element(), members.size())
+                         : DataType::sortedSet(type.element(), members.size());
   return ir::make({Op::SetOf, type, std::move(members), e.range});
 }
 
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
+  if (expected && e.items.empty())
+    return placed(ir::leastOf(*expected), e.range);
+  expected = unlessOption(expected);
+  if (expected && expected->isUnion())
+    return operators().reject(e.range, "a value of '" + expected->name() + "' needs its tag",
+                              "write it in front, as in `" + expected->part(0).members().front() + "{…}`");
   if (!expected || expected->isScalar())
     return operators().reject(e.range, "values in braces are a record or an array, and " +
                                            (expected ? "a value of type " + expected->name() : "none") +
                                            " is expected here");
   DataType type = *expected;
-  if (type.isSet())
+  if (type.isContainer())
     return setOf(e, type);
-  if (type.hasFields() && e.items.size() < type.partCount())
-    return operators().reject(e.range, "the member '" + type.members()[e.items.size()] + "' of '" + type.name() +
-                                           "' is missing");
-  if (e.items.size() != type.partCount())
-    return operators().reject(
-        e.range,
-        "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
-            ", and this has " + Twine(e.items.size()),
-        type.isArray() && e.items.size() == 1 ? "an initializer without braces gives its value to all elements" : "");
   std::vector<ExprRef> parts;
-  for (auto [i, item] : enumerate(e.items))
-    if (!parts.emplace_back(
-            checkAs(*item, type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")))
-      return nullptr;
-  return ir::make({Op::Aggregate, type, std::move(parts), e.range});
+  return checkParts(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
+                                                   : nullptr;
+}
+
+bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, SMRange range,
+                             std::vector<ExprRef> &parts) {
+  if (type.hasFields() && items.size() < type.partCount())
+    diagnostics.error(range, "the member '" + type.members()[items.size()] + "' of '" + type.name() + "' is missing");
+  else if (items.size() != type.partCount())
+    operators().reject(
+        range,
+        "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
+            ", and this has " + Twine(items.size()),
+        type.isArray() && items.size() == 1 ? "an initializer without braces gives its value to all elements" : "");
+  return items.size() == type.partCount() && all_of(seq(type.partCount()), [&](uint32_t i) {
+           return parts.emplace_back(checkAs(*items[i], type.part(i),
+                                             type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=
+                  nullptr;
+         });
 }
 
 ExprRef ExprChecker::conversion(const ast::CallExpr &e) {
@@ -222,6 +246,8 @@ bool ExprChecker::lacksType(const ast::Expr &e) const {
     const DataSymbol *symbol = findValue(name->name);
     return !isDataOnly(e) && labelOf(e) && !(symbol && symbol->value);
   }
+  if (const auto *value = dyn_cast<ast::ContainerExpr>(&e))
+    return value->form == ast::ContainerExpr::Form::Tagged;
   return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
 }
 
@@ -244,7 +270,9 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
 
 /// Within a quantifier, an operand that a constant rules out need not make sense, as in `i == N-1 || t[i+1].x`.
 ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
-  ExprRef a = asTruth(check(*e.lhs));
+  ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asTruth(check(*e.lhs));
+  if (a && e.premise)
+    a = operators().unary(ast::UnaryOperator::Not, a, a->range);
   bool isDecided = a && a->type == DataType::boolean() && a->isSurely(e.op == ast::BinaryOperator::Or);
   if (isDecided && operators().isLazy) {
     checkUnused([&] { check(*e.rhs); });
@@ -252,6 +280,8 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
   }
   Region region(*this);
   situation.defersFailures |= alwaysGives(e.op == ast::BinaryOperator::Or, a);
+  if (e.premise)
+    return operators().binary(e.op, e.opRange, a, condition(*e.rhs, "the right side of `==>`"));
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
               : a || !lacksType(*e.rhs)           ? check(*e.rhs)
                                                   : nullptr;
@@ -283,9 +313,7 @@ ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
   ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
   if (!set)
     return nullptr;
-  value = operators().convert(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set->type.element(),
-                              "a member of this set");
-  return value ? ir::binary(Op::In, value, set) : nullptr;
+  return isMember(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
 }
 
 ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
@@ -293,7 +321,13 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
     return junction(e);
   if (e.op == ast::BinaryOperator::In)
     return membership(e);
-  auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isSet() ? expected : std::nullopt);
+  if (e.overSets) {
+    ExprRef beside;
+    attempt([&] { beside = check(e.besideComparison()); });
+    if (beside ? beside->type.isContainer() : isa<ast::ListExpr>(e.besideComparison()))
+      return binary(*e.overSets, expected);
+  }
+  auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
   // C would also take the truth values in `0 <= x <= 3` and `x & 1 == 0` for numbers, which nobody means.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
     bool isEquality = e.op == ast::BinaryOperator::Equal || e.op == ast::BinaryOperator::NotEqual;
@@ -353,11 +387,13 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   case ast::Expr::Kind::Conditional:
     return choice(cast<ast::ConditionalExpr>(e), expected);
   case ast::Expr::Kind::Quantifier:
-    return quantifier(cast<ast::QuantifierExpr>(e));
+    return quantifier(cast<ast::QuantifierExpr>(e), expected);
+  case ast::Expr::Kind::Container:
+    return container(cast<ast::ContainerExpr>(e), unlessOption(expected));
   case ast::Expr::Kind::List:
     return list(cast<ast::ListExpr>(e), expected);
   case ast::Expr::Kind::LabelConstant:
-    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? expected : std::nullopt);
+    return member(labelOf(e).value_or(""), e.range, labelOf(e) ? unlessOption(expected) : std::nullopt);
   case ast::Expr::Kind::SetSize:
     if (cast<ast::SetSizeExpr>(e).set->kind == ast::LabelSet::Kind::Named)
       return analyzer.sizeOf(cast<ast::SetSizeExpr>(e));

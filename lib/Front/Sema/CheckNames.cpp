@@ -129,12 +129,19 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
     analyzer.diagnostics.error(e.range, "a hole has no value");
     return analyzer.recorder.hole(e, expected);
   }
+  bool takesNone = expected && expected->isOption() && e.name == "none";
+  expected = unlessOption(expected);
   if (find(e.name) && find(e.name)->kind == DataSymbol::Kind::Reference)
     return readShared({e.name, e.range});
   if (const DataSymbol *symbol = findValue(e.name))
     return symbol->value || symbol->label.empty() ? valueOfSymbol(*symbol, e.range)
                                                   : member(symbol->label, e.range, expected);
   std::optional<StringRef> label = labelOf(e);
+  bool isMember =
+      label && (expected && (takesNone || expected->isUnion()) ? expected->isEnum() && expected->find(*label)
+                                                               : !analyzer.enumerationsWith(*label).empty());
+  if (std::optional<ExprRef> value = isMember || findShared(e.name) ? std::nullopt : builtinValue(e, expected))
+    return *value;
   if (label && expected && expected->isEnum() && (expected->find(*label) || *label != e.name || !findShared(e.name)))
     return member(*label, e.range, expected);
   if (e.name == "true" || e.name == "false")
@@ -151,19 +158,24 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
 }
 
 ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, Expected declared) {
-  ExprRef index = check(e, lacksType(e) ? Expected(declared.value_or(DataType())) : std::nullopt);
+  DataType own = array.index();
+  ExprRef index = unwrapped(check(e, lacksType(e) ? Expected(declared.value_or(own.valueType())) : std::nullopt));
+  if (index && own.isEnum() && index->type.isEnum())
+    index = operators().convert(index, own, "the index of this array", /*isNeeded=*/true);
   if (index && index->type.isScalar() && index->type.isFinite())
     index = ordinalOf(index);
   index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
-  DataType all = DataType::range(declared ? declared->low() : DynamicAPInt(0), DynamicAPInt(array.size() - 1));
+  DataType all = DataType::range(declared ? declared->low() : own.low(), own.high());
+  ExprRef position =
+      index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;
   if (!index || staysWithin(*index, all))
-    return index;
+    return position;
   if (index->constant && !situation.defersFailures)
     return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
                                                 "', which has the elements " + printInteger(all.low()) + " to " +
                                                 printInteger(all.high()));
-  if (all.low() == 0)
-    return index;
+  if (all.low() == own.low())
+    return position;
   // The array of a shared channel begins at 0 even if its indices do not, so a lower index is moved out of the array.
   ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
   return let(kept, index, choiceOf(ir::binary(Op::Less, use(kept), ir::number(all.low())), ir::number(-1), use(kept)));
@@ -173,11 +185,16 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
                             ArrayRef<DataType> indexTypes) {
   for (size_t i = 0; whole && i < steps.size(); ++i) {
     const ast::PathStep &step = steps[i];
+    whole = unwrapped(whole);
     DataType type = storedType(*whole);
-    if (step.index && type.isArray()) {
+    if (type.isList()) {
+      whole = partOfList(whole, step);
+    } else if (type.isUnion() && !step.index) {
+      whole = memberOfUnion(whole, step);
+    } else if (step.index && type.isArray()) {
       ExprRef position = index(*step.index, type, root, i < indexTypes.size() ? Expected(indexTypes[i]) : std::nullopt);
       whole = position ? elementOf(whole, position) : nullptr;
-    } else if (step.index || !type.hasFields()) {
+    } else if (step.index || !type.hasFields() || type.isSortedSet()) {
       std::string written = writtenText({range.Start, step.range.Start}).rtrim(". ").str();
       std::string lack = type.isArray() ? ": an element is written `" + written + "[i]`"
                          : step.index   ? ", and has no elements"
@@ -200,7 +217,11 @@ ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label
     bool isElement = isSingleIndex(part) && !part.dotBefore;
     steps.push_back({part.range, {part.name, part.range}, isElement ? part.index.low : nullptr});
   }
-  return follow(whole, steps, label.parts.front().name, label.range);
+  ExprRef part = follow(whole, steps, label.parts.front().name, label.range);
+  if (part && rootOf(*whole) && !rootOf(*part))
+    return operators().reject(label.range, "the type of this member depends on the tag, so it cannot be changed alone",
+                              "assign the whole union");
+  return part;
 }
 
 /// The whole is evaluated before the indices, so it must not be taken for the beginning of a longer place.

@@ -107,8 +107,10 @@ static bool needsThread(const ast::Statement &statement) {
     return !claim->isAssert;
   if (const auto *jump = dyn_cast<ast::JumpStatement>(&statement))
     return jump->word == ast::JumpStatement::Word::Accept;
-  return isa<ast::SelectStatement, ast::ChooseStatement, ast::WhenStatement, ast::IdleStatement, ast::UnfairStatement,
-             ast::SynchronizedStatement>(statement);
+  if (const auto *atomic = dyn_cast<ast::AtomicStatement>(&statement))
+    return atomic->name != nullptr;
+  return isa<ast::SelectStatement, ast::ChooseStatement, ast::FairStatement, ast::WhenStatement, ast::IdleStatement,
+             ast::UnfairStatement, ast::SynchronizedStatement>(statement);
 }
 
 /// Whether control can come back from a statement that may be a call.
@@ -122,6 +124,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     unit.refuseEffect(written.range);
     return {};
   }
+  if (!values.situation.isWithinStep && is_contained(heads, &written))
+    return guardedHead(written);
   switch (written.kind()) {
   case Syntax::Block: {
     ExprChecker::Region region(values);
@@ -155,8 +159,12 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   }
   case Syntax::Synchronized:
     return synchronize(cast<ast::SynchronizedStatement>(written));
-  case Syntax::Atomic:
+  case Syntax::Fair:
+    return fair(cast<ast::FairStatement>(written));
   case Syntax::When:
+    return cast<ast::WhenStatement>(written).guardsBranches() ? guardedSelect(cast<ast::WhenStatement>(written))
+                                                              : oneStep(written);
+  case Syntax::Atomic:
     return oneStep(written);
   case Syntax::Idle:
     return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwn));
@@ -164,6 +172,8 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     return marked(written, Kind::Unfair, nested(*cast<ast::UnfairStatement>(written).body));
   case Syntax::Choose:
     return choose(cast<ast::ChooseStatement>(written), cast<ast::ChooseStatement>(written).indices);
+  case Syntax::ForEach:
+    return forEach(cast<ast::ForEachStatement>(written));
   case Syntax::Empty:
     return {ir::block(written.range)};
   }
@@ -305,61 +315,6 @@ StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &writ
   return {ifAllChecked(Kind::Select, written.range, std::move(children)), completes};
 }
 
-/// Each number that a set of labels lists is a domain of its own. There are none after an error.
-std::vector<ExprRef> StatementChecker::domainsOfChoice(const ast::IndexSpec &index) {
-  auto refuse = [&](StringRef message, StringRef note) {
-    diagnostics.error(index.range, message).note(note);
-    return std::vector<ExprRef>();
-  };
-  if (!index.variable)
-    return refuse("`choose` needs a variable", "write `choose [i:0..3] …`");
-  std::optional<IndexDomain> all = values.domainOf(index);
-  if (!all)
-    return {};
-  if (all->domain && all->domain->effects.has(ir::Effects::Acts | ir::Effects::HasSteps))
-    return refuse("the values of a `choose` cannot depend on a call that takes steps",
-                  "keep the result in a variable first");
-  if (all->listed.empty())
-    return {all->domain ? all->domain : binary(ir::Op::Span, ir::number(1), ir::number(0))};
-  std::vector<ExprRef> domains;
-  for (const DataSymbol &listed : all->listed) {
-    if (!listed.value)
-      return refuse("these labels are no values of a type", "give the set a name, as in `set Kind = {ask, ack}`");
-    domains.push_back(binary(ir::Op::Span, listed.value, listed.value));
-  }
-  return domains;
-}
-
-StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &written, ArrayRef<ast::IndexSpec> indices) {
-  if (indices.empty())
-    return nested(*written.body);
-  std::vector<ExprRef> domains = domainsOfChoice(indices.front());
-  if (domains.empty())
-    return {};
-  DataType type = memberType(*domains.front());
-  for (const ExprRef &more : drop_begin(domains))
-    type = DataType::range(std::min(type.low(), more->operand(0).number()),
-                           std::max(type.high(), more->operand(0).number()));
-  ExprChecker::Region region(values);
-  values.situation.defersFailures = values.situation.isInChoose = true;
-  ast::Identifier name = indices.front().variable.value_or(ast::Identifier());
-  DataSymbol symbol{name, ir::newVariable(name.name, type, ir::Storage::Bound, name.range), DataSymbol::Kind::Chosen};
-  Flow body{ir::block({})};
-  auto checkBody = [&] { return values.declare(symbol) ? choose(written, indices.drop_front()) : Flow(); };
-  if (capacityOf(*domains.front()) == DynamicAPInt(0))
-    values.checkUnused([&] { checkBody(); });
-  else
-    body = checkBody();
-  std::vector<StmtRef> choices;
-  choices.reserve(domains.size());
-  for (const ExprRef &domain : domains)
-    choices.push_back(
-        body.statement
-            ? ir::make({Kind::Choose, written.range, {body.statement}, {domain}, ir::use(symbol.variable, name.range)})
-            : nullptr);
-  return {choices.size() == 1 ? choices.front() : ifAllChecked(Kind::Select, written.range, choices), body.completes};
-}
-
 StatementChecker::Flow StatementChecker::marked(const ast::Statement &written, Kind kind, Flow inner) {
   if (values.situation.isWithinStep) {
     StringRef word = kind == Kind::Idle ? "idle" : kind == Kind::Unfair ? "unfair" : "accept";
@@ -419,12 +374,18 @@ StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) 
   values.situation.isWithinStep = true;
   const auto *guarded = dyn_cast<ast::WhenStatement>(&written);
   if (!guarded) {
-    Flow body = statement(*cast<ast::AtomicStatement>(written).body);
-    return {ifAllChecked(Kind::Atomic, written.range, {body.statement}), body.completes};
+    const auto &atomic = cast<ast::AtomicStatement>(written);
+    std::vector<StmtRef> parts;
+    if (atomic.name)
+      parts.push_back(nameOfStep(atomic));
+    Flow body = statement(*atomic.body);
+    parts.push_back(body.statement);
+    return {ifAllChecked(Kind::Atomic, written.range, std::move(parts)), body.completes};
   }
   const ast::Statement &inner = *guarded->step;
   if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
-           ast::EmptyStatement, ast::UnfairStatement, ast::SynchronizedStatement, ast::ClaimStatement>(inner)) {
+           ast::EmptyStatement, ast::UnfairStatement, ast::FairStatement, ast::SynchronizedStatement,
+           ast::ClaimStatement>(inner)) {
     diagnostics
         .error({written.range.Start, inner.range.Start},
                "'when' guards one communication, call, action, assignment or `atomic` block")

@@ -69,13 +69,16 @@ StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
 StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, const ExprRef &set) {
   DataType type = set->type.element();
   OperatorChecker operators = values.operators();
+  bool isList = set->type.isList();
   ExprRef value = isa<ast::ListExpr>(written.value) && type.isScalar()
                       ? operators.reject(written.value->range, "`+=` and `-=` take one member, without braces",
-                                         "for several, write `s = s | {a, b};` or `s = s - {a, b};`")
+                                         isList ? "for several, write `l = l + {a, b};`"
+                                                : "for several, write `s = s | {a, b};` or `s = s - {a, b};`")
                       : values.check(*written.value, type);
-  if (value && value->type == set->type)
-    value = operators.reject(written.value->range, "`+=` and `-=` take one member, and this is a whole set",
-                             "write `s = s | t;` or `s = s - t;`");
+  if (value && ir::commonType(value->type, set->type))
+    value = operators.reject(written.value->range,
+                             Twine("`+=` and `-=` take one member, and this is a whole ") + (isList ? "list" : "set"),
+                             isList ? "write `l = l + m;`" : "write `s = s | t;` or `s = s - t;`");
   value = operators.convert(value, type, "a member of " + nameOfPlace(set));
   bool adds = written.op == ast::BinaryOperator::Add;
   if (adds)
@@ -90,21 +93,27 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
       values.check(*written.value);
     return nullptr;
   }
+  target = written.op ? unwrapped(target) : target;
   DataType type = storedType(*target);
   if (!written.op) {
     ExprRef value = values.checkAs(*written.value, type, nameOfPlace(target));
     values.warnOutside(value, type);
     return value ? assign(target, value, written.range) : nullptr;
   }
-  if (type.isSet() && written.value &&
+  if (type.isContainer() && written.value &&
       (written.op == ast::BinaryOperator::Add || written.op == ast::BinaryOperator::Subtract))
     return changeMember(written, target);
-  ExprRef operand = written.value ? values.check(*written.value, type.isSet() ? std::optional(type) : std::nullopt)
-                                  : ir::number(DynamicAPInt(1), written.opRange);
+  ExprRef operand = written.value
+                        ? values.check(*written.value, type.isContainer() ? std::optional(type) : std::nullopt)
+                        : ir::number(DynamicAPInt(1), written.opRange);
   if (written.op >= ast::BinaryOperator::Add)
     operand = values.promoted(operand);
-  ExprRef value = values.operators().convert(values.operators().binary(*written.op, written.opRange, target, operand),
-                                             type, nameOfPlace(target));
+  if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
+    operand = values.operators().convert(
+        operand, type.isSet() ? type : DataType::sortedSet(type.element(), operand->type.size()), nameOfPlace(target));
+  ExprRef value = values.operators().binary(*written.op, written.opRange, target, operand);
+  if (!type.isSortedSet())
+    value = values.operators().convert(value, type, nameOfPlace(target));
   return value ? ir::make({Kind::Update, written.range, {}, {value->operands.back()}, target, value->op}) : nullptr;
 }
 
@@ -119,7 +128,9 @@ StmtRef StatementChecker::withMessage(ir::Stmt use, const ast::SimpleStatement &
   use.target = values.place(*written.place, channel.type);
   if (!use.target)
     return nullptr;
-  if (converted(ir::temporary({}, channel.type, {}), use.target->type))
+  if (channel.type.valueType() == use.target->type ||
+      (channel.type.isScalar() && use.target->type.isScalar() &&
+       converted(ir::temporary({}, channel.type, {}), use.target->type)))
     return ir::make(std::move(use));
   diagnostics
       .error(use.target->range, "channel '" + channel.name + "' carries values of type " + channel.type.name() +

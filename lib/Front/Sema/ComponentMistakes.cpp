@@ -104,9 +104,13 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   } else if (name.kind != ast::LabelPart::Kind::Name) {
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name")
         .note("such a name begins with a lower-case letter; a component is started with `spawn Worker(1);`");
-  } else if (name.name == "min" || name.name == "max") {
-    diagnostics.error(name.range, lack)
-        .note(Twine("write `a ") + (name.name == "min" ? "<" : ">") + " b ? a : b`, or `" + name.name + " [i:R] (…)`");
+  } else if (is_contained({"min", "max", "subsets", "permutations"}, name.name)) {
+    diagnostics
+        .error(name.range, "'" + name.name +
+                               (name.name.front() == 'm' ? "' only computes a value, which is not used here"
+                                                         : "' can stand only in an index"))
+        .note(name.name.front() == 'm' ? "write `x = " + name.name + "(a, b);`"
+                                       : "write `choose [x:" + name.name + "(s)] …`");
   } else {
     Diagnostic &error = diagnostics.wrongName(
         name.range, lack + ", and nobody offers such an operation",

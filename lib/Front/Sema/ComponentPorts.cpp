@@ -52,8 +52,42 @@ bool ComponentPorts::checkAction(const ir::Name &name) {
          all_of(casesOf(name, labels).front().labels, [&](LabelId label) { return checkAction(label, name.range); });
 }
 
+bool ComponentPorts::addStep(LabelId label, const ir::Name &name) {
+  StringRef word = labels.path(label).back().text();
+  if (analyzer.findChannel(label) || analyzer.operations.contains(word)) {
+    diagnostics
+        .error(name.range,
+               "'" + word + "' is the name of " + (analyzer.findChannel(label) ? "a channel" : "an operation"))
+        .note("give the step another name");
+    return false;
+  }
+  ChannelModel step{label, sourceName(labels.path(label)), {}, name.range};
+  auto &spelled = analyzer.model->source.spelledSteps;
+  if (auto known = spelled.find(word); known != spelled.end()) {
+    if (!known->second)
+      known->second = name.signature;
+    if (*known->second != *name.signature) {
+      diagnostics
+          .error(name.range, "another step '" + word + "' has other types of arguments, and a label names their values")
+          .note("give the two steps different names, or the same types");
+      return false;
+    }
+    step.message = name.signature->parameters.empty() ? nullptr : known->second;
+  }
+  if (!component.isStep(label))
+    component.steps.push_back(std::move(step));
+  return true;
+}
+
 bool ComponentPorts::action(LabelId label, const ir::Name &name) {
+  if (name.signature ? !component.isStep(label) && is_contained(component.alphabet, label) : component.isStep(label)) {
+    diagnostics.error(name.range, "'" + sourceName(labels.path(label)) + "' is the name of a step and of an action")
+        .note("an action waits for its partners and a step does not, so give them different names");
+    return false;
+  }
   component.alphabet.push_back(label);
+  if (name.signature)
+    return addStep(label, name);
   return checkAction(label, name.range);
 }
 

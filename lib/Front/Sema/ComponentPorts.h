@@ -37,6 +37,7 @@ public:
   }
 
 private:
+  bool addStep(LabelId label, const ir::Name &name);
   struct Site {
     ComponentModel::CallSite call;
     bool isUsed = false;

@@ -95,6 +95,9 @@ void summarize(ComponentModel &component, Model &model) {
     component.sleeps |= s.endsSleep;
     if (s.kind == Kind::Unfair && !component.unfair.isValid())
       component.unfair = s.range;
+    if (s.asksFairness() && !component.fairness.isValid())
+      component.fairness = s.range;
+    component.hasStrongFairness |= s.kind == Kind::Strong;
   };
   walk(*component.checked, {.statement = noteMark, .entersCalls = true});
   walk(code, {[&](const ir::Stmt &s) { noteReceived(s, component, model); }});

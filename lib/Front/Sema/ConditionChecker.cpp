@@ -35,6 +35,8 @@ static bool goesBy(const SystemLeaf &leaf, LabelPath key) {
 
 static bool hasPartAt(DataType type, ArrayRef<ast::PathStep> steps) {
   for (const ast::PathStep &step : steps) {
+    if (type.hasVariants())
+      return true;
     std::optional<uint32_t> field = type.hasFields() ? type.find(step.name.name) : std::nullopt;
     if (step.index ? !type.isArray() : !field)
       return false;
@@ -67,13 +69,14 @@ public:
   }
 
   /// A variable that no component of the system uses keeps its initial value.
-  ExprRef sharedVariable(const ast::Identifier &name, const Situation &) override {
+  ExprRef sharedVariable(const ast::Identifier &name, const Situation &situation) override {
     sharedUses.push_back(name);
     const ir::VariableRef &declared = analyzer.shared->at(name.name).variable;
     if (!declared || !system)
       return declared ? use(declared, name.range) : nullptr;
     for (auto [number, leaf] : enumerate(system->leaves))
-      if (ir::VariableRef found = leaf.component && leaf.component->isShared ? observe(number, name.name) : nullptr)
+      if (ir::VariableRef found =
+              leaf.component && leaf.component->isShared ? observe(number, name.name, situation.isOld) : nullptr)
         return use(found, name.range);
     if (declared->initial)
       return ir::literal(declared->type, *declared->initial, name.range);
@@ -108,14 +111,15 @@ public:
   std::vector<ast::Identifier> sharedUses;
 
 private:
-  ir::VariableRef observe(uint32_t leaf, StringRef name) {
+  ir::VariableRef observe(uint32_t leaf, StringRef name, bool isOld) {
+    uint32_t position = isOld ? system->leaves.size() + leaf : leaf;
     for (auto [number, column] : enumerate(system->leaves[leaf].component->variables))
       if (!column.isLocal && column.declared && declaredNameOf(column) == name) {
-        std::shared_ptr<ir::Variable> &known = observed[{leaf, number}];
+        std::shared_ptr<ir::Variable> &known = observed[{position, number}];
         if (!known) {
           known = ir::newVariable(name, *column.declared, ir::Storage::Observed, column.range);
           known->number = number;
-          known->leaf = leaf;
+          known->leaf = position;
         }
         return known;
       }
@@ -138,7 +142,7 @@ private:
     for (auto [number, leaf] : enumerate(system->leaves))
       if (goesBy(leaf, key)) {
         nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
-        if (ir::VariableRef variable = observe(number, step.name.name))
+        if (ir::VariableRef variable = observe(number, step.name.name, checker.situation.isOld))
           found.emplace_back(use(variable), leaf.range);
         for (const auto &[name, value] : leaf.component->constants)
           if (name == step.name.name)
@@ -226,15 +230,15 @@ private:
 } // namespace
 
 /// Only unknown names are reported now. Other mistakes count if a goal uses the condition.
-UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e) {
+UnboundConstraint Analyzer::unboundConstraint(const ast::Expr &e, bool allowsOld) {
   DiagnosticEngine unheard(diagnostics.sourceManager());
   ConditionChecker unit(*this, unheard, nullptr);
-  ExprChecker(unit, {.isWithinStep = true, .defersFailures = true}).check(e);
-  return {&e, declarations, model->labels, options.language, order, scope, environment};
+  ExprChecker(unit, {.isWithinStep = true, .defersFailures = true, .allowsOld = allowsOld}).check(e);
+  return {&e, declarations, model->labels, options.language, order, scope, environment, allowsOld};
 }
 
-CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
-                                DiagnosticEngine &diagnostics, StringRef what) {
+static CheckedCondition checkWithin(const UnboundConstraint &condition, const SystemModel &system,
+                                    DiagnosticEngine &diagnostics, function_ref<ExprRef(ExprChecker &)> check) {
   SemaOptions options;
   options.language = condition.language;
   options.labels = condition.labels;
@@ -243,8 +247,22 @@ CheckedCondition checkCondition(const UnboundConstraint &condition, const System
   analyzer.scope = condition.scope;
   analyzer.environment = condition.environment;
   ConditionChecker unit(analyzer, diagnostics, &system);
-  ExprRef value = ExprChecker(unit, {.isWithinStep = true}).condition(*condition.expression, what);
+  ExprChecker checker(unit, {.isWithinStep = true, .allowsOld = condition.allowsOld});
+  ExprRef value = check(checker);
   return {value, std::move(unit.sharedUses)};
+}
+
+CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
+                                DiagnosticEngine &diagnostics, StringRef what) {
+  return checkWithin(condition, system, diagnostics,
+                     [&](ExprChecker &checker) { return checker.condition(*condition.expression, what); });
+}
+
+CheckedCondition checkValue(const UnboundConstraint &value, const SystemModel &system, DiagnosticEngine &diagnostics,
+                            std::optional<DataType> wanted, StringRef what) {
+  return checkWithin(value, system, diagnostics, [&](ExprChecker &checker) {
+    return wanted ? checker.checkAs(*value.expression, *wanted, what) : checker.check(*value.expression);
+  });
 }
 
 ExprRef compileCondition(const ExprRef &checked, DiagnosticEngine &diagnostics) {

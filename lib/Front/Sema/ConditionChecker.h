@@ -18,6 +18,7 @@ struct UnboundConstraint {
   size_t order = 0;
   Scope scope;
   Environment environment;
+  bool allowsOld = false;
 };
 
 struct CheckedCondition {
@@ -29,6 +30,11 @@ struct CheckedCondition {
 CheckedCondition checkCondition(const UnboundConstraint &condition, const SystemModel &system,
                                 DiagnosticEngine &diagnostics, llvm::StringRef what = "a condition");
 
+/// The same for a value of any type, or of the one that is `wanted`.
+CheckedCondition checkValue(const UnboundConstraint &value, const SystemModel &system, DiagnosticEngine &diagnostics,
+                            std::optional<DataType> wanted, llvm::StringRef what);
+/// Whether the system has the variables of a condition. If not, it reports why.
+bool fitsSystem(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics);
 /// Runs the passes. The argument may be null, and the result is null after an error.
 ir::ExprRef compileCondition(const ir::ExprRef &checked, DiagnosticEngine &diagnostics);
 

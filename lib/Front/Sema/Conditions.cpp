@@ -40,13 +40,14 @@ std::shared_ptr<const BoundObserver> bindConditions(const ObserverModel &observe
     step.constraint = observer.isInvariant ? negation(condition) : condition;
     step.range = unbound->expression->range;
     step.target = ErrorTarget;
+    step.isAboutSteps = observer.isAboutSteps;
   }
   return bound;
 }
 
 /// A shared variable that a system does not use has its initial value there, but it is not one of its variables.
-static bool fits(const ObserverModel &invariant, const SystemModel &system, DiagnosticEngine &diagnostics) {
-  CheckedCondition condition = checkCondition(*invariant.conditions.front(), system, diagnostics);
+bool fitsSystem(const UnboundConstraint &unbound, const SystemModel &system, DiagnosticEngine &diagnostics) {
+  CheckedCondition condition = checkCondition(unbound, system, diagnostics);
   bool readsVariable = false;
   auto note = [&](const ir::Expr &e) { readsVariable |= e.variable && e.variable->storage == ir::Storage::Observed; };
   const ir::ExprRef &bound = condition.value;
@@ -68,8 +69,8 @@ static bool fits(const ObserverModel &invariant, const SystemModel &system, Diag
 std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &model, const SourceMgr &sources) {
   std::vector<const ObserverModel *> fitting;
   for (const ObserverModel &observer : model.observers)
-    if (DiagnosticEngine unheard(sources);
-        observer.isInvariant && model.hasData(system) && fits(observer, *model.findSystem(system), unheard))
+    if (DiagnosticEngine unheard(sources); observer.isInvariant && model.hasData(system) &&
+                                           fitsSystem(*observer.conditions.front(), *model.findSystem(system), unheard))
       fitting.push_back(&observer);
   return fitting;
 }
@@ -94,7 +95,7 @@ bool checkFitsAny(const ObserverModel &invariant, ArrayRef<StringRef> systems, c
     if (!system)
       continue;
     DiagnosticEngine own(diagnostics.sourceManager());
-    if (fits(invariant, *system, own))
+    if (fitsSystem(*invariant.conditions.front(), *system, own))
       return true;
     composites += !system->isAlone;
     // Of two that are equally near, the user would rather hear of the one that the file names.
@@ -150,9 +151,11 @@ void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
     return;
   }
   unsigned errors = diagnostics.errorCount();
-  auto condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition));
+  bool hasOld = anyPart(*definition.condition, [&](const ast::Expr &part) { return isOld(part); });
+  auto condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition, hasOld));
   if (diagnostics.errorCount() == errors)
-    model->observers.push_back({name.str(), definition.name.range, false, nullptr, {condition}, /*isInvariant=*/true});
+    model->observers.push_back(
+        {name.str(), definition.name.range, false, nullptr, {condition}, /*isInvariant=*/true, hasOld});
 }
 
 static std::vector<TextToken> tokensAt(SMRange range) {

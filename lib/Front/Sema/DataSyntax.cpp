@@ -20,8 +20,8 @@ bool isDataOnly(const ast::Expr &e) {
     return binary->op == ast::BinaryOperator::Power || binary->op == ast::BinaryOperator::In;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     return !llvm::isUpper(call->callee.name.front()); // The others are calls of a `def`.
-  return isa<ast::PathExpr, ast::PartExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr>(
-      e);
+  return isa<ast::PathExpr, ast::PartExpr, ast::DecimalExpr, ast::ConditionalExpr, ast::ListExpr, ast::QuantifierExpr,
+             ast::ContainerExpr>(e);
 }
 
 bool refuseDataIn(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isData, StringRef what, StringRef note,

@@ -16,7 +16,7 @@ using ir::ExprRef;
 using ir::Op;
 
 static void prependIndex(DecisivePart &part, const ir::Variable &variable, const ir::Expr &value) {
-  if (!value.constant)
+  if (!value.constant || variable.name.empty())
     return;
   if (std::string text = variable.name + " = " + textOf(value.type, *value.constant); !is_contained(part.indices, text))
     part.indices.insert(part.indices.begin(), text);
@@ -53,7 +53,9 @@ private:
     case Op::Exists:
       return all.value == (e.op == Op::Forall) ? std::nullopt : narrowQuantifier(e);
     case Op::Let:
-      return isInstance(e) ? Part(instanceOf(e, e.operands[0])) : std::nullopt;
+      return isInstance(e)               ? Part(instanceOf(e, e.operands[0]))
+             : isBinder(e.operand(1).op) ? narrow(*substitute(e.operands[1], {{e.variable.get(), e.operands[0]}}), all)
+                                         : std::nullopt;
     case Op::Call:
       return narrowCall(e, all);
     case Op::Conditional: {
@@ -78,8 +80,35 @@ private:
 
   DecisivePart instanceOf(const ir::Expr &binder, const ExprRef &value) {
     DecisivePart part = find(substitute(binder.operands[1], {{binder.variable.get(), value}}));
-    prependIndex(part, *binder.variable, *value);
+    prependIndex(part, *binder.variable, *asConstant(value, binder.variable->type));
     return part;
+  }
+
+  /// Finds a value by halving the range of each scalar. One that is unbounded or undefined stays as it is.
+  ExprRef asConstant(const ExprRef &value, DataType type) {
+    constexpr uint64_t FewScalars = 64;
+    if (value->constant || !type.isFinite() || type.scalarCount() > FewScalars ||
+        !whole(after(value, ir::truth(true))).value)
+      return value;
+    std::vector<Rational> scalars;
+    addScalars(value, type, scalars);
+    return ir::literal(type, std::move(scalars));
+  }
+
+  void addScalars(const ExprRef &value, DataType type, std::vector<Rational> &scalars) {
+    if (!type.isScalar()) {
+      for (uint32_t part : seq(type.partCount()))
+        addScalars(partOf(value, part), type.part(part), scalars);
+      return;
+    }
+    DynamicAPInt low = type.low(), high = type.high();
+    while (low < high)
+      if (DynamicAPInt middle = low + (high - low) / 2;
+          whole(binary(Op::LessEqual, ordinalOf(value), ir::number(middle))).value == true)
+        high = middle;
+      else
+        low = middle + 1;
+    scalars.emplace_back(low);
   }
 
   Part narrowJunction(const ir::Expr &e, const DecisivePart &all) {

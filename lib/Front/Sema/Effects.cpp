@@ -56,6 +56,7 @@ public:
       return;
     if (const auto *loop = node.as<ast::LoopStatement>())
       return visitLoop(*loop);
+    SaveAndRestore looping(isInLoop, isInLoop || node.is<ast::ForEachStatement>());
     SaveAndRestore inside(isInSwitch, isInSwitch || node.is<ast::SwitchStatement>());
     if (const auto *locked = node.as<ast::SynchronizedStatement>())
       return visitLocked(*locked);

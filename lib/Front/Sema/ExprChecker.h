@@ -12,6 +12,7 @@ namespace tenon {
 struct IndexDomain {
   ir::ExprRef domain;
   std::vector<DataSymbol> listed = {};
+  ir::Values::Form form = ir::Values::Form::Members;
 };
 
 /// Checks the expressions of one body, and has the names that this declares.
@@ -86,6 +87,8 @@ public:
 
   // CheckBinders.cpp
   std::optional<IndexDomain> domainOf(const ast::IndexSpec &index);
+  /// The tag and the filter of the index that was declared last, or null. Returns false after an error.
+  bool checkFilter(const ast::IndexSpec &index, ir::ExprRef &filter);
 
   // CheckReferences.cpp
   /// The variable that a name means, or of which it is a reference to a part. It may be null.
@@ -127,6 +130,8 @@ private:
                                                 const ir::ExprRef &chooses = nullptr);
   ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
+  bool checkParts(DataType type, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
+                  std::vector<ir::ExprRef> &parts);
   ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
   ir::ExprRef conversion(const ast::CallExpr &e);
   ir::ExprRef binary(const ast::BinaryExpr &e, Expected expected);
@@ -147,13 +152,23 @@ private:
   void reportNoPlace(const ast::LabelElement &label, Expected wanted);
 
   // CheckBinders.cpp
-  ir::ExprRef quantifier(const ast::QuantifierExpr &e);
-  ir::ExprRef bind(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices);
-  ir::ExprRef instantiate(const ast::QuantifierExpr &e, llvm::ArrayRef<ast::IndexSpec> indices, IndexDomain values);
+  struct Quantified;
+  ir::ExprRef quantifier(const ast::QuantifierExpr &e, Expected expected);
+  ir::ExprRef bind(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef bindBehindFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef withoutValues(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef operandOf(Quantified &whole);
+  ir::ExprRef singleMember(const Quantified &whole);
+  ir::ExprRef first(const Quantified &whole);
+  ir::ExprRef orElse(const Quantified &whole, const ir::ExprRef &exists, const ir::ExprRef &value);
+  ir::ExprRef instantiate(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices, IndexDomain values);
+  ir::ExprRef listedValues(const ast::ListExpr &e);
+  std::optional<IndexDomain> arrangements(const ast::CallExpr &e);
   bool takesPartInNames(const ast::QuantifierExpr &e, llvm::StringRef variable) const;
 
   // CheckCalls.cpp
   ir::ExprRef call(const ast::CallExpr &e);
+  ir::ExprRef old(const ast::CallExpr &e);
   ir::ExprRef callFunction(const ast::FunctionStatement &function, const ast::LabelElement &callee,
                            llvm::ArrayRef<const ast::Expr *> arguments, llvm::SMRange range);
   ir::ExprRef callOperation(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments,
@@ -161,9 +176,27 @@ private:
 
   bool expandFixed(const ast::LabelElement &label, std::vector<LabelId> &labels);
 
+  // CheckContainers.cpp
+  ir::ExprRef container(const ast::ContainerExpr &e, Expected expected);
+  ir::ExprRef slice(const ast::ContainerExpr &e);
+  std::optional<uint32_t> tagOf(DataType type, const ast::Identifier &tag) const;
+  ir::ExprRef hasTag(const ir::ExprRef &value, const ast::Identifier &tag) const;
+  ir::ExprRef isMember(const ir::ExprRef &value, const ir::ExprRef &container) const;
+  ir::ExprRef taggedValue(const ast::Identifier &tag, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
+                          Expected expected);
+  ir::ExprRef partOfList(const ir::ExprRef &list, const ast::PathStep &step);
+  ir::ExprRef memberOfUnion(const ir::ExprRef &whole, const ast::PathStep &step);
+  bool isBuiltinCall(const ast::Expr &e, llvm::StringRef name) const;
+  ir::ExprRef extremeOfTwo(const ast::CallExpr &e);
+  std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
+
   size_t regionStart = 0;
   size_t instances = 0; ///< Of the outermost quantifier at work, as far as they are checked one by one.
 };
+
+inline ExprChecker::Expected unlessOption(ExprChecker::Expected type) {
+  return type && type->isOption() ? type->element() : type;
+}
 
 /// Whether a part of a label is one value in brackets.
 inline bool isSingleIndex(const ast::LabelPart &part) {

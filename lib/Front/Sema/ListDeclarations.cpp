@@ -207,7 +207,8 @@ private:
     if (const auto *item = node.as<ast::Declarator>()) {
       declare(*item, *around.back().as<ast::Declaration>());
     } else if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable) {
-      bind(SymbolKind::Variable, *index->variable, index->range, index, {index->range.End, endOfIndex()});
+      bind(SymbolKind::Variable, *index->variable, index->range, index,
+           {index->filter ? index->filter->range.Start : index->range.End, endOfIndex()});
     } else if (const auto *parameter = node.as<ast::Parameter>()) {
       SMRange scope = definition.range; // No default sees a parameter.
       ast::forEachChild(&definition, [&](ast::Node other) {

@@ -93,8 +93,9 @@ bool Meanings::isConstant(const ast::Expr &e) const {
 
 std::vector<const Symbol *> Meanings::membersOf(const WrittenType &type) const {
   std::vector<const Symbol *> members;
-  if (type.record && type.type.is(DataType::Kind::Record))
-    for (const std::string &name : type.type.members())
+  if (DataType held = type.type.isOption() ? type.type.element() : type.type;
+      type.record && (held.is(DataType::Kind::Record) || held.isUnion()))
+    for (const std::string &name : held.members())
       members.push_back(find(name, SymbolKind::Member, idOf(*type.record)));
   llvm::erase(members, nullptr);
   return members;
@@ -159,7 +160,7 @@ WrittenType Meanings::typeOf(const ast::Expr &e) const {
   const Symbol *origin = symbolAt(nameOfOrigin(e));
   WrittenType found = withType(origin ? typeOf(*origin) : WrittenType(), &e);
   DataType inner = found.type;
-  while (inner.isArray() || inner.isSet())
+  while (inner.isArray() || inner.isContainer() || inner.isOption())
     inner = inner.element();
   const Symbol *named = find(inner.name(), {SymbolKind::Record, SymbolKind::Set});
   if (named && !found.record && !found.labels)

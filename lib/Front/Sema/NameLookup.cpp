@@ -246,7 +246,7 @@ private:
     if (const auto *name = node.as<ast::NameExpr>()) {
       useName({name->name, name->range});
     } else if (const auto *index = node.as<ast::IndexSpec>()) {
-      bool isOverData = user.is<ast::QuantifierExpr, ast::ChooseStatement>();
+      bool isOverData = user.is<ast::QuantifierExpr, ast::ChooseStatement, ast::ForEachStatement>();
       if (const auto *domain = dyn_cast_or_null<ast::NameExpr>(index->low); domain && !index->high)
         use({domain->name, domain->range}, {isOverData ? Range : Set, isOverData ? Set : Range});
     } else if (const auto *path = node.as<ast::PathExpr>()) {

@@ -42,6 +42,10 @@ static const ir::Expr *misfitNumber(const ExprRef &e, DataType wanted) {
 }
 
 ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine &what, bool isNeeded) const {
+  if (e && e->op == Op::Constant && e->type.isOption() && e->isSurely(false) && !wanted.isOption())
+    return reject(e->range,
+                  what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", which has no `none`",
+                  "the type `" + wanted.name() + "?` has it");
   if (ExprRef result = e ? converted(e, wanted) : nullptr; result || !e)
     return result;
   if (const ir::Expr *misfit = misfitNumber(e, wanted))
@@ -52,6 +56,11 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
     note = "`" + wanted.name() + "(…)` converts it, modulo 2**" + std::to_string(wanted.width());
   else if (wanted.valueType() == DataType() && e->type.isScalar() && e->type.isFinite())
     note = "`int(…)` converts it";
+  else if (wanted == DataType::boolean() && e->type.isOption())
+    note = "write `… != none`";
+  else if (wanted.isContainer() && e->type.isContainer() && wanted.isList() != e->type.isList())
+    note = wanted.isList() ? "`for [x:s] l += x;` lists the members of a set"
+                           : "`set [x:l] (x)` has the elements of a list";
   else if (wanted == DataType::boolean() && isNumberType(e->type))
     note = "a condition is a comparison or a bool: write `… != 0`";
   return reject(e->range,
@@ -61,6 +70,8 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
 }
 
 ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) const {
+  if (e && e->type.isOption())
+    return cast(unwrapped(e), wanted, range);
   if (!e || e->type == wanted)
     return e;
   if (!e->type.isScalar() || e->type.is(DataType::Kind::Real))
@@ -70,8 +81,8 @@ ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) 
 }
 
 ExprRef OperatorChecker::asSet(const ExprRef &e, StringRef user) const {
-  if (!e || e->type.isSet())
-    return e;
+  if (!e || unwrapped(e)->type.isContainer())
+    return unwrapped(e);
   return reject(e->range, user + " needs a set, and this is of type " + e->type.name(),
                 "a set is declared as in `set<0..3> s = {};`");
 }
@@ -80,6 +91,11 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
   if (!operand)
     return nullptr;
   DataType type = operand->type;
+  if (type.isOption())
+    return unary(op,
+                 op == ast::UnaryOperator::Not ? convert(operand, DataType::boolean(), "a condition", /*isNeeded=*/true)
+                                               : unwrapped(operand),
+                 range);
   auto needs = [&](StringRef what, StringRef note = {}) {
     return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
                   "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(),
@@ -106,6 +122,17 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
 /// Gives both operands one type.
 bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprRef &b) const {
   DataType left = a->type, right = b->type;
+  if (left != right && (!left.isScalar() || !right.isScalar())) {
+    // `none` takes the type of the other side.
+    DataType common = ir::commonType(storedType(*a), storedType(*b)).value_or(left.isOption() ? left : right);
+    for (auto [fixed, other] : {std::pair(a, b), std::pair(b, a)})
+      if (DataType own = storedType(*other); fixed->type.isOption() && fixed->isSurely(false))
+        common = own.isOption() ? own : DataType::option(own);
+    if (ExprRef x = converted(a, common), y = converted(b, common); x && y) {
+      std::tie(a, b) = std::pair(x, y);
+      return true;
+    }
+  }
   if (converted(a, right) || misfitNumber(a, right))
     return (a = convert(a, right, "")) != nullptr;
   if (converted(b, left) || misfitNumber(b, left))
@@ -126,12 +153,29 @@ ExprRef OperatorChecker::conditional(const ExprRef &condition, ExprRef a, ExprRe
       .op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
 }
 
-ExprRef OperatorChecker::onSets(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
-  Op own = op == Op::BitOr ? Op::Union : op == Op::BitAnd ? Op::Intersection : op == Op::Subtract ? Op::Difference : op;
-  if (a->type == b->type && (own != op || isComparison(op)))
-    return ir::binary(own, a, b);
+ExprRef OperatorChecker::onContainers(Op op, SMRange where, ExprRef a, ExprRef b) const {
+  bool isList = a->type.isList() || b->type.isList();
+  Op own = isList               ? (op == Op::Add ? Op::Concat : op)
+           : op == Op::BitOr    ? Op::Union
+           : op == Op::BitAnd   ? Op::Intersection
+           : op == Op::Subtract ? Op::Difference
+                                : op;
+  if (std::optional<DataType> common = ir::commonType(a->type, b->type); common && (own != op || isComparison(op))) {
+    auto withRoom = [&](uint32_t size) {
+      return common->isSet() || own == op ? *common
+             : isList                     ? DataType::list(common->element(), size)
+                                          : DataType::sortedSet(common->element(), size);
+    };
+    a = convert(a, withRoom(a->type.size()), "the other operand");
+    b = convert(b, withRoom(b->type.size()), "the other operand");
+    if (!a || !b)
+      return nullptr;
+    return own == Op::Concat || own == Op::Union ? ir::make({own, withRoom(a->type.size() + b->type.size()), {a, b}})
+                                                 : ir::binary(own, a, b);
+  }
   return reject(where, "this operator cannot be applied to the types " + a->type.name() + " and " + b->type.name(),
-                "two sets of one type have `|`, `&`, `-` and the comparisons; `s += x;` adds one member");
+                isList ? "two lists have `+` and the comparisons; `l + {x}` is longer by x, and `l += x;` appends it"
+                       : "two sets have `|`, `&`, `-` and the comparisons; `s += x;` adds one member");
 }
 
 /// A shift or a power.
@@ -155,7 +199,7 @@ ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef
 }
 
 ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
-  DataType type = a->type;
+  DataType type = unwrapped(a)->type;
   auto refuse = [&](StringRef what) {
     return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name());
   };
@@ -178,10 +222,12 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
     return nullptr;
   SMRange range = a->range.isValid() && b->range.isValid() ? SMRange(a->range.Start, b->range.End) : where;
   bool isEquality = op == Op::Equal || op == Op::NotEqual;
-  DataType named = a->type.innermost().isNumeric() ? b->type : a->type;
+  if (!isComparison(op))
+    std::tie(a, b) = std::pair(unwrapped(a), unwrapped(b));
+  DataType named = unwrapped(unwrapped(a)->type.innermost().isNumeric() ? b : a)->type;
   ExprRef result;
-  if ((a->type.isSet() || b->type.isSet()) && !isEquality) {
-    result = onSets(op, where, a, b);
+  if ((a->type.isContainer() || b->type.isContainer()) && !isEquality) {
+    result = onContainers(op, where, unwrapped(a), unwrapped(b));
   } else if (!named.innermost().isNumeric() && !isEquality && !(named.isEnum() && isComparison(op))) {
     reject(where,
            "values of type " + named.name() + " can only be compared" + (named.isEnum() ? "" : ", with `==` and `!=`"));

@@ -5,6 +5,8 @@
 
 #include "tenon/Front/Syntax/AstExpr.h"
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Cursor.h"
 #include "tenon/Support/Diagnostics.h"
 
 namespace tenon {
@@ -20,7 +22,7 @@ struct OperatorChecker {
   /// Any operator but `in`. The operator of the source stands at `where`.
   ir::ExprRef binary(ast::BinaryOperator op, llvm::SMRange where, ir::ExprRef a, ir::ExprRef b) const;
   ir::ExprRef conditional(const ir::ExprRef &condition, ir::ExprRef a, ir::ExprRef b, llvm::SMRange range) const;
-  /// `user` names what needs a set.
+  /// `user` names what needs a set or a list.
   ir::ExprRef asSet(const ir::ExprRef &e, llvm::StringRef user) const;
   ir::ExprRef reject(llvm::SMRange where, const llvm::Twine &message, const llvm::Twine &note = {}) const;
 
@@ -30,7 +32,7 @@ struct OperatorChecker {
 
 private:
   bool unify(llvm::SMRange where, llvm::StringRef spelling, ir::ExprRef &a, ir::ExprRef &b) const;
-  ir::ExprRef onSets(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, const ir::ExprRef &b) const;
+  ir::ExprRef onContainers(ir::Op op, llvm::SMRange where, ir::ExprRef a, ir::ExprRef b) const;
   ir::ExprRef counted(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, ir::ExprRef count) const;
   ir::ExprRef onEqualTypes(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, const ir::ExprRef &b) const;
 };

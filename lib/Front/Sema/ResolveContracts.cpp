@@ -104,7 +104,7 @@ void Analyzer::isolate(std::vector<const ast::Definition *> &definitions) {
   erase_if(definitions, [&](const ast::Definition *definition) {
     if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition))
       return !options.isolated.contains(goal->subject.name);
-    return isa<ast::InvariantDefinition>(definition) ||
+    return isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition) ||
            (isa<ast::CompositeDefinition>(definition) && options.leftOut.contains(definition->name.name));
   });
 }

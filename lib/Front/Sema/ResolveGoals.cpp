@@ -143,6 +143,7 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   case ast::GoalDefinition::GoalKind::Refines:
   case ast::GoalDefinition::GoalKind::Simulates:
     good &= checkSystemName(definition.property);
+    good = good && (definition.mapping.empty() || defineMapping(definition, goal));
     break;
   case ast::GoalDefinition::GoalKind::Repair:
     good &= checkSystemName(definition.system);

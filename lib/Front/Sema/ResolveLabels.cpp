@@ -114,6 +114,8 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
     if (const auto &call = cast<ast::CallExpr>(expr); isUpper(call.callee.name))
       return resolveCall(call);
     return refuseData(expr, "a call");
+  case ast::Expr::Kind::Container:
+    return refuseData(expr, "a list or a union");
   case ast::Expr::Kind::Quantifier:
     return refuseData(expr, "a quantifier");
   case ast::Expr::Kind::List:

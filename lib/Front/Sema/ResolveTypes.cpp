@@ -42,6 +42,25 @@ std::vector<DataType> Analyzer::enumerationsWith(StringRef member) const {
   return all;
 }
 
+std::vector<DataType> Analyzer::unionsWith(StringRef tag) const {
+  std::vector<DataType> all;
+  for (StringRef name : records.keys())
+    if (const Entry *record = lookup(records, name); record && record->type.isUnion() && record->type.part(0).find(tag))
+      all.push_back(record->type);
+  sort(all, [](DataType a, DataType b) { return a.name() < b.name(); });
+  return all;
+}
+
+std::optional<DataType> Analyzer::valuesNamed(const ast::Expr &e) const {
+  const auto *name = dyn_cast<ast::NameExpr>(&e);
+  if (Slot slot; !name || lookup(constants, name->name) || scope.find(name->name, slot))
+    return std::nullopt;
+  if (const Entry *range = lookup(ranges, name->name); range && range->low <= range->high)
+    return DataType::range(DynamicAPInt(range->low), DynamicAPInt(range->high));
+  const Entry *set = lookup(sets, name->name);
+  return set ? enumerationOf(name->name, *set) : std::nullopt;
+}
+
 std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   Value value;
   if (Slot slot; scope.find(name, slot))
@@ -57,6 +76,8 @@ ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
   StringRef name = size.set->name.name;
   if (const Entry *set = lookup(sets, name))
     return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
+  if (std::optional<DataType> values = valuesNamed(ast::NameExpr(size.set->name)))
+    return ir::number(values->valueCount(), size.range);
   diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
   return nullptr;
 }
@@ -83,15 +104,14 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
 
 /// Whether a set or an index, which is the `user`, can have all values of a type.
 static bool checkEnumerable(DataType type, SMRange where, StringRef user, DiagnosticEngine &diagnostics) {
-  DynamicAPInt count(1);
-  if (type.isFinite() &&
-      all_of(type.scalars(), [&](DataType scalar) { return (count *= scalar.valueCount()) <= MaxScalars; }))
+  if (type.isEnumerable())
     return true;
   diagnostics
       .error(where,
              "the type '" + type.name() + "' has too many values for " + user + "; the limit is " + Twine(MaxScalars))
-      .note(type.isFinite() ? "use smaller ranges, or a record and a set for each kind of message"
-                            : "use a range, such as `0..3`");
+      .note(type.isFinite()
+                ? "use smaller ranges, or a set with room for a few members, as in `set<" + type.name() + ", 4>`"
+                : "use a range, such as `0..3`");
   return false;
 }
 
@@ -182,6 +202,25 @@ std::optional<DataType> Analyzer::resolveBits(const ast::Expr &width, ExprChecke
   return count ? std::optional(DataType::bits(*count)) : std::nullopt;
 }
 
+std::optional<DataType> Analyzer::resolveContainer(const ast::TypeName &type, ExprChecker &checker) {
+  std::optional<DataType> member = resolveType(*type.member, checker);
+  bool isList = type.kind == ast::TypeName::Kind::List;
+  if (!member)
+    return std::nullopt;
+  if (!type.capacity && !isList)
+    return checkEnumerable(*member, type.member->range, "a set", diagnostics) ? std::optional(DataType::set(*member))
+                                                                              : std::nullopt;
+  if (!type.capacity) {
+    diagnostics.error(type.range, "a list needs its greatest length").note("write `list<" + member->name() + ", 4>`");
+    return std::nullopt;
+  }
+  std::optional<uint32_t> size = resolveCount(
+      *type.capacity, isList ? "the capacity of a list" : "the capacity of a set", ir::MaxElements, checker);
+  if (!size || !checkScalars(member->scalarCount() * *size, type.range))
+    return std::nullopt;
+  return isList ? DataType::list(*member, *size) : DataType::sortedSet(*member, *size);
+}
+
 std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChecker &checker) {
   std::optional<DataType> base;
   switch (type.kind) {
@@ -199,9 +238,8 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
     base = resolveBits(*type.width, checker);
     break;
   case ast::TypeName::Kind::Set:
-    if (std::optional<DataType> member = resolveType(*type.member, checker);
-        member && checkEnumerable(*member, type.member->range, "a set", diagnostics))
-      base = DataType::set(*member);
+  case ast::TypeName::Kind::List:
+    base = resolveContainer(type, checker);
     break;
   case ast::TypeName::Kind::Named:
     if (isBuiltinType(type, ast::ThreadWord) && checker.unit.ports())
@@ -222,6 +260,8 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
     base = resolveRange(type, checker);
     break;
   }
+  if (base && type.isOptional)
+    base = DataType::option(*base);
   return recorder.type(type, arrayOf(base, type.sizes, checker));
 }
 
@@ -238,12 +278,36 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
     return std::nullopt;
   DataType type = *element;
   for (const ast::Expr *written : reverse(sizes)) {
-    std::optional<uint32_t> size = resolveCount(*written, "the size of an array", MaxScalars, checker);
+    std::optional<DataType> index = valuesNamed(*written);
+    std::optional<uint64_t> size =
+        index ? std::optional<uint64_t>(int64_t(index->valueCount()))
+              : std::optional<uint64_t>(resolveCount(*written, "the size of an array", MaxScalars, checker));
     if (!size || !checkScalars(type.scalarCount() * *size, written->range))
       return std::nullopt;
-    type = DataType::array(type, *size);
+    type = DataType::array(type, index.value_or(DataType::positions(*size)));
   }
   return type;
+}
+
+/// `owner` is the record itself, or the union that has it.
+DataType Analyzer::resolveMembers(StringRef name, ArrayRef<ast::Declaration> declarations, StringRef owner) {
+  std::vector<std::string> members;
+  std::vector<DataType> types;
+  withConstants([&](ExprChecker &checker) {
+    for (const ast::Declaration &declaration : declarations)
+      for (const ast::Declarator &item : declaration.items) {
+        if (declaration.type.name.name == owner)
+          diagnostics.error(declaration.type.range, "a record cannot contain itself");
+        if (is_contained(members, item.name.name))
+          diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
+        if (item.initial)
+          diagnostics.error(item.initial->range, "a member has no initial value")
+              .note("a variable can have one: `" + owner + " v = {…};`");
+        members.push_back(item.name.name.str());
+        types.push_back(arrayOf(resolveType(declaration.type, checker), item.sizes, checker).value_or(DataType()));
+      }
+  });
+  return DataType::record(name, std::move(members), std::move(types));
 }
 
 void Analyzer::defineRecord(const ast::StructDefinition &definition) {
@@ -254,31 +318,19 @@ void Analyzer::defineRecord(const ast::StructDefinition &definition) {
   unsigned errors = diagnostics.errorCount();
   if (ranges.contains(name) || sets.contains(name))
     diagnostics.error(definition.name.range, "'" + name + "' is the name of a range or set, too; choose another name");
-  if (definition.members.empty())
+  if (definition.members.empty() && definition.alternatives.empty())
     diagnostics.error(definition.name.range, "a record needs a member");
-  std::vector<std::string> members;
-  std::vector<DataType> types;
-  uint64_t count = 0;
-  withConstants([&](ExprChecker &checker) {
-    for (const ast::Declaration &declaration : definition.members)
-      for (const ast::Declarator &item : declaration.items) {
-        if (declaration.type.name.name == name)
-          diagnostics.error(declaration.type.range, "a record cannot contain itself");
-        if (is_contained(members, item.name.name))
-          diagnostics.error(item.name.range, "duplicate member '" + item.name.name + "'");
-        if (item.initial)
-          diagnostics.error(item.initial->range, "a member has no initial value")
-              .note("a variable can have one: `" + name + " v = {…};`");
-        members.push_back(item.name.name.str());
-        count +=
-            types
-                .emplace_back(arrayOf(resolveType(declaration.type, checker), item.sizes, checker).value_or(DataType()))
-                .scalarCount();
-      }
-  });
-  entry.valid = checkScalars(count, definition.name.range) && diagnostics.errorCount() == errors;
+  std::vector<DataType> alternatives;
+  for (const ast::StructDefinition::Alternative &one : definition.alternatives) {
+    if (any_of(alternatives, [&](DataType earlier) { return earlier.name() == one.tag.name; }))
+      diagnostics.error(one.tag.range, "duplicate tag '" + one.tag.name + "'");
+    alternatives.push_back(resolveMembers(one.tag.name, one.members, name));
+  }
+  DataType type =
+      alternatives.empty() ? resolveMembers(name, definition.members, name) : DataType::unionOf(name, alternatives);
+  entry.valid = checkScalars(type.scalarCount(), definition.name.range) && diagnostics.errorCount() == errors;
   if (entry.valid)
-    entry.type = DataType::record(name, std::move(members), std::move(types));
+    entry.type = type;
 }
 
 } // namespace tenon

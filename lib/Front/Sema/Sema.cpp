@@ -85,6 +85,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   }
   // Formulas, components and goals may mention what is defined after them.
   model->indexNames();
+  collectSpelledSteps(definitions);
   elaborateData(definitions);
   defineConditions(definitions);
   order = 0;
@@ -97,6 +98,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   }
   model->indexNames();
   addConstraintsToDefault();
+  defineRestrictions(definitions);
   for (const ast::Definition *definition : definitions)
     if (const auto *spec = dyn_cast<ast::SpecDefinition>(definition))
       defineSpec(*spec);
@@ -222,6 +224,7 @@ void Analyzer::collect(const ast::Definition &definition) {
     formulaOrders[cast<ast::FormulaDefinition>(&definition)] = order;
     return enter(formulas, cast<ast::FormulaDefinition>(&definition), "assertion or constraint");
   case ast::Definition::Kind::Include:
+  case ast::Definition::Kind::Restriction:
   case ast::Definition::Kind::Goal:
     return;
   case ast::Definition::Kind::Invariant:
@@ -279,6 +282,7 @@ void Analyzer::define(const ast::Definition &definition) {
   case ast::Definition::Kind::Function:
   case ast::Definition::Kind::Invariant:
   case ast::Definition::Kind::Include:
+  case ast::Definition::Kind::Restriction:
   case ast::Definition::Kind::Formula:
   case ast::Definition::Kind::Goal:
   case ast::Definition::Kind::Channel:

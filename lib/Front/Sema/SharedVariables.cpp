@@ -65,6 +65,11 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
               .note("it is free at first; a component can take it with `lock()`");
         continue;
       }
+      if (!item.initial && type->isPadded())
+        diagnostics
+            .error(item.name.range,
+                   "a shared variable with a list, an option, a union or a `set<T, N>` in it needs an initializer")
+            .note("write `= {}`; for other values, a component can `choose` one in its first step");
       if (!item.initial)
         continue;
       size_t mark = diagnostics.all().size();

@@ -50,7 +50,9 @@ private:
   Flow loop(const ast::LoopStatement &statement);
   Flow select(const ast::SelectStatement &statement);
   Flow choose(const ast::ChooseStatement &statement, llvm::ArrayRef<ast::IndexSpec> indices);
-  std::vector<ir::ExprRef> domainsOfChoice(const ast::IndexSpec &index);
+  std::vector<ir::Values> domainsOf(const ast::IndexSpec &index, llvm::StringRef word);
+  bool openIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop);
+  Flow forEach(const ast::ForEachStatement &written);
   Flow jump(const ast::JumpStatement &statement);
   ir::StmtRef returns(const ast::ReturnStatement &statement);
   ir::StmtRef claim(const ast::ClaimStatement &statement);
@@ -65,6 +67,12 @@ private:
   /// Gives a communication its target or its value.
   ir::StmtRef withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel);
   ir::StmtRef useQueue(const ast::SimpleStatement &written);
+
+  // CheckStepMarks.cpp
+  ir::StmtRef nameOfStep(const ast::AtomicStatement &statement);
+  Flow fair(const ast::FairStatement &statement);
+  Flow guardedSelect(const ast::WhenStatement &statement);
+  Flow guardedHead(const ast::Statement &statement);
 
   // CheckSwitch.cpp
   Flow dispatch(const ast::SwitchStatement &statement);
@@ -84,6 +92,7 @@ private:
   DiagnosticEngine &diagnostics = values.diagnostics;
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
+  llvm::ArrayRef<const ast::Statement *> heads; ///< Those of the innermost `when (…) select`.
   std::vector<bool> loops; ///< For each loop and `switch` around the statement at work, whether it has a `break`.
   size_t switches = 0;     ///< So many of these are no loops.
 };

@@ -182,6 +182,30 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
   return named;
 }
 
+/// A `step` makes nobody wait, so each leaf takes it by a rule of its own. Only properties take part.
+static Ways withStepsApart(Ways ways, const SystemModel &system) {
+  auto isStep = [&](const NamedAction *named) {
+    const ComponentModel *component = system.leaves[named->action.leaf].component;
+    return component && component->isStep(named->action.label);
+  };
+  for (Together &way : std::exchange(ways, {})) {
+    if (none_of(way, isStep)) {
+      ways.push_back(std::move(way));
+      continue;
+    }
+    Together properties;
+    std::map<std::optional<uint32_t>, Together> groups;
+    for (const NamedAction *named : way)
+      if (system.leaves[named->action.leaf].isProperty)
+        properties.push_back(named);
+      else
+        groups[isStep(named) ? std::optional(named->action.leaf) : std::nullopt].push_back(named);
+    for (Together &group : make_second_range(groups))
+      append_range(ways.emplace_back(std::move(group)), properties);
+  }
+  return ways;
+}
+
 std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, const Model &model,
                                       function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
   LabelTable &labels = *model.labels;
@@ -199,7 +223,7 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
   SyncRules rules;
   uint32_t number = system.scopes;
   for (const auto &[name, members] : byName) {
-    Ways ways = WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0);
+    Ways ways = withStepsApart(WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0), system);
     auto numbered = [&](LabelId label) {
       return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };

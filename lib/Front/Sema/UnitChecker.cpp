@@ -4,6 +4,7 @@
 
 #include "StatementChecker.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/Support/NameSuggestion.h"
 
@@ -35,11 +36,12 @@ void UnitChecker::reportUnknown(const ast::Identifier &name, StringRef, const Ex
 
 void UnitChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   const ast::LabelPart &name = callee.parts.back();
+  StringRef advice = foreignAdvice(WordUse::Call, name.name);
   analyzer.diagnostics
       .wrongName(name.range,
                  "a condition or a constant can call only a def or a function of the file, without a prefix",
                  nearestName(analyzer.diagnostics, name.name, analyzer.functions.keys()))
-      .note("define it outside of the components");
+      .note(advice.empty() ? "define it outside of the components" : advice);
 }
 
 void UnitChecker::refuseEffect(SMRange where) {

@@ -35,6 +35,7 @@ struct DataSymbol {
   ir::ExprRef value = {};
   llvm::StringRef label = {};
   bool isConst = false;
+  llvm::StringRef tag = {}; ///< Its index takes only the values of a union that have this tag.
 };
 
 /// What the code around a place allows. A function is checked once for each situation that it is called in.
@@ -48,6 +49,7 @@ struct Situation {
   bool lacksCaller = false; ///< A function is checked by itself, so the prefix of its call is unknown.
   ir::NameRef prefix = {};  ///< Within `m.f()`, all names begin with it.
 
+  bool allowsOld = false, isOld = false; ///< It is a part of an invariant; it stands within `old(…)`.
   friend bool operator==(const Situation &, const Situation &) = default;
 };
 

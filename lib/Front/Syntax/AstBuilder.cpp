@@ -62,6 +62,11 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     dialect = Dialect::Property;
     return context.create<InvariantDefinition>(range(rule), identifier(invariant->name), expr(invariant->condition));
   }
+  if (P::RestrictionDefinitionContext *restriction = rule->restrictionDef) {
+    dialect = Dialect::Property;
+    return context.create<RestrictionDefinition>(range(rule), identifier(restriction->word).name == "bound",
+                                                 expr(restriction->condition));
+  }
   if (rule->sharedDef)
     return sharedDefinition(rule->sharedDef, range(rule));
   if (rule->functionDef) {
@@ -214,12 +219,15 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
     Identifier word = definition->fairness.emplace(identifier(rule->fairness));
     if (word.name != "weak" && word.name != "on" && word.name != "off")
       diagnostics.error(word.range, "there is no fairness `" + word.name + "`")
-          .note("write `fair weak` for fairness to threads, `fair on` for fair choice, or `fair off` for none");
+          .note(word.name == "strong"
+                    ? "write `fair weak` here, and `strong` in front of the statements that need it"
+                    : "write `fair weak` for fairness to threads, `fair on` for fair choice, or `fair off` for none");
   }
   definition->subject = identifier(rule->subject);
   definition->parameters = parameters(rule->params);
   definition->assumptions = contractClauses(rule->assumptions);
   definition->guarantees = contractClauses(rule->guarantees);
+  mapping(rule, *definition);
   if (rule->system)
     definition->system = identifier(rule->system);
   if (rule->property)
@@ -350,8 +358,7 @@ const Expr *AstBuilder::operators(const std::vector<OperandRule *> &operands, co
           .note("write parentheses: `-(x**2)` or `(-x)**2`");
   return resolveOperators<const Expr *>(
       built, ops.size(), precedence, [&](const Expr *left, size_t i, const Expr *right) -> const Expr * {
-        return context.create<BinaryExpr>(span(left->range, right->range), binaryOperator(token(ops[i]).type).first,
-                                          range(ops[i]), left, right);
+        return binaryExpr(binaryOperator(token(ops[i]).type).first, range(ops[i]), left, right);
       });
 }
 
@@ -390,14 +397,21 @@ template <typename OperandRule> const Expr *AstBuilder::operand(OperandRule *rul
   DepthScope scope(*this, rule->signs.empty() ? 0 : rule->signs.size() - 1, rule->start);
   const antlr4::Token *first = rule->signs.empty() ? rule->start : tokens.get(token(rule->signs.back()).index + 1);
   const Expr *result = nullptr;
-  if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>)
-    if (!rule->parts.empty()) {
-      const Expr *whole = unsignedOperand(rule, span(first, tokens.get(token(rule->parts.front()->start).index - 1)));
-      refuseOutsideData(range(rule->parts.front()), "a member or an element");
-      result = context.create<PartExpr>(span(first, rule->stop), whole, pathSteps(rule->parts));
-    }
-  if (!result)
+  if constexpr (std::is_same_v<OperandRule, P::DataOperandContext>) {
+    // A slice ends the path of a variable, and what follows is a part of its value.
+    auto slice = llvm::find_if(rule->steps,
+                               [&](P::PathStepContext *step) { return step->high && !rule->args && !rule->postfix; });
+    rule->parts.insert(rule->parts.begin(), slice, rule->steps.end());
+    rule->steps.erase(slice, rule->steps.end());
+    const antlr4::Token *last = !rule->parts.empty() ? tokens.get(token(rule->parts.front()->start).index - 1)
+                                : rule->tested       ? tokens.get(token(rule->tested).index - 2)
+                                                     : rule->stop;
+    result = partsOf(unsignedOperand(rule, span(first, last)), rule->parts);
+    if (rule->tested)
+      result = containerExpr(span(first, rule->stop), ContainerExpr::Form::Is, rule->tested, {result});
+  } else {
     result = unsignedOperand(rule, span(first, rule->stop));
+  }
   if (scope.exceeded())
     return result;
   llvm::ArrayRef<antlr4::Token *> signs = rule->signs;
@@ -434,9 +448,11 @@ template <typename OperandRule> const Expr *AstBuilder::unsignedOperand(OperandR
     } else if (rule->quantifier) {
       refuseOutsideData(range(rule->quantifier), "a quantifier");
       llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices, /*isOverData=*/true);
-      auto word = llvm::find(QuantifierExpr::Spellings, identifier(rule->quantifier).name) - QuantifierExpr::Spellings;
-      result = context.create<QuantifierExpr>(where, static_cast<QuantifierExpr::Word>(word), indices,
-                                              operand(rule->quantified));
+      QuantifierExpr *whole = quantifier(rule, where, indices, rule->quantified ? operand(rule->quantified) : nullptr);
+      whole->otherwise = rule->otherwise.empty() ? nullptr : operators(rule->otherwise, rule->ops);
+      result = whole;
+    } else if (rule->tag) {
+      result = containerExpr(where, ContainerExpr::Form::Tagged, rule->tag, exprs(rule->items));
     } else if (rule->counted) {
       result = context.create<UnaryExpr>(where, UnaryOperator::Size, operand(rule->counted));
     } else if (rule->list) {
@@ -484,7 +500,11 @@ const Expr *AstBuilder::expr(P::DataExprContext *rule) {
   for (const antlr4::Token *op : rule->ops)
     if (token(op).type == TokenType::StarStar)
       refuseOutsideData(range(op), "the operator `**`");
-  return conditionalExpr(rule);
+  const Expr *front = conditionalExpr(rule);
+  if (!rule->implies)
+    return front;
+  DepthScope scope(*this, 2, rule->start);
+  return scope.exceeded() ? front : implication(front, range(rule->implies), expr(rule->consequence));
 }
 
 template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *rule) {
@@ -495,7 +515,13 @@ template <typename ExprRule> const Expr *AstBuilder::conditionalExpr(ExprRule *r
   if (scope.exceeded())
     return condition;
   const Expr *whenTrue = expr(rule->whenTrue);
-  return context.create<ConditionalExpr>(range(rule), condition, whenTrue, expr(rule->whenFalse));
+  const Expr *whenFalse = expr(rule->whenFalse);
+  // The grammar puts an implication into the last operand, although it binds more weakly.
+  if (const auto *last = llvm::dyn_cast<BinaryExpr>(whenFalse); last && last->premise)
+    return implication(context.create<ConditionalExpr>(span(condition->range, last->premise->range), condition,
+                                                       whenTrue, last->premise),
+                       last->opRange, last->rhs);
+  return context.create<ConditionalExpr>(range(rule), condition, whenTrue, whenFalse);
 }
 
 llvm::ArrayRef<PathStep> AstBuilder::pathSteps(const std::vector<P::PathStepContext *> &rules) {
@@ -503,6 +529,8 @@ llvm::ArrayRef<PathStep> AstBuilder::pathSteps(const std::vector<P::PathStepCont
   for (P::PathStepContext *item : rules) {
     PathStep step;
     step.range = range(item);
+    if (item->high)
+      diagnostics.error(step.range, "one index is needed here, and this is a range");
     if (item->name)
       step.name = identifier(item->name);
     else
@@ -704,6 +732,7 @@ IndexSpec AstBuilder::indexSpec(P::IndexSpecContext *rule, bool isOverData) {
   spec.range = range(rule);
   if (rule->variable)
     spec.variable = identifier(rule->variable);
+  addFilter(spec, rule, isOverData);
   if (rule->listed) {
     spec.kind = IndexSpec::Kind::Set;
     spec.set = difference(braces(rule->listed), rule->minus);
@@ -1076,16 +1105,6 @@ Definition *AstBuilder::channelDefinition(P::ChannelDefinitionContext *rule) {
   return definition;
 }
 
-Definition *AstBuilder::structDefinition(P::StructDefinitionContext *rule) {
-  dialect = Dialect::Component;
-  auto *definition = context.create<StructDefinition>(range(rule), identifier(rule->name));
-  std::vector<Declaration> members;
-  for (P::DeclarationContext *member : rule->members)
-    members.push_back(declaration(member));
-  definition->members = context.copy(members);
-  return definition;
-}
-
 Definition *AstBuilder::sharedDefinition(P::SharedDefinitionContext *rule, llvm::SMRange whole) {
   dialect = Dialect::Component;
   if (rule->declares)
@@ -1225,7 +1244,8 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
     type.kind = TypeName::Kind::Named;
     type.name = identifier(base->name);
   } else if (base->member) {
-    type.kind = TypeName::Kind::Set;
+    type.kind = identifier(base->start).name == "list" ? TypeName::Kind::List : TypeName::Kind::Set;
+    type.capacity = base->capacity ? expr(base->capacity) : nullptr;
     type.member = context.create<TypeName>(dataType(base->member));
   } else if (base->low) {
     type.kind = TypeName::Kind::Range;
@@ -1241,6 +1261,7 @@ TypeName AstBuilder::dataType(P::DataTypeContext *rule) {
     if (base->width)
       type.width = expr(base->width);
   }
+  type.isOptional = rule->optional != nullptr;
   type.sizes = exprs(rule->sizes);
   return type;
 }
@@ -1385,10 +1406,13 @@ const Statement *AstBuilder::keywordStatement(P::StatementContext *rule) {
   }
   case TokenType::Synchronized:
     return synchronizedStatement(rule);
-  case TokenType::When: {
-    const Expr *condition = expr(rule->condition);
-    return context.create<WhenStatement>(range(rule), condition, statement(rule->content));
-  }
+  case TokenType::When:
+    return whenStatement(rule);
+  case TokenType::StepWord:
+    return namedStep(rule);
+  case TokenType::FairnessWord:
+    return context.create<FairStatement>(range(rule), identifier(rule->kind).name == "strong",
+                                         statement(rule->content));
   case TokenType::Break:
     return context.create<JumpStatement>(range(rule), JumpStatement::Word::Break);
   case TokenType::Continue:
@@ -1419,6 +1443,12 @@ const Statement *AstBuilder::synchronizedStatement(P::StatementContext *rule) {
 const Statement *AstBuilder::loop(P::StatementContext *rule) {
   using Form = LoopStatement::Form;
   size_t kind = token(rule->kind).type;
+  if (!rule->indices.empty()) {
+    llvm::ArrayRef<IndexSpec> indices = indexSpecs(rule->indices, /*isOverData=*/true);
+    return context.create<ForEachStatement>(range(rule),
+                                            span(rule->kind, tokens.get(token(rule->indices.back()->stop).index + 1)),
+                                            indices, statement(rule->content));
+  }
   Form form = kind == TokenType::While ? Form::While : kind == TokenType::Do ? Form::DoWhile : Form::For;
   auto *loop = context.create<LoopStatement>(range(rule), form);
   if (rule->declares)

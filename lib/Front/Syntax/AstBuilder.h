@@ -48,7 +48,6 @@ private:
   // Channels, components, statements.
   ast::Definition *channelDefinition(P::ChannelDefinitionContext *rule);
   ast::Definition *componentDefinition(P::ComponentDefinitionContext *rule);
-  ast::Definition *structDefinition(P::StructDefinitionContext *rule);
   ast::Formal formal(P::FormalContext *rule);
   void detachSizes(P::DataTypeContext *type);
   ast::TypeName dataType(P::DataTypeContext *rule);
@@ -61,6 +60,10 @@ private:
   template <typename FunctionRule> const ast::FunctionStatement *function(FunctionRule *rule);
   void checkFunction(const ast::FunctionStatement &function, bool isOfFile);
   const ast::Statement *ifStatement(P::StatementContext *rule);
+  const ast::Statement *namedStep(P::StatementContext *rule);
+  const ast::Statement *whenStatement(P::StatementContext *rule);
+  const ast::Expr *implication(const ast::Expr *premise, llvm::SMRange sign, const ast::Expr *consequence);
+  void mapping(P::GoalDefinitionContext *rule, ast::GoalDefinition &goal);
   const ast::Statement *keywordStatement(P::StatementContext *rule);
   const ast::Statement *loop(P::StatementContext *rule);
   const ast::Statement *synchronizedStatement(P::StatementContext *rule);
@@ -78,6 +81,18 @@ private:
   const ast::CallExpr *spawnCall(P::SpawnCallContext *rule);
   const ast::Expr *anyValue(P::DataOperandContext *rule, llvm::SMRange where);
   const ast::LabelElement *asPlace(const ast::LabelElement *label);
+
+  // FormsOfData.cpp
+  ast::Definition *structDefinition(P::StructDefinitionContext *rule);
+  const ast::Expr *containerExpr(llvm::SMRange where, ast::ContainerExpr::Form form, const antlr4::Token *tag,
+                                 const std::vector<const ast::Expr *> &operands);
+  /// The members, elements and slices of a value.
+  const ast::Expr *partsOf(const ast::Expr *whole, llvm::ArrayRef<P::PathStepContext *> rules);
+  void addFilter(ast::IndexSpec &spec, P::IndexSpecContext *rule, bool isOverData);
+  ast::QuantifierExpr *quantifier(P::DataOperandContext *rule, llvm::SMRange where,
+                                  llvm::ArrayRef<ast::IndexSpec> indices, const ast::Expr *operand);
+  ast::BinaryExpr *binaryExpr(ast::BinaryOperator op, llvm::SMRange where, const ast::Expr *left,
+                              const ast::Expr *right);
 
   // Processes, composites and formulas.
   ast::Definition *process(P::ProcessDefinitionContext *rule, ast::Modifiers modifiers, llvm::SMRange range);

@@ -33,14 +33,14 @@ bool SyntaxErrorReporter::component() {
 bool SyntaxErrorReporter::protocolWord() {
   bool isInStatement = inside(P::RuleStatement);
   if (isInStatement && text(at - 1) == "choose" && type(at) == T::LeftBracket)
-    error(at - 1, "`choose` is a statement, and has no value").note("write `choose [i:R] when (…) x = i;`");
+    error(at - 1, "`choose` is a statement, and has no value")
+        .note("write `choose [i:R if …] x = i;` for any such value, or `first [i:R if …]` for the least");
   else if (isInStatement && type(at) == T::Colon && type(at - 2) == T::LeftParen &&
            llvm::is_contained({"choose", "count", "sum", "min", "max"}, text(at - 3)))
     error(at - 2, "the index of " + quoted(at - 3) + " stands in brackets")
         .note("write `" + text(at - 3) + " [i:R] …`");
   else if (isInStatement && type(at) == T::DotDot && type(at - 3) == T::ListMark)
-    error(at, "values in braces are listed one by one")
-        .note("write `{0, 1, 2}`, or add the members of a set in a loop");
+    error(at, "values in braces are listed one by one").note("write `{0, 1, 2}`, or `set [i:0..n] (i)`");
   else if (type(at) == T::Or && is(at - 1, {T::Crash, T::Restart}) && is(at + 1, {T::Crash, T::Restart}))
     error(at, "a component can have only one of `or crash` and `or restart`");
   else if (type(first) == T::Component && !isInStatement && text(at - 1) == "unfair" && type(at) == T::Lower)
@@ -48,6 +48,15 @@ bool SyntaxErrorReporter::protocolWord() {
         .note("write the component with statements");
   else if (text(at) == "unfair" && type(at + 1) == T::Component)
     error(at, "`unfair` begins a statement, and not a component").note("write `component C { unfair { … } }`");
+  else if (isInStatement && text(at - 1) == "step" && is(at, {T::LeftBrace, T::Upper}))
+    error(at, "a step needs a name in lower case").note("write `step name { … }`, or `atomic { … }` without a name");
+  else if (isInStatement && type(at) == T::LeftBrace && type(at - 3) == T::LeftBracket && text(at - 5) == "step")
+    error(at - 3, "the arguments of a step stand in parentheses")
+        .note("write `step " + text(at - 4) + "(" + text(at - 2) + ") …`");
+  else if (type(first) == T::Component && text(at) == "initially" && inside(P::RuleComponentDefinition))
+    error(at, "`initially` stands outside of components").note("write `initially C.x == 0;` behind the component C");
+  else if (type(at) == T::Implies && type(first) == T::Assert)
+    error(at, "`==>` joins conditions, and not formulas").note("write `a -> b`");
   else if (text(at) == "~" && text(at + 1) == ">")
     error(at, "a formula has no operator `~>`").note("write `[](a -> <>b)`");
   else if (at == first && llvm::is_contained({"count", "sum", "min", "max"}, text(at - 1)) &&
@@ -55,11 +64,11 @@ bool SyntaxErrorReporter::protocolWord() {
     error(at, "a `def` or a constant cannot have an aggregate").note("write a function: `int total() { return …; }`");
   else if (isInStatement && text(at) == "set" && type(at - 1) == T::Colon)
     error(at, "an index cannot range over a type of sets")
-        .note("wrap it in a record, as in `struct Quorum { set<Id> members; }`, and write `[q:Quorum]`");
+        .note("write `[q:subsets(Id)]`, where Id is a range, an enumeration or a set");
   else if (isInStatement && type(at) == T::Colon && text(at - 2) == "in" && type(at - 4) == T::LeftBrace)
-    error(at, "a set cannot be built from a condition").note("add its members in a loop within `atomic`");
+    error(at, "braces cannot build a set from a condition").note("write `set [i:s if …] (i)`");
   else if (isInStatement && type(at) == T::Colon && text(at - 4) == "for")
-    error(at, "`for` cannot go through a set").note("write `for (0..N i = 0; i < N; i++) if (i in s) …`");
+    error(at, "the index of a `for` over a set or a list stands in brackets").note("write `for [i:s] …`");
   else
     return false;
   return true;

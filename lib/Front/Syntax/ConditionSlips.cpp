@@ -142,7 +142,7 @@ bool SyntaxErrorReporter::conditionOperator() {
     return true;
   }
   if (type(at) == T::Arrow || isPair(at, T::Equal, T::Greater)) {
-    error(at, "a condition has no operator for implication").note("write `!(a) || b` for \"if a, then b\"");
+    error(at, "a condition has another operator for implication").note("write `a ==> b` for \"if a, then b\"");
     return true;
   }
   if (type(at) == T::Iff || (type(at) == T::Equal && !isHeader(tokens, at - 1)))

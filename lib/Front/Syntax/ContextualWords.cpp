@@ -21,7 +21,7 @@ public:
   explicit WordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
 
   void run() {
-    markSetTypes();
+    markWordsOfData(tokens);
     markWordsOfC(tokens);
     markDefinitions();
     markOperationLabels();
@@ -29,6 +29,8 @@ public:
       if (size_t own = type(i);
           hasStatements(own) || ((own == T::Property || own == T::Observer) && type(i + 1) != T::BarBar))
         i = markValues(i + 1) - 1;
+      else if (own == T::With)
+        i = markValues(i + 1, /*isValue=*/true, /*isOneBracket=*/true) - 1;
       else if (hasBareValues(i))
         i = markValues(i + 1, /*isValue=*/true) - 1;
       else if (own == T::Assert || own == T::Constraint || own == T::LtlProperty)
@@ -53,7 +55,7 @@ private:
 
   /// Whether the rest of a definition, behind token `i`, is about values.
   bool hasBareValues(size_t i) const {
-    return (is(i, {T::Shared, T::Invariant}) && type(i + 1) != T::Channel) ||
+    return (is(i, {T::Shared, T::Invariant, T::RestrictionWord}) && type(i + 1) != T::Channel) ||
            (type(i) == T::Fluent && type(behindIndices(i + 2) + 1) == T::LeftBracket) ||
            (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
   }
@@ -109,28 +111,6 @@ private:
     return next <= T::Lower || next == T::LeftBrace;
   }
 
-  /// The word of `set<T>` and its `>` become a pair of brackets.
-  void markSetTypes() {
-    size_t open = 0;
-    for (size_t i = 0; i < tokens.last(); ++i)
-      if (type(i) == T::Set && type(i + 1) == T::Less && (type(i - 1) != T::Dot || !touchesPrevious(i))) {
-        tokens.retype(i, T::SetType);
-        if (type(i + 2) == T::Lower)
-          tokens.retype(i + 2, typeWord(text(i + 2)));
-        ++open;
-      } else if (open > 0 && opens(i)) {
-        i = closing(i) - 1;
-      } else if (open > 0 && type(i) == T::Greater) {
-        tokens.retype(i, T::SetEnd);
-        --open;
-      } else if (open > 1 && type(i) == T::ShiftRight) {
-        tokens.split(i++, T::SetEnd);
-        open -= 2;
-      } else if (is(i, {T::Semicolon, T::Equal})) {
-        open = 0;
-      }
-  }
-
   void markDefinitions() {
     size_t depth = 0;
     size_t kind = 0;           // The token with which the definition at work begins.
@@ -142,6 +122,8 @@ private:
       }
       if (type(i - 1) == T::Dot && touchesPrevious(i))
         markAsName(i);
+      if (depth == 0 && i != operand && beginsRestriction(i, kind))
+        tokens.retype(i, T::RestrictionWord);
       if (depth == 0 && i != operand && type(i) == T::Lower && mayBeControlWord(i, kind))
         markControlWord(tokens, i);
       if (type(i) != T::Lower && !isReservedWord(type(i - 1)) && !is(i - 1, {T::LtlProperty, T::Invariant}) &&
@@ -173,6 +155,32 @@ private:
                                                  T::Crash, T::Restart, T::Given})));
   }
 
+  bool beginsLine(size_t i) const {
+    return i == 0 || tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
+  }
+
+  /// Whether `initially e;` or `bound e;` begins at token `i`, behind a definition of this `kind`. A fluent has an
+  /// `initially` of its own, and `bound` is a name wherever an expression, a declaration or a goal goes on.
+  bool beginsRestriction(size_t i, size_t kind) const {
+    if (type(i) == T::Initially)
+      return followsDefinition(i) &&
+             (kind != T::Fluent || type(i - 1) == T::Semicolon || (type(i - 1) != T::Greater && beginsLine(i)));
+    if (type(i) != T::Lower || text(i) != "bound" || !followsDefinition(i) ||
+        !(isUpper(i + 1) ||
+          is(i + 1, {T::Lower, T::Forall, T::Exists, T::Hash, T::Bang, T::LeftParen, T::Integer, T::Minus})))
+      return false;
+    return i == 0 || is(i - 1, {T::Semicolon, T::RightBrace, T::Dot, T::Given}) ||
+           (beginsLine(i) && !llvm::is_contained({"reaches", "in", "buffer"}, text(i - 1)) &&
+            (type(i - 1) != T::RightBracket || kind == T::Fluent || isFormulaWord(kind) || kind == T::Progress));
+  }
+
+  void markMapping(size_t i) {
+    tokens.retype(i, T::With);
+    for (size_t at = i + 2, end = closing(i + 1); at < end; ++at)
+      if (text(at) == "for" && binds(at + 1))
+        tokens.retype(at, T::For);
+  }
+
   static bool isFormulaWord(size_t kind) {
     return kind == T::Assert || kind == T::Constraint || kind == T::LtlProperty;
   }
@@ -192,7 +200,8 @@ private:
     if (text(i) == "given" &&
         (isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::BarBar}) || functionName(i + 1)))
       tokens.retype(i, T::Given);
-    else if (text(i) == "struct" && (isUpper(i + 1) || type(i + 1) == T::Lower) && is(i + 2, {T::LeftBrace, T::Equal}))
+    else if ((text(i) == "struct" || (text(i) == "union" && type(i + 2) == T::LeftBrace)) &&
+             (isUpper(i + 1) || type(i + 1) == T::Lower) && is(i + 2, {T::LeftBrace, T::Equal}))
       tokens.retype(i, T::Struct);
     else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
       tokens.retype(i, T::Invariant);
@@ -221,6 +230,8 @@ private:
       markChannel(i);
     } else if (is(i - 1, {T::Comma, T::Idle}) && isVerdict(i) && isLocalHeader(i + 1 + (text(i + 1) == "idle"))) {
       tokens.retype(i, word == "accept" ? T::Accept : T::Reject);
+    } else if (word == "with" && type(i + 1) == T::LeftBrace && i >= 4 && isGoalStart(tokens, i - 4)) {
+      markMapping(i);
     } else if (word == "idle") {
       bool isLocal = is(i - 1, {T::Comma, T::Accept, T::Reject, T::Deterministic, T::Minimal, T::Compose, T::Property,
                                 T::Observer}) &&
@@ -303,36 +314,67 @@ private:
   /// What stands directly within a pair of brackets.
   enum class Content { Other, Values, Actions, ValueOfAction };
 
+  /// Whether the braces of an index `[x:{…}]` list values. Where labels have a meaning, they list those.
+  bool listsValues(size_t i) const {
+    size_t word = i - 4;
+    for (size_t depth = 0; word > 0 && word + MaxNesting > i && (depth > 0 || type(word) == T::RightBracket); --word)
+      depth = depth + closes(word) - opens(word);
+    bool isStatement = llvm::is_contained({"choose", "for"}, text(word)) &&
+                       !is(behindIndices(i - 3),
+                           {T::Arrow, T::Semicolon, T::Dot, T::Comma, T::RightBrace, T::Bang, T::Question, T::Slash});
+    if (is(i + 1, {T::Integer, T::Minus}))
+      return isStatement || text(word) == "first" || is(behindIndices(i - 3), {T::LeftParen, T::Forall, T::Exists});
+    if (!isStatement || type(i + 1) == T::LeftBracket)
+      return false;
+    for (size_t at = 0; isUpper(i + 1) && at < i; ++at)
+      if ((type(at) == T::Set && text(at + 1) == text(i + 1)) || (type(at) == T::Include && type(at + 1) == T::String))
+        return false;
+    return true;
+  }
+
   bool opensList(size_t i, Content around) const {
+    if (type(i - 1) == T::Else) // A statement ends before the `else` of an `if`.
+      return around != Content::Actions && !is(i - 2, {T::Semicolon, T::RightBrace});
+    if (type(i - 1) == T::Tag) // The records of a union stand directly in its braces.
+      return around != Content::Other || !is(i - 2, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Comma});
     if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
       return around == Content::Values;
-    if (is(i - 1, {T::LeftBracket, T::AmpAmp, T::BarBar}))
+    if (is(i - 1, {T::LeftBracket, T::If, T::AmpAmp, T::BarBar, T::Implies, T::RestrictionWord}))
       return is(closing(i), {T::EqualEqual, T::NotEqual, T::LessEqual, T::Less, T::Greater, T::GreaterEqual, T::Minus,
                              T::Bar, T::Ampersand}) ||
              text(closing(i)) == "in";
-    if (is(i - 1, {T::In, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
+    if (is(i - 1, {T::In, T::Plus, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
       return around != Content::Actions;
     if (type(i - 1) == T::Colon)
-      return type(i - 3) != T::LeftBracket || is(closing(i), {T::Bar, T::Ampersand, T::Minus});
+      return type(i - 3) != T::LeftBracket || is(closing(i), {T::Plus, T::Bar, T::Ampersand, T::Minus}) ||
+             listsValues(i);
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
 
-  /// Whether an index that binds a variable begins at token `i`.
-  bool binds(size_t i) const { return type(i) == T::LeftBracket && type(i + 1) == T::Lower && type(i + 2) == T::Colon; }
+  /// Whether a value has to begin at token `i`, where `first[i:R]` cannot be an action.
+  bool needsValue(size_t i, Content around) const {
+    if (around != Content::Other)
+      return around != Content::Actions;
+    return !closes(i - 1) && !is(i - 1, {T::LeftBrace, T::Semicolon, T::Comma, T::Else, T::Do, T::Or, T::Idle,
+                                         T::Unfair, T::FairnessWord, T::CaseColon, T::Lower, T::Slash});
+  }
 
   /// Marks `#s`, `x in s` and the aggregates, where no name or label could stand.
   void markOperator(size_t i, Content around) {
     if (type(i) == T::Hash &&
-        (is(i + 1, {T::Lower, T::LeftParen}) ||
+        (is(i + 1, {T::Lower, T::LeftParen, T::Collect}) ||
          (isUpper(i + 1) && type(i + 2) == T::Dot && touchesPrevious(i + 3) && around != Content::Actions)))
       tokens.retype(i, T::SizeOf);
     if (type(i) != T::Lower || type(i - 1) == T::Dot)
       return;
     if (text(i) == "in" && around != Content::Actions &&
         (isUpper(i - 1) || closes(i - 1) || is(i - 1, {T::Lower, T::Integer})) &&
-        (isUpper(i + 1) || is(i + 1, {T::Lower, T::LeftBrace}) ||
-         (type(i + 1) == T::LeftParen && (around == Content::Values || type(i - 1) == T::Lower))))
+        (isUpper(i + 1) || is(i + 1, {T::Lower, T::LeftBrace, T::Collect}) ||
+         (type(i + 1) == T::LeftParen && (around == Content::Values || type(i - 1) == T::Lower ||
+                                          is(closing(i + 1), {T::RightBracket, T::AmpAmp, T::BarBar, T::Implies})))))
       tokens.retype(i, T::In);
+    else if (text(i) == "first" && binds(i + 1) && needsValue(i, around))
+      tokens.retype(i, T::First);
     else if (binds(i + 1) &&
              is(behindIndices(i + 1), {T::LeftParen, T::Lower, T::Integer, T::Hash, T::Forall, T::Exists}))
       tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
@@ -423,8 +465,9 @@ private:
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
-    bool mayFollowType = !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle,
-                                     T::Unfair, T::Durable, T::CaseColon});
+    bool mayFollowType =
+        i != behindHead && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle,
+                                       T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
     if (mayFollowType && (type(i + 2) != T::Lower || typeWord(text(i + 2)) != T::Lower))
       return false;
     size_t next = closing(i + 1);
@@ -437,13 +480,17 @@ private:
            (isDoubleSign(i) && type(i + 2) == T::Lower);
   }
 
+  /// Whether a word at the beginning of a line only goes on with an expression.
+  bool isOperand(size_t i) const {
+    return text(i + 1) == "in" && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Or});
+  }
+
   void markWord(size_t i) {
     llvm::StringRef word = tokens.spelling(tokens.at(i));
     // A line may begin a statement where the `;` before it is missing.
-    bool onNewLine = tokens.source().slice(tokens.at(i - 1).end, tokens.at(i).begin).contains('\n');
-    bool starts = onNewLine || i == behindChoose ||
+    bool starts = (beginsLine(i) && type(i - 1) != T::StepWord) || i == behindHead ||
                   is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
-                             T::Unfair, T::Durable, T::CaseColon});
+                             T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
     if (size_t marked = typeWord(word); marked != T::Lower) {
       size_t next = behindIndices(i + 1);
       if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
@@ -452,9 +499,13 @@ private:
     }
     if (starts && word == "return" && type(i + 1) == T::Bang && !touchesPrevious(i + 1) && !hasReturnChannel())
       return tokens.retype(i, T::Return);
+    if (starts && word == "for" && type(i + 1) == T::LeftBracket && beginsStatement(behindIndices(i + 1))) {
+      behindHead = behindIndices(i + 1);
+      return tokens.retype(i, T::For);
+    }
     if (starts && word == "choose" && type(i + 1) == T::LeftBracket &&
         (binds(i + 1) || beginsStatement(behindIndices(i + 1)))) {
-      behindChoose = behindIndices(i + 1);
+      behindHead = behindIndices(i + 1);
       return tokens.retype(i, T::Choose);
     }
     if (!starts || is(i + 1, {T::Postfix, T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
@@ -467,6 +518,13 @@ private:
       return;
     if (word == "synchronized" && governsStatement(i))
       return tokens.retype(i, T::Synchronized);
+    if (word == "step" && (type(i + 1) == T::Lower || isSpareWord(i + 1)) && !isOperand(i)) {
+      markAsName(i + 1);
+      behindHead = type(i + 2) == T::LeftParen ? closing(i + 2) : i + 2;
+      return tokens.retype(i, T::StepWord);
+    }
+    if ((word == "weak" || word == "strong") && beginsStatement(i + 1) && !isOperand(i))
+      return tokens.retype(i, T::FairnessWord);
     bool beforeStatement = beginsStatement(i + 1);
     tokens.retype(i, llvm::StringSwitch<size_t>(word)
                          .Case("idle", beforeStatement ? T::Idle : T::Lower)
@@ -487,7 +545,7 @@ private:
   }
 
   llvm::StringSet<> operationWords;
-  size_t behindChoose = 0; ///< Where the statement of the last `choose` begins.
+  size_t behindHead = 0; ///< Where the statement of the last `choose` or `step` begins.
 };
 
 } // namespace

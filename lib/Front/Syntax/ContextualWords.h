@@ -14,6 +14,8 @@ void markComponentWords(TokenBuffer &tokens);
 
 /// The first part of that: the words and signs that come from C, and the words of threads.
 void markWordsOfC(TokenBuffer &tokens);
+/// The same goes for this, which marks the types of containers and options, and the tags of unions.
+void markWordsOfData(TokenBuffer &tokens);
 
 /// The same for a word of MTSA at token `i`, where a definition can begin, and for the members of a spec behind it.
 void markControlWord(TokenBuffer &tokens, size_t i);

@@ -365,6 +365,8 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
     header("for", goal.property);
     break;
   }
+  if (!goal.mapping.empty())
+    mapping(goal);
   auto fairness = [&] {
     out.space();
     header("fair", *goal.fairness);
@@ -454,6 +456,10 @@ void DocumentBuilder::definition(const Definition &definition) {
     return channel(cast<ChannelDefinition>(definition));
   case Definition::Kind::Shared:
     shared(cast<SharedDefinition>(definition));
+    return out.terminator(";");
+  case Definition::Kind::Restriction:
+    word(cast<RestrictionDefinition>(definition).word());
+    expr(*cast<RestrictionDefinition>(definition).condition);
     return out.terminator(";");
   case Definition::Kind::Invariant:
     equation("invariant", definition.name);
@@ -562,6 +568,8 @@ static bool counts(const Expr &expr) {
 }
 
 void DocumentBuilder::binary(const BinaryExpr &expr) {
+  if (expr.premise)
+    return implication(expr);
   SmallVector<const BinaryExpr *, 8> chain;
   const Expr *first = &expr;
   unsigned level = styleOf(expr.op).level;
@@ -623,13 +631,10 @@ void DocumentBuilder::expr(const Expr &expr) {
     return pathSteps(cast<PartExpr>(expr).steps);
   case Expr::Kind::List:
     return list("{", cast<ListExpr>(expr).items, "}");
-  case Expr::Kind::Quantifier: {
-    const auto &quantifier = cast<QuantifierExpr>(expr);
-    word(quantifier.spelling());
-    indices(quantifier.indices);
-    out.space();
-    return this->expr(*quantifier.operand);
-  }
+  case Expr::Kind::Quantifier:
+    return quantifier(cast<QuantifierExpr>(expr));
+  case Expr::Kind::Container:
+    return container(cast<ContainerExpr>(expr));
   case Expr::Kind::Call:
     return call(cast<CallExpr>(expr));
   case Expr::Kind::Conditional: {
@@ -726,7 +731,14 @@ void DocumentBuilder::index(const IndexSpec &index) {
 void DocumentBuilder::indices(ArrayRef<IndexSpec> indices) {
   for (const IndexSpec &spec : indices) {
     out.text("[");
+    if (!spec.tag.name.empty())
+      word(spec.tag.name);
     index(spec);
+    if (spec.filter) {
+      out.space();
+      word("if");
+      expr(*spec.filter);
+    }
     out.text("]");
   }
 }
@@ -1205,13 +1217,25 @@ void DocumentBuilder::action(const Action &action) {
 }
 
 void DocumentBuilder::record(const StructDefinition &record) {
+  if (!record.alternatives.empty())
+    out.loose = {";", ","};
   auto group = out.group();
-  header("struct", record.name);
+  header(record.alternatives.empty() ? "struct" : "union", record.name);
+  members(record.alternatives.empty() ? record.members : ArrayRef<Declaration>(), record.alternatives);
+}
+
+void DocumentBuilder::members(ArrayRef<Declaration> all, ArrayRef<StructDefinition::Alternative> alternatives) {
   out.space();
   out.text("{");
   {
     auto indent = out.indent(2);
-    for (const Declaration &member : record.members) {
+    for (const StructDefinition::Alternative &alternative : alternatives) {
+      out.line(ItemLine);
+      auto group = out.group();
+      out.text(alternative.tag.name);
+      members(alternative.members, {});
+    }
+    for (const Declaration &member : all) {
       out.line(ItemLine);
       declaration(member);
       out.terminator(";");
@@ -1327,9 +1351,14 @@ void DocumentBuilder::type(const TypeName &type) {
     out.text("]");
     break;
   case TypeName::Kind::Set:
-    out.text("set");
+  case TypeName::Kind::List:
+    out.text(type.kind == TypeName::Kind::List ? "list" : "set");
     out.text("<");
     this->type(*type.member);
+    if (type.capacity) {
+      word(",");
+      expr(*type.capacity);
+    }
     out.text(">");
     break;
   case TypeName::Kind::Named:
@@ -1341,6 +1370,8 @@ void DocumentBuilder::type(const TypeName &type) {
     expr(*type.high);
     break;
   }
+  if (type.isOptional)
+    out.text("?");
   sizes(type.sizes);
 }
 
@@ -1535,7 +1566,7 @@ void DocumentBuilder::keyword(StringRef keyword, const Expr *condition) {
 /// What a condition or loop governs: a block on its line; anything else there or, if the source has it so or the width
 /// asks for it, on the next.
 void DocumentBuilder::substatement(const Statement &inner) {
-  if (isa<BlockStatement, AtomicStatement>(inner)) {
+  if (isa<BlockStatement>(inner) || (isa<AtomicStatement>(inner) && !cast<AtomicStatement>(inner).name)) {
     out.space();
     return statement(inner);
   }
@@ -1636,11 +1667,11 @@ void DocumentBuilder::select(const SelectStatement &select) {
   out.text("}");
 }
 
-void DocumentBuilder::choose(const ChooseStatement &choice) {
+void DocumentBuilder::overIndices(llvm::StringRef keyword, ArrayRef<IndexSpec> all, const Statement &body) {
   auto group = out.group();
-  word("choose");
-  indices(choice.indices);
-  substatement(*choice.body);
+  word(keyword);
+  indices(all);
+  substatement(body);
 }
 
 static StringRef spellingOf(JumpStatement::Word word) {
@@ -1689,6 +1720,8 @@ void DocumentBuilder::statement(const Statement &statement) {
   case Statement::Kind::Synchronized:
     return synchronizedStatement(cast<SynchronizedStatement>(statement));
   case Statement::Kind::Atomic: {
+    if (cast<AtomicStatement>(statement).name)
+      return namedStep(cast<AtomicStatement>(statement));
     auto group = out.group();
     word("atomic");
     return shortBlock(cast<AtomicStatement>(statement).body->items);
@@ -1699,7 +1732,12 @@ void DocumentBuilder::statement(const Statement &statement) {
     return substatement(*cast<WhenStatement>(statement).step);
   }
   case Statement::Kind::Choose:
-    return choose(cast<ChooseStatement>(statement));
+    return overIndices("choose", cast<ChooseStatement>(statement).indices, *cast<ChooseStatement>(statement).body);
+  case Statement::Kind::ForEach:
+    return overIndices("for", cast<ForEachStatement>(statement).indices, *cast<ForEachStatement>(statement).body);
+  case Statement::Kind::Fair:
+    word(cast<FairStatement>(statement).word());
+    return this->statement(*cast<FairStatement>(statement).body);
   case Statement::Kind::Unfair:
     word("unfair");
     return this->statement(*cast<UnfairStatement>(statement).body);

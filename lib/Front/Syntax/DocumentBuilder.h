@@ -57,7 +57,13 @@ private:
 
   void channel(const ast::ChannelDefinition &channel);
   void component(const ast::ComponentDefinition &component);
-  void choose(const ast::ChooseStatement &choice);
+  void namedStep(const ast::AtomicStatement &step);
+  void implication(const ast::BinaryExpr &expr);
+  void mapping(const ast::GoalDefinition &goal);
+  void overIndices(llvm::StringRef keyword, llvm::ArrayRef<ast::IndexSpec> all, const ast::Statement &body);
+  void members(llvm::ArrayRef<ast::Declaration> all, llvm::ArrayRef<ast::StructDefinition::Alternative> alternatives);
+  void container(const ast::ContainerExpr &e);
+  void quantifier(const ast::QuantifierExpr &e);
   void crash(const ast::ComponentDefinition &component);
   void record(const ast::StructDefinition &record);
   void include(const ast::IncludeDefinition &include);

@@ -18,8 +18,8 @@ bool SyntaxErrorReporter::foreignForm() {
   bool isOuter = phrase.begin == first;
   if (!isOuter && foreignControl(phrase))
     return true;
-  if (!(isOuter && (foreignImport() || foreignConstant(phrase))) && !foreignHead(phrase) && !foreignSign(phrase) &&
-      !foreignType(phrase) && !(isOuter ? misplacedOutside(phrase) : misplacedInside(phrase)))
+  if (!(isOuter && (foreignImport() || foreignConstant(phrase))) && !tlaForm(phrase) && !foreignHead(phrase) &&
+      !foreignSign(phrase) && !foreignType(phrase) && !(isOuter ? misplacedOutside(phrase) : misplacedInside(phrase)))
     return false;
   skipPhrase(phrase);
   return true;

@@ -129,7 +129,7 @@ static constexpr ForeignIdea ForeignIdeas[] = {
      .advice = "a formula is `assert Served = [](ask -> <>enter)`, and a goal `check S satisfies Served;`"},
 
     // Data
-    {.definitions = "var let auto global",
+    {.definitions = "var let auto global VARIABLE VARIABLES",
      .advice =
          "a variable is declared with its type first: `int x = 0;` in a component, or `shared int x = 0;` outside"},
     {.definitions = "typedef type record",
@@ -149,7 +149,17 @@ static constexpr ForeignIdea ForeignIdeas[] = {
                "starts a thread"},
     {.values = "null nil nullptr",
      .advice =
-         "there are no pointers: use an index into an array, with a value such as `const int NONE = -1;` for none"},
+         "there are no pointers: use an index into an array, of a type such as `Id?`, which has the value `none`"},
+    {.values = "none nothing", .advice = "a type with `?`, such as `Id?`, has the value `none`"},
+    {.calls = "len cardinality", .advice = "`#l` is the length of a list, and `#s` the size of a set"},
+    {.calls = "append head tail subseq", .advice = "a list has `l + {x}`, `l[0]`, `l[1..#l-1]` and `l[a..b]`"},
+    {.calls = "subsets permutations",
+     .advice = "only an index can use this, as in `[q:subsets(s)]`; `q <= s` tests for a subset"},
+    {.types = "unchanged", .advice = "leave it out: a step changes only what it assigns"},
+    {.types = "fair", .advice = "`weak` or `strong` in front of a statement asks for fairness"},
+    {.definitions = "CONSTANT CONSTANTS",
+     .advice = "a constant is `const N = 3`, and a set of model values is `range Id = 0..N-1`"},
+    {.definitions = "CONSTRAINT", .advice = "`bound e;` leaves out the steps after which e is false"},
     {.values = "true false", .advice = "the values of `bool` are `true` and `false`"},
 };
 

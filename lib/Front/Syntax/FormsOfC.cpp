@@ -74,7 +74,8 @@ const ast::CallExpr *AstBuilder::spawnCall(P::SpawnCallContext *rule) {
 }
 
 const ast::Expr *AstBuilder::anyValue(P::DataOperandContext *rule, SMRange where) {
-  if (P::DataBaseContext *base = rule->domain->base; base->low && rule->domain->sizes.empty())
+  if (P::DataBaseContext *base = rule->domain->base;
+      base->low && rule->domain->sizes.empty() && !rule->domain->optional)
     return builtinCall(where, ast::CallForm::Any, identifier(rule->any), {expr(base->low), expr(base->high)});
   ast::CallExpr *call = builtinCall(where, ast::CallForm::Any, identifier(rule->any), {});
   call->type = context.create<ast::TypeName>(dataType(rule->domain));

@@ -48,6 +48,8 @@ public:
     case TokenType::Exists:
     case TokenType::Count:
     case TokenType::Sum:
+    case TokenType::Collect:
+    case TokenType::First:
     case TokenType::Min:
     case TokenType::Max:
     case TokenType::SizeOf:
@@ -59,7 +61,7 @@ public:
     }
     depth -= level.prefixes;
     level.prefixes = 0;
-    if (type == TokenType::Question) {
+    if (type == TokenType::Question || type == TokenType::Implies) {
       ++level.questions;
       ++depth;
     } else if (type == TokenType::Arrow || type == TokenType::Semicolon || separates(type)) {
@@ -92,7 +94,8 @@ private:
   size_t countStatement(size_t type, Level &level) {
     if (type == TokenType::If || type == TokenType::While || type == TokenType::For || type == TokenType::Do ||
         type == TokenType::When || type == TokenType::Idle || type == TokenType::Synchronized ||
-        type == TokenType::Choose || type == TokenType::Unfair)
+        type == TokenType::Choose || type == TokenType::Unfair || type == TokenType::StepWord ||
+        type == TokenType::FairnessWord)
       add(level, 1);
     else if (type == TokenType::Semicolon)
       depth -= std::exchange(level.ifs, 0);

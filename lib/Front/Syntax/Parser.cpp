@@ -60,8 +60,8 @@ private:
       size_t end = i + 1;
       while (isWord(tokens.at(end).type))
         ++end;
-      if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.spelling(tokens.at(i + 2)) != "reaches" &&
-          tokens.spelling(tokens.at(i)) != "contract")
+      if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.at(end).type != grammar::TenonParser::With &&
+          tokens.spelling(tokens.at(i + 2)) != "reaches" && tokens.spelling(tokens.at(i)) != "contract")
         continue;
       tokens.seek(i);
       tokens.markGoalWords();

@@ -112,6 +112,7 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::Def:
   case TokenType::Shared:
   case TokenType::Invariant:
+  case TokenType::RestrictionWord:
   case TokenType::Observer:
     return true;
   case TokenType::Idle:
@@ -208,7 +209,8 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   // The name of a component that lacks its braces does not begin a process.
   if (text(begin) == "component")
     i = std::max(i, begin + 2);
-  bool endsAtSemicolon = isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::Shared, T::TypedConst});
+  bool endsAtSemicolon =
+      isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::RestrictionWord, T::Shared, T::TypedConst});
   if (hasStatements(type(begin)) || type(begin) == T::Enum) {
     bool isClosed;
     size_t end = componentEnd(begin, isClosed);

@@ -170,6 +170,8 @@ private:
   bool isOwnTypeWord(size_t i) const;
   bool isVariableDeclaration(size_t i) const;
 
+  // TlaForms.cpp
+  bool tlaForm(Phrase phrase);
   // UnknownKeywords.cpp
   bool followsModifier(size_t i) const;
   bool isUnknownKeyword(size_t i) const;

@@ -191,6 +191,8 @@ void TokenBuffer::markGoalWords() {
       i = behindParentheses(i);
     if (i > position && tokens[i - 1]->type == TokenType::Reaches)
       i = behindTarget(i);
+    for (int depth = 0; i > position && i < last() && (depth > 0 || tokens[i - 1]->type == TokenType::With); ++i)
+      depth += (tokens[i]->type == TokenType::LeftBrace) - (tokens[i]->type == TokenType::RightBrace);
     size_t type = tokens[i]->type, before = i > position ? tokens[i - 1]->type : 0;
     if (type == TokenType::Semicolon || type == TokenType::Equal || type == TokenType::Dot)
       return;

@@ -49,9 +49,15 @@ protected:
   }
 
   size_t behindIndices(size_t i) const {
-    while (type(i) == T::LeftBracket)
-      i = closing(i);
+    while (is(i, {T::LeftBracket, T::Optional}))
+      i = type(i) == T::Optional ? i + 1 : closing(i);
     return i;
+  }
+
+  /// Whether an index that binds a variable begins at token `i`. A tag may stand before that.
+  bool binds(size_t i) const {
+    size_t name = i + 1 + (type(i + 2) == T::Lower && (isUpper(i + 1) || is(i + 1, {T::Lower, T::Tag})));
+    return type(i) == T::LeftBracket && type(name) == T::Lower && type(name + 1) == T::Colon;
   }
 
   static size_t typeWord(llvm::StringRef word) {

@@ -35,8 +35,8 @@ public:
   void open(const Declaration &node) { addAll(node.type, node.items); }
   void open(const Declarator &node) { addAll(node.sizes, node.initial); }
   void open(const Formal &node) { add(node.type); }
-  void open(const TypeName &node) { addAll(node.width, node.low, node.high, node.member, node.sizes); }
-  void open(const IndexSpec &node) { addAll(node.low, node.high, node.set); }
+  void open(const TypeName &node) { addAll(node.width, node.low, node.high, node.member, node.capacity, node.sizes); }
+  void open(const IndexSpec &node) { addAll(node.low, node.high, node.set, node.filter); }
   void open(const LabelElement &node) { add(node.parts); }
   void open(const LabelSet &node) { addAll(node.elements, node.left, node.right); }
 
@@ -54,7 +54,7 @@ private:
   }
   void open(const FormulaDefinition &node) { addAll(node.parameters, node.formula, node.extension); }
   void open(const GoalDefinition &node) {
-    addAll(node.target, node.condition, node.parameters, node.assumptions, node.guarantees);
+    addAll(node.target, node.condition, node.parameters, node.assumptions, node.guarantees, node.mapping);
   }
   void open(const ChannelDefinition &node) { addAll(node.names, node.type, node.capacity); }
   void open(const ComponentDefinition &node) { addAll(node.parameters, node.items, node.locals, node.extension); }
@@ -65,6 +65,7 @@ private:
     addAll(node.decoration.share, node.decoration.prefix, node.arguments, node.decoration.relabels);
   }
   void open(const FunctionStatement &node) { addAll(node.result, node.formals, node.guard, node.body); }
+  void open(const AtomicStatement &node) { addAll(node.name, node.arguments, node.body); }
   void open(const LoopStatement &node) {
     if (node.form == LoopStatement::Form::DoWhile)
       addAll(node.body, node.condition);
@@ -103,6 +104,7 @@ private:
   void add(const SwitchStatement::Case &one) { addAll(one.value, one.body); }
   void add(const AnimationDefinition::Part &part) { add(part.relabels); }
   void add(const SpecDefinition::Member &member) { add(member.labels); }
+  void add(const GoalDefinition::Mapped &one) { addAll(one.indices, one.target, one.value); }
   void add(const GoalDefinition::Clause &clause) { add(clause.arguments); }
 
   llvm::function_ref<void(Node)> visit;
@@ -148,6 +150,8 @@ void ChildLister::open(const Definition &node) {
     return add(cast<SpecDefinition>(node).members);
   case Definition::Kind::Shared:
     return add(cast<SharedDefinition>(node).declaration);
+  case Definition::Kind::Restriction:
+    return add(cast<RestrictionDefinition>(node).condition);
   case Definition::Kind::Invariant:
     return add(cast<InvariantDefinition>(node).condition);
   case Definition::Kind::Import:
@@ -220,13 +224,17 @@ void ChildLister::open(const Statement &node) {
   case Statement::Kind::Step:
     return add(cast<StepStatement>(node).step);
   case Statement::Kind::Atomic:
-    return add(cast<AtomicStatement>(node).body);
+    return open(cast<AtomicStatement>(node));
+  case Statement::Kind::Fair:
+    return add(cast<FairStatement>(node).body);
   case Statement::Kind::When:
     return addAll(cast<WhenStatement>(node).condition, cast<WhenStatement>(node).step);
   case Statement::Kind::Idle:
     return add(cast<IdleStatement>(node).marked);
   case Statement::Kind::Synchronized:
     return addAll(cast<SynchronizedStatement>(node).lock, cast<SynchronizedStatement>(node).body);
+  case Statement::Kind::ForEach:
+    return addAll(cast<ForEachStatement>(node).indices, cast<ForEachStatement>(node).body);
   case Statement::Kind::Choose:
     return addAll(cast<ChooseStatement>(node).indices, cast<ChooseStatement>(node).body);
   case Statement::Kind::Unfair:
@@ -261,8 +269,12 @@ void ChildLister::open(const Expr &node) {
     return open(cast<ConditionalExpr>(node));
   case Expr::Kind::List:
     return add(cast<ListExpr>(node).items);
-  case Expr::Kind::Quantifier:
-    return addAll(cast<QuantifierExpr>(node).indices, cast<QuantifierExpr>(node).operand);
+  case Expr::Kind::Quantifier: {
+    const auto &all = cast<QuantifierExpr>(node);
+    return addAll(all.indices, all.word == QuantifierExpr::Word::First ? nullptr : all.operand, all.otherwise);
+  }
+  case Expr::Kind::Container:
+    return add(cast<ContainerExpr>(node).operands);
   case Expr::Kind::Part:
     return addAll(cast<PartExpr>(node).whole, cast<PartExpr>(node).steps);
   case Expr::Kind::Integer:

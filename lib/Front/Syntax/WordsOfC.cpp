@@ -96,7 +96,7 @@ private:
       return;
     if (text(i) == "enum" && type(i + 1 + isName(i + 1)) == T::LeftBrace) {
       markEnum(i);
-    } else if (text(i) == "struct" && isName(i + 1) && type(i + 2) == T::LeftBrace) {
+    } else if (says(i, {"struct", "union"}) && isName(i + 1) && type(i + 2) == T::LeftBrace) {
       declare(i + 1, types);
       for (size_t at = i + 3, end = closing(i + 2); at < end; at = after(at))
         if (isUpper(at) && is(behindIndices(at + 1), {T::Semicolon, T::Comma}) &&
@@ -157,7 +157,7 @@ private:
   bool endsType(size_t i) const {
     if (type(i) == T::Lower)
       return typeWord(text(i)) != T::Lower || isTypeName(i) || is(i - 1, {T::DotDot, T::Plus, T::Minus, T::Star});
-    return isUpper(i) || is(i, {T::Integer, T::RightBracket, T::RightParen, T::SetEnd});
+    return isUpper(i) || is(i, {T::Integer, T::RightBracket, T::RightParen, T::SetEnd, T::Optional});
   }
 
   bool isTypeName(size_t i) const {
@@ -167,8 +167,8 @@ private:
 
   bool standsAsType(size_t i) const {
     if (type(i - 1) == T::Colon && types.contains(text(i)))
-      return around.empty() || (type(i - 3) == T::LeftBracket && type(i + 1) == T::RightBracket);
-    if (type(i - 2) == T::SetType)
+      return around.empty() || (type(i - 3) == T::LeftBracket && is(i + 1, {T::RightBracket, T::If}));
+    if (type(i - 2) == T::SetType || type(i + 1) == T::Optional)
       return true;
     size_t next = behindIndices(i + 1);
     if (type(next) == T::ByReference)
@@ -287,7 +287,7 @@ private:
   }
 
   bool holdsType(size_t open) const {
-    if (type(open + 1) == T::SetType ||
+    if (type(open + 1) == T::SetType || type(open + 2) == T::Optional ||
         (typeWord(text(open + 1)) != T::Lower && type(behindIndices(open + 2)) == T::RightParen))
       return true;
     for (size_t at = open + 1, end = closing(open); at < end; at = after(at))

@@ -15,7 +15,7 @@ Effects effectsOf(const Function &function);
 
 /// The operator that joins two instances of a binder.
 inline Op joinOf(Op binder) {
-  constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger};
+  constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};
   return Joins[static_cast<int>(binder) - static_cast<int>(Op::Forall)];
 }
 

@@ -6,6 +6,8 @@
 
 #include "Attributes.h"
 
+#include "tenon/IR/Code/Containers.h"
+
 #include "tenon/IR/Code/Interpreter.h"
 
 #include <algorithm>
@@ -24,6 +26,14 @@ const Variable *rootOf(const Expr &e) {
 
 /// The type that the value has been checked against, if it comes from a variable or a call.
 static std::optional<DataType> checkedType(const Expr &e) {
+  if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.isSequence()))
+    return e.operand(0).type.element();
+  if (e.op == Op::Sure || ((e.op == Op::Let || e.op == Op::Then) && !e.type.isScalar()))
+    return checkedType(*e.operands.back());
+  if (e.op == Op::Conditional && e.operand(2).op == Op::Fail && !e.type.isScalar())
+    return checkedType(e.operand(1));
+  if (e.type.isOption() && e.op == Op::Aggregate && staysWithin(e, e.type))
+    return e.type;
   if (e.op == Op::Conditional && !e.type.isScalar()) {
     std::optional<DataType> type = checkedType(e.operand(1));
     if (type)
@@ -126,6 +136,7 @@ static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds 
   switch (e.op) {
   case Op::ToInt:
   case Op::Present:
+  case Op::First:
     return a;
   case Op::Negate:
     return Interval{-a.high, -a.low};
@@ -191,6 +202,7 @@ Bounds boundsOf(const Expr &e) {
   case Op::Let:
   case Op::Then:
   case Op::Do:
+  case Op::Sure:
     return b;
   case Op::Size:
     return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
@@ -225,8 +237,10 @@ bool mayLackValue(const Expr &e) {
   case Op::Lesser:
   case Op::Larger:
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
-  case Op::Conditional: // Only the test whether a domain has a value makes such an arm.
-    return e.operand(2).constant && e.operand(2).constant->empty();
+  case Op::First:
+    return true;
+  case Op::Conditional: // Only a filter, and the test whether a domain has a value, make such an arm.
+    return mayLackValue(e.operand(2));
   case Op::Let:
   case Op::Then:
     return mayLackValue(e.operand(1));
@@ -239,8 +253,15 @@ bool failsByItself(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
     const Bounds &index = e.operand(1).bounds;
-    return !index || index->low < 0 || index->high >= int64_t(e.operand(0).type.size());
+    return e.operand(0).type.isSequence() || !index || index->low < 0 ||
+           index->high >= int64_t(e.operand(0).type.size());
   }
+  case Op::Member:
+    return e.mayBeAbsent;
+  case Op::Slice:
+    return true;
+  case Op::Convert:
+    return e.type.isSet() && commonType(e.operand(0).type, e.type) != e.type;
   case Op::SetOf:
     return !all_of(e.operands, [&](const ExprRef &member) { return staysWithin(*member, e.type.element()); });
   case Op::Divide:

@@ -3,6 +3,7 @@
 #include "Attributes.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Walk.h"
 
@@ -16,7 +17,7 @@ ExprRef make(Expr e) {
     e.constant = constantOf(e);
   e.bounds = boundsOf(e);
   e.effects = effectsOf(e);
-  e.mayFail = !e.constant && (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
+  e.mayFail = !e.constant && e.op != Op::Sure && (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
   return std::make_shared<const Expr>(std::move(e));
 }
 
@@ -139,6 +140,8 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
 ExprRef converted(const ExprRef &e, DataType type) {
   if (e->type == type.valueType())
     return e;
+  if (!e->type.isScalar() || !type.isScalar())
+    return convertedContainer(e, type);
   if (e->type != DataType())
     return nullptr;
   if (type.is(DataType::Kind::Real))
@@ -152,7 +155,7 @@ ExprRef negation(const ExprRef &condition) {
   if (condition->op == Op::Not)
     return condition->operands.front();
   for (auto [one, other] : Opposites)
-    if ((condition->op == one || condition->op == other) && !condition->operand(0).type.isSet())
+    if ((condition->op == one || condition->op == other) && !condition->operand(0).type.isContainer())
       return make({condition->op == one ? other : one, condition->type, condition->operands, condition->range});
   return make({Op::Not, condition->type, {condition}, condition->range});
 }
@@ -191,7 +194,9 @@ ExprRef joinAll(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, c
   return half == 0 ? parts.front() : join(joinAll(parts.take_front(half), join), joinAll(parts.drop_front(half), join));
 }
 
-ExprRef neutralOf(Op binder) {
+ExprRef neutralOf(Op binder, DataType type) {
+  if (binder == Op::Collect)
+    return leastOf(type);
   return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : truth(binder == Op::Forall);
 }
 
@@ -199,7 +204,9 @@ bool decides(Op binder, const Expr &instance) {
   return binder < Op::Sum && instance.isSurely(binder == Op::Exists);
 }
 
-ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range) {
+ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, DataType type) {
+  if (binder == Op::Collect)
+    return placed(instances.empty() ? leastOf(type) : converted(joinAll(instances, unionOf), type), range);
   ExprRef neutral = neutralOf(binder);
   std::vector<ExprRef> parts;
   copy_if(instances, std::back_inserter(parts),
@@ -241,6 +248,13 @@ StmtRef assume(const ExprRef &condition) {
 
 StmtRef ifElse(SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse) {
   return compound(Stmt::Kind::If, range, {simple(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});
+}
+
+StmtRef withHead(SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep) {
+  if (isWithinStep)
+    return block(range, {head, body});
+  StmtRef first = compound(Stmt::Kind::Prelude, range, {atomic(range, {head})});
+  return compound(Stmt::Kind::Confined, range, {block(range, {first, body})});
 }
 
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children) {

@@ -67,6 +67,8 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Unlock:
   case Kind::Idle:
   case Kind::Unfair:
+  case Kind::Weak:
+  case Kind::Strong:
   case Kind::Accept:
   case Kind::Synchronized:
     return Effects::Acts;

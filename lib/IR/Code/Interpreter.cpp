@@ -4,6 +4,7 @@
 #include "Operators.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/Support/Numbers.h"
 
@@ -25,7 +26,7 @@ public:
       return values.lookup(e.variable.get());
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
-    if (e.name || e.body || is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple}, e.op))
+    if (e.name || e.body || is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple, Op::Sorts, Op::NeedsOrder}, e.op))
       return nullptr;
     SmallVector<ConstantRef, 3> operands;
     for (const ExprRef &operand : e.operands) {
@@ -79,11 +80,13 @@ private:
     ExprRef domain = domainOf(e.operands.front());
     if (!domain)
       return nullptr;
-    ExprRef neutral = neutralOf(e.op);
-    Expr join{joinOf(e.op), e.type, {neutral, neutral}};
+    ExprRef neutral = neutralOf(e.op, e.type);
+    Expr join{joinOf(e.op), e.type, {neutral, e.operands[1]}};
     ConstantRef whole = neutral->constant;
     forEachCandidate(*domain, [&](const ExprRef &value) {
       ConstantRef part = isTired() ? nullptr : with(e.variable, value->constant, e.operand(1));
+      if (part && e.op == Op::First)
+        return (whole = isTrue(part->front()) ? value->constant : whole)->empty();
       whole = part ? applyOperator(join, {whole, part}) : nullptr;
       return whole && (e.op >= Op::Sum || *whole == *neutral->constant);
     });
@@ -111,6 +114,8 @@ private:
     }
     if (!valueOf(place))
       return false;
+    if (needsExpansion(place))
+      return store(*expansionOf(place).value, value);
     uint32_t part = place.op == Op::Member ? place.field : int64_t(valueOf(place.operand(1))->front().numerator);
     std::vector<Rational> whole = *valueOf(place.operand(0));
     llvm::copy(*value, whole.begin() + place.operand(0).type.offsetOf(part));
@@ -123,6 +128,8 @@ private:
       return leastOf(storedType(*s.target))->constant;
     if (s.kind != Kind::Insert && s.kind != Kind::Remove)
       return valueOf(*(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value()));
+    if (s.target->type.isSequence())
+      return valueOf(*withMember(s.target, s.value(), s.kind == Kind::Insert));
     ExprRef changed = binary(s.kind == Kind::Insert ? Op::Union : Op::Difference, s.target,
                              make({Op::SetOf, s.target->type, s.operands}));
     return valueOf(
@@ -164,6 +171,7 @@ private:
       return Kind::Block;
     case Kind::Declare:
     case Kind::Assign:
+    case Kind::Store:
     case Kind::Update:
     case Kind::Insert:
     case Kind::Remove:

@@ -2,6 +2,8 @@
 
 #include "Operators.h"
 
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/Support/Numbers.h"
 
@@ -95,7 +97,16 @@ static ConstantRef buildConstant(const Expr &e, ArrayRef<ConstantRef> operands) 
   return constantFrom(scalars);
 }
 
+static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
+  for (auto [operand, value] : zip(e.operands, operands))
+    operand = literal(operand->type, *value);
+  Expansion expansion = expansionOf(e);
+  return !expansion.requirement || expansion.requirement->isSurely(true) ? expansion.value->constant : nullptr;
+}
+
 ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
+  if (needsExpansion(e))
+    return applyExpansion(e, operands);
   if (e.op == Op::Aggregate || e.op == Op::Fill || e.op == Op::SetOf)
     return buildConstant(e, operands);
   ArrayRef<Rational> a = *operands.front(), b = *operands.back();
@@ -111,7 +122,10 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
   case Op::ToInt:
   case Op::ToEnum:
   case Op::Then:
+  case Op::Sure:
     return operands.back();
+  case Op::HasValue:
+    return countConstant(!a.empty());
   case Op::Present:
     return a.empty() ? nullptr : operands.front();
   case Op::Lesser:

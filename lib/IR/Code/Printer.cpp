@@ -58,7 +58,7 @@ private:
   std::string text(const Variable &variable) {
     if (variable.storage != Storage::Bound)
       variables.insert(&variable);
-    return nameOf(&variable, variable.name);
+    return nameOf(&variable, variable.name.empty() ? "at" : variable.name);
   }
 
   std::string declarationOf(const Variable &variable) {
@@ -130,9 +130,9 @@ private:
     case Op::Variable:
       return variable;
     case Op::Element:
-      return tight[0] + "[" + plain[1] + "]";
+      return tight[0] + (e.isFromEnd ? ".last" : "[" + plain[1] + "]");
     case Op::Member:
-      return tight[0] + "." + e.operand(0).type.members()[e.field];
+      return tight[0] + (e.mayBeAbsent ? "!." : ".") + e.operand(0).type.members()[e.field];
     case Op::Aggregate:
     case Op::SetOf:
       return "{" + join(plain, ", ") + "}";

@@ -40,7 +40,7 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Exists:
     return e.type == DataType::boolean();
   case Op::Element:
-    return !e.operand(0).type.hasFields();
+    return !e.operand(0).type.hasFields() || e.operand(0).type.isSequence();
   case Op::Member:
     return e.operand(0).type.hasFields();
   case Op::Fill:
@@ -50,9 +50,14 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Union:
   case Op::Intersection:
   case Op::Difference:
-    return e.type.isSet();
+  case Op::Collect:
+    return e.type.isContainer();
   case Op::Size:
-    return e.operand(0).type.isSet();
+  case Op::Concat:
+  case Op::Slice:
+  case Op::Subset:
+  case Op::Permutation:
+    return e.operand(0).type.isContainer();
   case Op::ToInt:
     return e.operand(0).type.isScalar();
   case Op::Span:
@@ -78,7 +83,23 @@ static bool hasFittingTypes(const Expr &e) {
     return e.constant && (e.constant->empty() || e.constant->size() == e.type.scalarCount());
   case Op::Variable:
     return e.variable->type.valueType() == e.type;
+  case Op::Union:
+  case Op::Intersection:
+  case Op::Difference:
+  case Op::Concat:
+    return all_of(e.operands, [&](const ExprRef &operand) {
+      return operand->type.kind() == e.type.kind() && operand->type.element() == e.type.element();
+    });
+  case Op::Slice:
+  case Op::Subset:
+  case Op::Permutation:
+  case Op::ValueAt:
+  case Op::HasValue:
+    return e.operands.back()->type == DataType();
   case Op::Element:
+    if (e.operand(0).type.isSequence())
+      return e.operand(0).type.element().valueType() == e.type && e.operand(1).type == DataType();
+    [[fallthrough]];
   case Op::Member:
     return e.field < e.operand(0).type.partCount() && e.operand(0).type.part(e.field).valueType() == e.type &&
            (e.op == Op::Member || e.operand(1).type == DataType());
@@ -88,7 +109,7 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::SetOf:
     return areOf(std::vector(e.operands.size(), e.type.element()));
   case Op::In:
-    return e.operand(1).type.isSet() && e.operand(1).type.element().valueType() == e.operand(0).type;
+    return e.operand(1).type.isContainer() && e.operand(1).type.element().valueType() == e.operand(0).type;
   case Op::Call:
   case Op::Inlined:
     return areOf(map_range(e.function->parameters, [](const VariableRef &parameter) { return parameter->type; }));
@@ -114,6 +135,9 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::ToInt:
   case Op::Size:
   case Op::Tabulate:
+  case Op::Collect:
+  case Op::Convert:
+  case Op::First:
   case Op::Invoke:
   case Op::Tuple:
     return true;
@@ -194,7 +218,7 @@ private:
     if (changes && s.kind <= Kind::Store && !s.operands.empty())
       require(s.target->type == s.value()->type, shape, "has a value of the wrong type");
     if (s.kind == Kind::Insert || s.kind == Kind::Remove)
-      require(s.target->type.isSet() && s.target->type.element().valueType() == s.value()->type, shape,
+      require(s.target->type.isContainer() && s.target->type.element().valueType() == s.value()->type, shape,
               "has a value of the wrong type");
     if (is_contained({Kind::All, Kind::Any, Kind::Not}, s.kind))
       require(all_of(s.children, isTestNode), shape, "has a part that is no test");

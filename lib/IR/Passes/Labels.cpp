@@ -99,7 +99,11 @@ private:
 
   StmtRef action(const Stmt &s, ArrayRef<LabelId> labels) {
     hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->action(label, *s.name); });
-    return make(Stmt{.kind = Kind::Action, .range = s.range, .labels = labels});
+    return make(Stmt{.kind = Kind::Action,
+                     .range = s.range,
+                     .operands = s.operands,
+                     .labels = labels,
+                     .signature = s.name->signature});
   }
 
   StmtRef call(const Stmt &s, ArrayRef<LabelId> labels) {

@@ -74,6 +74,7 @@ private:
   ExprRef constantAt(const Expr &e, uint32_t column, const ExprRef &position);
   ExprRef aggregateAt(const Expr &e, uint32_t column, const ExprRef &position);
   ExprRef flagAt(const Expr &set, const ExprRef &position);
+  ExprRef collectedAt(const Expr &set, const ExprRef &position);
   ExprRef comparison(const Expr &e);
   ExprRef binder(const Expr &e);
   ExprRef hasValue(const ExprRef &e);

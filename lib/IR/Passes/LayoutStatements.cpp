@@ -129,7 +129,7 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
     child = statement(child);
   if (s->target)
     copy.target = layOutReceiver(*this, s->target);
-  if (s->kind == Kind::Invoke)
+  if (s->kind == Kind::Invoke || (!s->operands.empty() && (s->kind == Kind::Action || s->asksFairness())))
     copy.operands = {rowOf(*this, s->operands, /*areValues=*/true)};
   else if (!s->operands.empty())
     copy.operands = {layOutMessage(*this, s->value())};
@@ -141,7 +141,10 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
 bool layOut(Unit &unit, const PassContext &) {
   struct UnitLayout final : Rewriter {
     explicit UnitLayout(Unit &unit) : layout(unit) {}
-    ExprRef expression(const ExprRef &condition) override { return layout.scalar(condition); }
+    ExprRef expression(const ExprRef &condition) override {
+      return condition->op == Op::Tuple ? rowOf(layout, condition->operands, /*areValues=*/true)
+                                        : layout.scalar(condition);
+    }
     StmtRef statement(const StmtRef &s) override { return layout.statement(s); }
     ValueLayout layout;
   };

@@ -2,40 +2,15 @@
 
 #include "Layout.h"
 
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Positions.h"
+
 #include "tenon/IR/Code/Build.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
-
-/// `length * row + offset`
-static ExprRef flatPosition(const DynamicAPInt &length, const ExprRef &row, const ExprRef &offset) {
-  ExprRef start = length == 1 ? row : folded(binary(Op::Multiply, number(length), row));
-  return start->isSurely(false) ? offset : offset->isSurely(false) ? start : folded(binary(Op::Add, start, offset));
-}
-
-/// `position / stride % count`, for a position that is not negative.
-static ExprRef digitOf(const ExprRef &position, const DynamicAPInt &stride, const DynamicAPInt &count) {
-  if (count == 1)
-    return number(0);
-  ExprRef rest = stride == 1 ? position : binary(Op::Divide, position, number(stride));
-  return folded(rest->bounds && rest->bounds->high < count ? rest : binary(Op::Remainder, rest, number(count)));
-}
-
-/// The value of a finite type whose position among them is a digit of `position`. It moves `stride` past that digit.
-static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride) {
-  if (!type.isScalar()) {
-    std::vector<ExprRef> parts(type.partCount());
-    for (uint32_t part = type.partCount(); part-- > 0;)
-      parts[part] = decoded(type.part(part), position, stride);
-    return make({Op::Aggregate, type, std::move(parts)});
-  }
-  ExprRef digit = digitOf(position, std::exchange(stride, stride * type.valueCount()), type.valueCount());
-  if (type.is(DataType::Kind::Range))
-    return flatPosition(DynamicAPInt(1), number(type.low()), digit);
-  return type == DataType::boolean() ? binary(Op::Equal, digit, number(1))
-                                     : make({type.isEnum() ? Op::ToEnum : Op::ToBits, type, {digit}});
-}
 
 /// The alternative with this index among those from `first` on. An index outside gives any of them.
 static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, function_ref<ExprRef(uint32_t)> at) {
@@ -92,9 +67,17 @@ ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &p
   if (!e.type.isSet())
     return pickAmong(position, 0, all_equal(*e.constant) ? 1 : shape.length(), at);
   std::vector<ExprRef> members{truth(false)};
-  for (auto [i, flag] : enumerate(*e.constant))
-    if (flag.numerator != 0)
-      members.push_back(binary(Op::Equal, position, number(int64_t(i))));
+  constexpr int64_t LongRun = 4;
+  ArrayRef<Rational> flags = *e.constant;
+  for (int64_t i = 0; i < std::ssize(flags); ++i) {
+    int64_t run = std::ssize(flags.drop_front(i).take_while([](const Rational &flag) { return flag.numerator != 0; }));
+    if (run >= LongRun) {
+      members.push_back(isWithin(position, DataType::range(DynamicAPInt(i), DynamicAPInt(i + run - 1))));
+      i += run;
+    } else if (run > 0) {
+      members.push_back(binary(Op::Equal, position, number(i)));
+    }
+  }
   return joinAll(members, eitherOf);
 }
 
@@ -120,6 +103,42 @@ ExprRef ValueLayout::flagAt(const Expr &set, const ExprRef &position) {
   if (set.op == Op::SetOf || set.op == Op::Union)
     return joinAll(flags, eitherOf);
   return bothOf(flags[0], set.op == Op::Intersection ? flags[1] : negation(flags[1]));
+}
+
+/// The condition c of `set [x:s if c] (x)`. It is null if the members are anything but the index itself.
+static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
+  if (body.op == Op::Conditional && body.operand(2).constant && *body.operand(2).constant == body.type.leastValue()) {
+    ExprRef inner = filterOfMembers(body.operand(1), index);
+    return inner ? bothOf(body.operands[0], inner) : nullptr;
+  }
+  bool isIndex = body.op == Op::SetOf && body.operands.size() == 1 && body.operand(0).op == Op::Variable &&
+                 body.operand(0).variable.get() == &index;
+  return isIndex ? truth(true) : nullptr;
+}
+
+ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
+  const ExprRef &whole = set.operands[0];
+  if (ExprRef filter =
+          memberType(*whole) == set.type.element() ? filterOfMembers(set.operand(1), *set.variable) : nullptr) {
+    ExprRef member = valueAtPosition(set.type.element(), position);
+    return bothOf(whole->type == set.type ? elementAt(whole, 0, position) : scalar(isInDomain(member, whole)),
+                  scalar(substitute(filter, {{set.variable.get(), member}})));
+  }
+  // With a constant position, most instances come out as false.
+  constexpr int64_t FewValues = 16;
+  std::optional<DynamicAPInt> count = capacityOf(set.operand(0));
+  if (!position->constant || !count || *count > FewValues) {
+    auto [domain, body] = opened(set);
+    return make(
+        {Op::Exists, DataType::boolean(), {domain.span, elementAt(body, 0, position)}, {}, domain.index->variable});
+  }
+  ExprRef any = truth(false);
+  forEachCandidate(set.operand(0), [&](const ExprRef &value) {
+    ExprRef own = elementAt(substitute(set.operands[1], {{set.variable.get(), value}}), 0, position);
+    any = eitherOf(any, bothOf(own, scalar(isInDomain(value, set.operands[0]))));
+    return true;
+  });
+  return any;
 }
 
 ExprRef ValueLayout::within(const Expr &computation, const ExprRef &value) {
@@ -156,6 +175,10 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
                     elementAt(e->operands[2], column, position));
   case Op::Then:
     return elementAt(e->operands[1], column, position);
+  case Op::Sure:
+    return surely(elementAt(e->operands[0], column, position));
+  case Op::Collect:
+    return collectedAt(*e, position);
   case Op::Do:
     return within(*e, elementAt(e->operands[0], column, position));
   case Op::Fail:
@@ -222,13 +245,11 @@ ExprRef ValueLayout::checked(const ExprRef &e, const ExprRef &value) {
 }
 
 std::pair<ExprRef, ExprRef> ValueLayout::positionOf(const ExprRef &value, DataType type) {
-  ExprRef fits = truth(true), position = number(0);
-  for (auto [part, wanted] : zip(scalarsOf(value), type.scalars())) {
+  ExprRef fits = truth(true);
+  std::vector<ExprRef> parts = scalarsOf(value);
+  for (auto [part, wanted] : zip(parts, type.scalars()))
     fits = bothOf(fits, isWithin(part, wanted));
-    ExprRef digit = wanted.low() == 0 ? ordinalOf(part) : binary(Op::Subtract, part, number(wanted.low()));
-    position = flatPosition(wanted.valueCount(), position, folded(digit));
-  }
-  return {fits, position};
+  return {fits, positionOfScalars(type, parts)};
 }
 
 //===----------------------------------------------------------------------===//
@@ -242,18 +263,35 @@ ExprRef ValueLayout::overPositions(Op op, uint32_t count, ExprMapper body, ExprM
       {op, op == Op::Tabulate ? DataType::array(value->type, count) : value->type, {span, value}, {}, index->variable});
 }
 
+/// Takes a constant run of neighbors out of an intersection, as the members with one tag are. It returns their
+/// positions, or else all positions.
+static DataType takeRunOf(ExprRef &set) {
+  DataType all = DataType::range(DynamicAPInt(0), memberType(*set).valueCount() - 1);
+  if (set->op != Op::Intersection || !set->operand(1).constant)
+    return all;
+  auto isMember = [](const Rational &flag) { return flag.numerator != 0; };
+  ArrayRef<Rational> flags = *set->operand(1).constant, rest = flags.drop_until(isMember),
+                     run = rest.take_while(isMember);
+  if (run.empty() || any_of(rest.drop_front(run.size()), isMember))
+    return all;
+  DataType positions =
+      DataType::range(DynamicAPInt(run.begin() - flags.begin()), DynamicAPInt(run.end() - flags.begin() - 1));
+  set = ExprRef(set->operands.front());
+  return positions;
+}
+
 ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name, Storage storage) {
   if (domain->op == Op::Span) {
     ExprRef span = make({Op::Span, {}, {scalar(domain->operands[0]), scalar(domain->operands[1]), truth(true)}});
     ExprRef index = newIndex(name, storedType(*span), storage);
     return {span, scalar(index), index};
   }
-  DataType type = memberType(*domain), positions = DataType::range(DynamicAPInt(0), type.valueCount() - 1);
+  ExprRef members = domain;
+  DataType type = memberType(*domain), positions = takeRunOf(members);
   ExprRef index = newIndex(name, positions, storage);
-  ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(domain, 0, scalar(index));
-  DynamicAPInt stride(1);
-  return {make({Op::Span, {}, {checked(domain, number(0)), number(positions.high()), counts}}), scalar(index),
-          decoded(type, index, stride)};
+  ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(members, 0, scalar(index));
+  return {make({Op::Span, {}, {checked(domain, number(positions.low())), number(positions.high()), counts}}),
+          scalar(index), valueAtPosition(type, index)};
 }
 
 std::pair<ValueLayout::Domain, ExprRef> ValueLayout::opened(const Expr &e) {
@@ -264,6 +302,11 @@ std::pair<ValueLayout::Domain, ExprRef> ValueLayout::opened(const Expr &e) {
 ExprRef ValueLayout::binder(const Expr &e) {
   auto [domain, body] = opened(e);
   std::vector<ExprRef> span = domain.span->operands;
+  if (const VariableRef &index = domain.index->variable; e.op == Op::First) {
+    span[2] = scalar(body);
+    return after(make({Op::Exists, DataType::boolean(), {domain.span, span[2]}, {}, index}),
+                 surely(make({Op::Min, e.type, {withOperands(domain.span, span), domain.index}, e.range, index})));
+  }
   span[2] = bothOf(span[2], hasValue(body));
   return make({e.op, e.type, {withOperands(domain.span, span), scalar(body)}, e.range, domain.index->variable});
 }
@@ -273,11 +316,17 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
     return truth(!mayLackValue(*e));
   if (isBinder(e->op)) {
     auto [domain, body] = opened(*e);
-    return make({Op::Exists, DataType::boolean(), {domain.span, hasValue(body)}, {}, domain.index->variable});
+    return make({Op::Exists,
+                 DataType::boolean(),
+                 {domain.span, e->op == Op::First ? scalar(body) : hasValue(body)},
+                 {},
+                 domain.index->variable});
   }
   ExprRef second = hasValue(e->operands[1]);
   if (e->op == Op::Then)
     return checked(e->operands[0], second);
+  if (e->op == Op::Conditional && !e->operand(2).constant)
+    return choiceOf(scalar(e->operands[0]), second, hasValue(e->operands[2]));
   return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second)
                                   : binary(Op::BitOr, hasValue(e->operands[0]), second);
 }
@@ -354,6 +403,8 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
     ExprRef wins = binary(e->op == Op::Lesser ? Op::LessEqual : Op::GreaterEqual, scalar(a), scalar(b));
     return choiceOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
   }
+  case Op::HasValue:
+    return checked(a, hasValue(a));
   case Op::Present:
     return providedThat(hasValue(a), scalar(a), e->text);
   case Op::Then:

@@ -160,6 +160,7 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
   switch (e->op) {
   case Op::Variable:
     return atOnce(e);
+  case Op::Sure:
   case Op::Then: // It is a part of a formula.
     return keep(atOnce(e));
   case Op::And:

@@ -20,6 +20,7 @@ bool resolveLabels(Unit &unit, const PassContext &context);
 bool rememberReadings(Unit &unit, const PassContext &context);
 bool shareScratch(Unit &unit, const PassContext &context);
 bool completeRestart(Unit &unit, const PassContext &context);
+bool lowerContainers(Unit &unit, const PassContext &context);
 bool layOut(Unit &unit, const PassContext &context);
 
 using Kind = Stmt::Kind;

@@ -23,6 +23,8 @@ ArrayRef<Pass> allPasses() {
       {Stage::Rounds, "rounds", "let an `assume` that starts over remember what it has read", rememberReadings},
       {Stage::Scratch, "scratch", "let statements take turns with scratch variables", shareScratch},
       {Stage::Restart, "restart", "let a restart set the variables", completeRestart},
+      {Stage::Containers, "containers", "write out the operators of lists, sorted sets, options and unions",
+       lowerContainers},
       {Stage::Layout, "layout", "take records, arrays and sets apart into columns", layOut},
   };
   return Table;

@@ -250,7 +250,7 @@ private:
     const Variable *variable = s.target ? rootOf(*s.target) : nullptr;
     if (!variable || (s.kind == Kind::Declare && s.operands.empty() && variable->storage == Storage::Own))
       return ways;
-    bool copies = is_contained({Kind::Declare, Kind::Assign, Kind::Switch}, s.kind) && !s.operands.empty();
+    bool copies = is_contained({Kind::Declare, Kind::Assign, Kind::Store, Kind::Switch}, s.kind) && !s.operands.empty();
     ExprRef value = s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : copies ? s.value() : nullptr;
     return changed(ways,
                    [&](Values &values) { return store(values, *variable, value ? narrowed(value, values) : nullptr); });

@@ -31,6 +31,8 @@ static bool isOneStep(const Stmt &s) {
   case Kind::Unfair:
   case Kind::Choose:
     return s.children.size() == 1 && isOneStep(s.child(0));
+  case Kind::Confined: // It comes from withHead().
+    return isOneStep(*s.child(0).children.back());
   case Kind::Select:
     return all_of(make_pointee_range(s.children), isOneStep);
   default:
@@ -118,11 +120,16 @@ public:
         domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant);
     ChosenUses uses(*s);
     bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.decidesSteps);
-    if (isAtMost(domain, needsCopies ? MaxCopies : uses.isInLabel || !isSingle ? FewCopies : isFixed ? ShortRange : 0))
-      return unroll(*s);
     const Variable &bound = *s->target->variable;
-    VariableRef kept =
+    // A position only fetches a member, so its copies would all go on in the same way.
+    if (!bound.isAnyPosition && isAtMost(domain, needsCopies                   ? MaxCopies
+                                                 : uses.isInLabel || !isSingle ? FewCopies
+                                                 : isFixed                     ? ShortRange
+                                                                               : 0))
+      return unroll(*s);
+    std::shared_ptr<Variable> kept =
         newVariable(bound.name, memberType(domain), isSingle ? Storage::Temporary : Storage::Scratch, bound.range);
+    kept->isAnyPosition = bound.isAnyPosition;
     return rewriteParts(substitute(s, {{&bound, use(kept)}}));
   }
 
@@ -171,10 +178,19 @@ private:
     if (e->op <= Op::Exists && !kept.empty() && !isWithinStep && instances.size() <= LongestChain)
       for (; instances.size() > 2; instances.pop_back())
         instances.end()[-2] = joinInstances(e->op, ArrayRef(instances).take_back(2), e->range);
-    ExprRef whole = joinInstances(e->op, instances, e->range);
+    ExprRef whole = e->op == Op::First ? firstAmong(instances, memberType(*domain).low())
+                                       : joinInstances(e->op, instances, e->range, e->type);
     for (const auto &[variable, value] : reverse(kept))
       whole = let(variable, value, whole);
     return placed(whole, e->range);
+  }
+
+  /// The conditions belong to the numbers from `least` on.
+  static ExprRef firstAmong(ArrayRef<ExprRef> conditions, const DynamicAPInt &least) {
+    ExprRef first = neutralOf(Op::First);
+    for (int64_t i = std::ssize(conditions); i-- > 0;)
+      first = choiceOf(conditions[i], number(least + i), first);
+    return first;
   }
 
   std::vector<ExprRef> instancesOf(const Expr &e, const ExprRef &domain) {
@@ -184,9 +200,10 @@ private:
       ExprRef part = substitute(e.operands[1], {{e.variable.get(), value}}), counts = isInDomain(value, domain);
       // A minimum that may have no value cannot wait in a variable, so all its indices are copied.
       part = part->op == Op::Min || part->op == Op::Max ? unroll(part) : expression(part);
-      instances.push_back(e.op == Op::Forall   ? eitherOf(negation(counts), part)
-                          : e.op == Op::Exists ? bothOf(counts, part)
-                                               : choiceOf(counts, part, neutralOf(e.op)));
+      instances.push_back(e.op == Op::Forall ? eitherOf(negation(counts), part)
+                          : e.op == Op::Exists || e.op == Op::First
+                              ? bothOf(counts, part)
+                              : choiceOf(counts, part, neutralOf(e.op, part->type)));
       return !hasFailed && !decides(e.op, *instances.back());
     });
     return instances;
@@ -209,7 +226,8 @@ private:
       Stmt instance{Kind::Instance,
                     choice.range,
                     {testOf(choice, value), statement(substitute(choice.children.front(), {{&variable, value}}))}};
-      instance.text = variable.name + " = " + textOf(value->type, *value->constant);
+      if (!variable.name.empty())
+        instance.text = variable.name + " = " + textOf(value->type, *value->constant);
       branches.push_back(make(std::move(instance)));
       return !hasFailed;
     });

@@ -24,6 +24,9 @@ struct DataType::Node {
   QueueTraits traits = {};
   std::vector<std::string> members = {};
   std::vector<DataType> fields = {};
+  std::optional<DataType> index = {}; ///< Unless it is the positions from 0.
+  std::vector<DataType> alternatives = {};
+  std::vector<std::vector<uint32_t>> fieldsByTag = {};
 
   // These follow from the others.
   size_t number = 0;
@@ -42,7 +45,8 @@ static std::vector<Column> layOutType(DataType type) {
       if (type.isArray())
         column.type = DataType::array(column.type.innermost(), column.length() * type.size());
       column.steps.insert(column.steps.begin(),
-                          type.isArray() ? PartStep{{}, type.size()} : PartStep{type.members()[part]});
+                          type.isArray() ? PartStep{{}, type.size(), type.index()} : PartStep{type.members()[part]});
+      column.isInVariant |= type.hasVariants();
       all.push_back(std::move(column));
     }
   return all;
@@ -53,10 +57,11 @@ DataType::DataType(Node described) {
   static auto &known = *new StringMap<Node>;
   static auto &lock = *new std::recursive_mutex;
   std::string key = described.name + ":" + join(described.members, ",");
-  for (DataType field : described.fields)
+  for (DataType field : concat<DataType>(described.fields, described.alternatives))
     key += ":" + std::to_string(field.node->number);
-  if (described.element)
-    key += ":" + std::to_string(described.element->node->number);
+  for (const std::optional<DataType> &inner : {described.element, described.index})
+    if (inner)
+      key += ":" + std::to_string(inner->node->number);
 
   std::lock_guard guard(lock);
   auto [entry, isNew] = known.try_emplace(key, std::move(described));
@@ -112,6 +117,64 @@ DataType DataType::array(DataType element, uint32_t size) {
   return DataType({.kind = Kind::Array, .name = name, .size = size, .element = element});
 }
 
+DataType DataType::array(DataType element, DataType index) {
+  auto size = static_cast<uint32_t>(static_cast<int64_t>(index.valueCount()));
+  if (index == positions(size))
+    return array(element, size);
+  std::string name = element.name();
+  name.insert(element.innermost().name().size(), "[" + index.name() + "]");
+  return DataType({.kind = Kind::Array, .name = name, .size = size, .element = element, .index = index});
+}
+
+static DataType::Node sequenceNode(DataType::Kind kind, const std::string &word, DataType element, uint32_t capacity) {
+  return {.kind = kind,
+          .name = word + "<" + element.name() + ", " + std::to_string(capacity) + ">",
+          .size = capacity,
+          .element = element,
+          .members = {"length", "item"},
+          .fields = {DataType::positions(capacity + 1), DataType::array(element, capacity)}};
+}
+
+DataType DataType::list(DataType element, uint32_t capacity) {
+  return DataType(sequenceNode(Kind::List, "list", element, capacity));
+}
+
+DataType DataType::sortedSet(DataType member, uint32_t capacity) {
+  return DataType(sequenceNode(Kind::SortedSet, "set", member, capacity));
+}
+
+DataType DataType::option(DataType value) {
+  return DataType({.kind = Kind::Option,
+                   .name = value.name() + "?",
+                   .size = 1,
+                   .element = value,
+                   .members = {"some", "value"},
+                   .fields = {boolean(), value}});
+}
+
+DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
+  Node all{.kind = Kind::Union, .name = name.str(), .members = {"tag"}, .fields = {DataType()}};
+  std::vector<std::string> tags;
+  std::vector<std::pair<std::string, DataType>> known(1);
+  for (DataType record : alternatives) {
+    tags.push_back(record.name());
+    std::vector<uint32_t> &own = all.fieldsByTag.emplace_back();
+    for (auto [member, type] : zip(record.members(), record.parts())) {
+      if (own.emplace_back(llvm::find(known, std::pair(member, type)) - known.begin()) < known.size())
+        continue;
+      known.emplace_back(member, type);
+      all.fields.push_back(type);
+      std::string unique = member;
+      while (is_contained(all.members, unique))
+        unique.insert(0, record.name() + "_");
+      all.members.push_back(unique);
+    }
+  }
+  all.fields.front() = enumeration("tag of " + all.name, std::move(tags));
+  all.alternatives = std::move(alternatives);
+  return DataType(std::move(all));
+}
+
 DataType DataType::set(DataType member) {
   auto size = static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
   return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
@@ -157,6 +220,38 @@ DataType DataType::element() const {
 
 uint32_t DataType::size() const {
   return node->size;
+}
+
+DataType DataType::index() const {
+  return node->index.value_or(positions(size()));
+}
+
+ArrayRef<DataType> DataType::alternatives() const {
+  return node->alternatives;
+}
+
+ArrayRef<uint32_t> DataType::fieldsOf(uint32_t tag) const {
+  return node->fieldsByTag[tag];
+}
+
+uint32_t DataType::variantCount() const {
+  return isUnion() ? alternatives().size() : hasVariants() ? size() + 1 : 0;
+}
+
+bool DataType::hasSlot(uint32_t variant, uint32_t slot) const {
+  return isUnion() ? is_contained(fieldsOf(variant), slot + 1) : slot < variant;
+}
+
+uint32_t DataType::sortedCapacity() const {
+  uint32_t most = isSortedSet() ? size() : 0;
+  if (isPadded())
+    for (DataType inner : parts())
+      most = std::max(most, inner.sortedCapacity());
+  return most;
+}
+
+bool DataType::isPadded() const {
+  return any_of(columns(), std::mem_fn(&Column::isInVariant));
 }
 
 QueueTraits DataType::traits() const {
@@ -222,37 +317,6 @@ bool DataType::isFinite() const {
                  [](const Column &column) { return column.item.is(Kind::Int) || column.item.is(Kind::Real); });
 }
 
-DynamicAPInt DataType::valueCount() const {
-  DynamicAPInt count(isFinite() ? 1 : 0);
-  for (const Column &column : columns()) {
-    DynamicAPInt factor = column.type.innermost().high() - column.type.innermost().low() + 1;
-    for (uint32_t exponent = column.length(); exponent != 0; exponent /= 2) {
-      if (exponent % 2 != 0)
-        count *= factor;
-      if (exponent > 1)
-        factor = factor * factor;
-    }
-  }
-  return count;
-}
-
-std::vector<Rational> DataType::valueAt(DynamicAPInt position) const {
-  std::vector<DataType> types = scalars();
-  std::vector<Rational> value(types.size());
-  for (size_t i = types.size(); i-- > 0; position /= types[i].valueCount())
-    value[i] = types[i].low() + position % types[i].valueCount();
-  return value;
-}
-
-std::optional<DynamicAPInt> DataType::positionOf(ArrayRef<Rational> value) const {
-  if (!holds(value))
-    return std::nullopt;
-  DynamicAPInt position(0);
-  for (auto [type, scalar] : zip(scalars(), value))
-    position = position * type.valueCount() + scalar.numerator - type.low();
-  return position;
-}
-
 bool DataType::holds(ArrayRef<Rational> value) const {
   return equal(scalars(), value, [](DataType type, const Rational &scalar) {
     return !type.isFinite() || (type.low() <= scalar.numerator && scalar.numerator <= type.high());
@@ -269,7 +333,7 @@ std::vector<Rational> DataType::leastValue() const {
 DataType DataType::valueType() const {
   if (!innermost().is(Kind::Range))
     return *this;
-  return isArray() ? array(element().valueType(), size()) : DataType();
+  return isArray() ? array(element().valueType(), index()) : DataType();
 }
 
 static void distributeScalars(DataType type, MutableArrayRef<std::vector<uint32_t>> columns, uint32_t &next) {

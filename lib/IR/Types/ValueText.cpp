@@ -54,6 +54,17 @@ std::string textOf(DataType type, ArrayRef<Rational> value) {
     return type.members()[static_cast<size_t>(static_cast<int64_t>(value.front().numerator))];
   case Kind::Queue:
     return textOfQueue(type, value);
+  case Kind::Option:
+    return isTrue(value.front()) ? textOf(type.element(), value.drop_front()) : "none";
+  case Kind::Union:
+    for (uint32_t field : type.fieldsOf(int64_t(value.front().numerator)))
+      parts.push_back(textOf(type.part(field), partOfValue(type, value, field)));
+    return textOf(type.part(0), value) + "{" + join(parts, ", ") + "}";
+  case Kind::List:
+  case Kind::SortedSet:
+    for (uint32_t i = 0; i < type.size() && value.front().numerator > int64_t(i); ++i)
+      parts.push_back(textOf(type.element(), partOfValue(type.part(1), value.drop_front(), i)));
+    break;
   case Kind::Set:
     parts = memberTexts(type, value);
     break;
@@ -66,6 +77,10 @@ std::string textOf(DataType type, ArrayRef<Rational> value) {
   return "{" + join(parts, ", ") + "}";
 }
 
+std::string indexText(DataType index, uint64_t position) {
+  return textOf(index, Rational(index.low() + int64_t(position)));
+}
+
 std::vector<std::string> memberTexts(DataType set, ArrayRef<Rational> flags) {
   std::vector<std::string> texts;
   for (auto [position, flag] : enumerate(flags))
@@ -74,7 +89,22 @@ std::vector<std::string> memberTexts(DataType set, ArrayRef<Rational> flags) {
   return texts;
 }
 
+static json::Value jsonOfVariant(DataType type, ArrayRef<int64_t> value) {
+  auto variant = static_cast<uint32_t>(value.front());
+  if (type.isOption())
+    return variant == 0 ? json::Value("none") : jsonOf(type.element(), value.drop_front());
+  if (type.isSequence())
+    return variant == 0 ? json::Array() : jsonOf(DataType::array(type.element(), variant), value.drop_front());
+  DataType alternative = type.alternatives()[variant];
+  json::Object members;
+  for (auto [name, field] : zip(alternative.members(), type.fieldsOf(variant)))
+    members[name] = jsonOf(type.part(field), partOfValue(type, value, field));
+  return json::Object{{alternative.name(), std::move(members)}};
+}
+
 json::Value jsonOf(DataType type, ArrayRef<int64_t> value) {
+  if (type.hasVariants())
+    return jsonOfVariant(type, value);
   if (type.isEnum())
     return type.members()[value.front()];
   if (type.isScalar())

@@ -299,6 +299,8 @@ private:
       probeGuarded(text, ";");
     } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
       visit(*choice->body, scope, mayWait);
+    } else if (const auto *fair = dyn_cast<ast::FairStatement>(&statement)) {
+      visit(*fair->body, scope, mayWait);
     } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
       visit(*unfair->body, scope, mayWait);
     } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

@@ -95,8 +95,8 @@ void Contents::addDefinition(const ast::Definition &definition) {
   else if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition))
     add(formula->formula);
   else if (isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::FunctionDefinition, ast::SetDefinition,
-               ast::ProgressDefinition, ast::FluentDefinition, ast::InvariantDefinition, ast::MacroDefinition>(
-               definition))
+               ast::ProgressDefinition, ast::FluentDefinition, ast::InvariantDefinition, ast::MacroDefinition,
+               ast::RestrictionDefinition>(definition))
     addChildren(&definition);
 }
 

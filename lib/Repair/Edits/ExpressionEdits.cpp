@@ -92,7 +92,8 @@ private:
       return changeBinary(*binary);
     if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
       put(EditKind::Operator, e, spellingOf(unary->operand->range));
-    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) // The words stand in pairs.
+    if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
+        quantifier && quantifier->word <= ast::QuantifierExpr::Word::Max) // The words stand in pairs.
       put(EditKind::Operator, codeTokensOf(text).front().text,
           ast::QuantifierExpr::Spellings[static_cast<size_t>(quantifier->word) ^ 1]);
     if (where->isCondition && isa<ast::CallExpr, ast::PathExpr, ast::PartExpr>(e))

@@ -362,10 +362,18 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
     }
     addBody(choice->body, scope);
     rows.back().isChosen = true;
+  } else if (const auto *each = dyn_cast<ast::ForEachStatement>(&statement)) {
+    for (const ast::IndexSpec &index : each->indices) {
+      subject = index.range;
+      add(index, scope);
+    }
+    addBody(each->body, scope);
   } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
     for (const ast::SwitchStatement::Case &one : dispatch->cases)
       if (!one.body->items.empty())
         addRow(one.body->items, scope, /*lacksBraces=*/false);
+  } else if (const auto *fair = dyn_cast<ast::FairStatement>(&statement)) {
+    addBody(fair->body, scope);
   } else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(&statement)) {
     addBody(unfair->body, scope);
   } else if (const auto *idle = dyn_cast<ast::IdleStatement>(&statement)) {

@@ -239,7 +239,7 @@ private:
           liveVariables(*programs, variable.component)[owner.initial][id])
         open.push_back(value);
     }
-    std::string values = join(describeValues(open, /*withInner=*/false), ", ");
+    std::string values = join(describeColumns(open, /*withInner=*/false), ", ");
     return values.empty() ? "" : ", with " + values;
   }
 

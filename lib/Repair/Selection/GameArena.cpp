@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/JointMonitor.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -116,6 +117,8 @@ bool GameArena::findProbes() {
        system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
     for (VariableId id : t.action.variablesRead())
       noticed.insert(id);
+  for (VariableId id : observedVariables(system))
+    noticed.insert(id);
   auto isProbe = [&](LabelId label) { return is_contained(system.labels->path(label), PathPart(SiteProbeGap)); };
   bool isShown = !choices.empty();
   for (const Program &program : system.components) {

@@ -48,7 +48,7 @@ static bool checkPlaceOfHole(SMRange place, const HoleSite *hole, Frontend &fron
     diagnostics.error(place, "a hole cannot stand in a `given` definition")
         .note("a repair never changes what is given; remove that word, or write out what is meant");
   else if (isa<ast::GoalDefinition, ast::InvariantDefinition, ast::FormulaDefinition, ast::FluentDefinition,
-               ast::ProgressDefinition>(around) ||
+               ast::ProgressDefinition, ast::RestrictionDefinition>(around) ||
            (process && (process->modifiers.property || process->modifiers.observer)))
     diagnostics.error(place, "a hole cannot stand in a property or a goal")
         .note("these decide how holes are filled, so write out what is meant");

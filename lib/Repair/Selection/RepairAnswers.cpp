@@ -59,7 +59,16 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
                              (question.property.empty() || question.property == DefaultProgress);
   tolerateMissingActions(lowering);
   Checker checker(lowering, options);
-  std::vector<Answer> results = isDefault ? checker.run(question.system) : checker.ask(asked);
+  // A mapping stands only in its goal. Several goals about the same two systems count as one question.
+  std::vector<Answer> results;
+  bool isAlsoPlain = false;
+  for (const Goal *goal : model.goalsAbout(question.system, question.property))
+    if (goal->kind == question.kind && !goal->mapping.empty())
+      append_range(results, checker.ask(Question(options, *goal)));
+    else
+      isAlsoPlain |= goal->kind == question.kind;
+  if (results.empty() || isAlsoPlain)
+    append_range(results, isDefault ? checker.run(question.system) : checker.ask(asked));
   asked.method = {};
   for (Answer &result : results)
     if (result.tree && result.answeredBy) // A repair starts from a run.

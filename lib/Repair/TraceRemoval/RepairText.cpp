@@ -116,8 +116,10 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
   if (!edits) {
     if (hasParameters(definition))
       return problem("'" + target.definition + "' has parameters, which it would not have if it were written anew");
-    if (model && (model->restart || model->unfair.isValid()))
+    if (model && (model->restart || model->unfair.isValid() || model->fairness.isValid()))
       return problem("'" + target.definition + "' has steps that fairness would force if it were written anew");
+    if (model && !model->steps.empty())
+      return problem("'" + target.definition + "' has named steps, which would be actions if it were written anew");
     Expected<std::string> anew =
         model ? componentText(target, copy, repair) : processText(target, copy, repair, loaded.lowering().theBudget());
     if (!anew)

@@ -141,7 +141,7 @@ Error Exercise::loadJudge(const Budget &budget) {
   for (const ast::Definition *definition : written->frontend().files().back().definitions) {
     StringRef old = spellingOf(definition->range);
     size_t offset = old.begin() - written->text().begin();
-    if (isa<ast::InvariantDefinition>(definition))
+    if (isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition))
       blanks.push_back({offset, old.size(), ""});
     for (const Goal &goal : written->theModel().goals)
       if (goal.range.Start == definition->range.Start && looksInside(goal, written->theModel()))
@@ -521,7 +521,8 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
   Method named = {question.method.engine, question.method.mayDivide};
-  question.goal = nullptr; // Its place is in the exercise, and a slip in its method is not the student's.
+  if (goal.mapping.empty())
+    question.goal = nullptr; // Its place is in the exercise, and a slip in its method is not the student's.
   std::vector<Answer> results;
   auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
     question.method = method;

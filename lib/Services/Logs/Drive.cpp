@@ -199,7 +199,7 @@ void Campaign::isolate() {
 
 Expected<DriveResult> Campaign::run() {
   result.system = subject.options.system;
-  if (subject.stepper.initial().empty() ||
+  if (subject.stepper.initialRows().empty() ||
       none_of(subject.rules.all, [&](const StepRule &rule) { return inputs.isSent(rule); }))
     return problem("'" + result.system +
                    "' takes no inputs: it needs an operation that no component calls, or a channel that none writes");

@@ -129,8 +129,9 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
   LogSearch search(*parts, order,
                    options.certify || options.coverage ? LogSearch::Aim::WholeRun : LogSearch::Aim::LastSteps);
   parts->stepper.omission = nullptr;
-  if (Row row = parts->stepper.initial(); !row.empty()) {
-    search.run(row);
+  if (std::vector<Row> starts = parts->stepper.initialRows(); !starts.empty()) {
+    search.run(starts);
+    Row &row = starts.front();
     search.best->unpack(row);
     result.events = search.explainedIn(row);
   }

@@ -94,6 +94,40 @@ static Error readSet(DataType set, const json::Value &value, Numbers &numbers) {
   return Error::success();
 }
 
+/// Reads the slots that a list, a sorted set, an option or a union has in use, as jsonOf() writes them.
+static Error readVariant(const DataType &type, const json::Value &value, Numbers &numbers) {
+  Numbers all;
+  for (const Rational &scalar : type.leastValue())
+    all.push_back(static_cast<int64_t>(scalar.numerator));
+  std::vector<Numbers> slots;
+  const json::Array *items = value.getAsArray();
+  const json::Object *tagged = value.getAsObject();
+  std::optional<uint32_t> tag =
+      tagged && tagged->size() == 1 ? type.part(0).find(tagged->begin()->first) : std::nullopt;
+  if (type.isUnion() ? !tag : type.isSequence() && (!items || items->size() > type.size()))
+    return problem(jsonText(value) + " is no value of the type " + toString(type));
+  if (type.isUnion()) {
+    DataType record = type.alternatives()[all.front() = *tag];
+    if (Error error = readValue(record, tagged->begin()->second, slots.emplace_back()))
+      return error;
+    for (auto [member, field] : enumerate(type.fieldsOf(*tag)))
+      std::copy_n(slots.front().data() + record.offsetOf(member), type.part(field).scalarCount(),
+                  all.data() + type.offsetOf(field));
+  } else if (value.getAsString() != "none") {
+    for (const json::Value &item : type.isOption() ? ArrayRef(value) : ArrayRef(items->data(), items->size()))
+      if (Error error = readValue(type.element(), item, slots.emplace_back()))
+        return error;
+    if (type.isSortedSet()) {
+      sort(slots);
+      slots.erase(llvm::unique(slots), slots.end());
+    }
+    for (const Numbers &slot : slots)
+      copy(slot, all.data() + type.offsetOfSlot(all.front()++));
+  }
+  append_range(numbers, all);
+  return Error::success();
+}
+
 static Error readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
   if (value.getAsNull()) {
     numbers.append(type.scalarCount(), Open);
@@ -103,6 +137,8 @@ static Error readValue(const DataType &type, const json::Value &value, Numbers &
     return readScalar(type.kind() == DataType::Kind::Bool, type, value, numbers);
   if (type.isSet())
     return readSet(type, value, numbers);
+  if (type.hasVariants())
+    return readVariant(type, value, numbers);
   std::vector<DataType> types = type.parts();
   std::vector<json::Value> parts(types.size(), nullptr);
   if (const json::Array *array = value.getAsArray(); array && array->size() == types.size()) {
@@ -127,7 +163,7 @@ static Error readValue(const DataType &type, const json::Value &value, Numbers &
 static Error readSpread(const DataType &type, bool isSpread, ArrayRef<json::Value> &values, Numbers &numbers) {
   if (values.empty())
     return readValue(type, nullptr, numbers);
-  if (type.isScalar() || type.isSet() || !isSpread)
+  if (type.isScalar() || type.isSet() || type.hasVariants() || !isSpread)
     return readValue(type, std::exchange(values, values.drop_front()).front(), numbers);
   for (const DataType &part : type.parts())
     if (Error error = readSpread(part, !values.empty() && values.front().kind() < json::Value::Array, values, numbers))
@@ -192,12 +228,29 @@ static std::string nameInTraces(const ProgramVariable &variable, const ProgramSy
              : component.shownName + variable.name.substr(component.name.size());
 }
 
+/// A variable with a list, a sorted set, an option or a union in it is read as a whole, by its type.
+static bool isReadWhole(const ProgramVariable &column) {
+  return column.written && column.written->type.isPadded();
+}
+
+/// The first column of such a variable stands for all, under the name of the variable.
+static ProgramVariable asLogged(ProgramVariable column) {
+  if (!isReadWhole(column))
+    return column;
+  column.isScratch |= column.written->column != 0;
+  for (const PartStep &step : reverse(column.written->steps))
+    if (!step.member.empty())
+      column.name.resize(column.name.rfind('.'));
+  return column;
+}
+
 ArrayRef<VariableId> StateReader::find(const std::string &name) {
   auto [known, isNew] = found.try_emplace(owner + " " + prefix + " " + name);
   if (!isNew)
     return known->second;
   std::vector<VariableId> own, exact, others;
-  for (auto [id, variable] : enumerate(rules.system.variables)) {
+  for (auto [id, column] : enumerate(rules.system.variables)) {
+    ProgramVariable variable = asLogged(column);
     NameParts parts = partsOf(variable.name);
     bool isExact = parts == partsOf(name) || partsOf(nameInTraces(variable, rules.system)) == partsOf(name);
     if (!variable.isScratch && (isExact || variable.name.ends_with("." + name)))
@@ -216,8 +269,23 @@ Error StateReader::read(const json::Value &state, StringRef component, StringRef
                              : problem("the state has to be an object with variables");
 }
 
+Error StateReader::readWhole(const json::Value &value, const std::string &name, VariableId first, SlotValues &values) {
+  const DeclaredVariable &variable = *declared.find(first);
+  Numbers numbers;
+  if (Error error = readValue(variable.type, value, numbers))
+    return problem("in '" + name + "', " + toString(std::move(error)));
+  for (auto [column, scalars] : zip(variable.columns, variable.positions))
+    for (auto [element, scalar] : enumerate(scalars))
+      if (numbers[scalar] != Open)
+        values.emplace_back(rules.slots.slotOf(column) + element, numbers[scalar]);
+  return Error::success();
+}
+
 Error StateReader::readPart(const json::Value &value, const std::string &name, uint64_t index, uint64_t count,
                             SlotValues &values) {
+  if (ArrayRef<VariableId> whole = find(name);
+      whole.size() == 1 && declared.find(whole.front()) && isReadWhole(rules.system.variables[whole.front()]))
+    return readWhole(value, name, whole.front(), values);
   if (const json::Object *object = value.getAsObject())
     for (const auto *member : json::sortedElements(*object))
       if (Error error =

@@ -5,6 +5,7 @@
 
 #include "Stepper.h"
 
+#include "tenon/Check/Runs/DeclaredVariables.h"
 #include "llvm/Support/JSON.h"
 
 namespace tenon::logs {
@@ -30,7 +31,7 @@ std::string describeCall(const NamedAction &action, llvm::ArrayRef<int64_t> numb
 /// Reads the member `state` of events.
 class StateReader {
 public:
-  explicit StateReader(const Rules &table) : rules(table) {}
+  explicit StateReader(const Rules &table) : rules(table), declared(table.system) {}
   /// A name without a prefix is first sought among the variables of `component`. Of several others, those under
   /// `eventPrefix` are meant.
   llvm::Error read(const llvm::json::Value &state, llvm::StringRef component, llvm::StringRef eventPrefix,
@@ -40,9 +41,11 @@ private:
   /// The value is number `index` of `count` in the arrays around it.
   llvm::Error readPart(const llvm::json::Value &value, const std::string &name, uint64_t index, uint64_t count,
                        SlotValues &values);
+  llvm::Error readWhole(const llvm::json::Value &value, const std::string &name, VariableId first, SlotValues &values);
   llvm::ArrayRef<VariableId> find(const std::string &name);
 
   const Rules &rules;
+  DeclaredVariables declared;
   std::string owner, prefix;
   llvm::StringMap<std::vector<VariableId>> found;
 };

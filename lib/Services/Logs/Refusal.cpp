@@ -5,6 +5,7 @@
 #include "Surroundings.h"
 #include "Witness.h"
 
+#include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/Lower/Participants.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -101,10 +102,18 @@ std::string RefusalFinder::valuesRead(const StepRule &rule) const {
   dropUnusedSlots(subject.rules, state);
   const StepSlots &slots = subject.rules.slots;
   std::vector<std::string> texts;
-  for (auto [id, variable] : enumerate(programs.variables))
-    if (!variable.isScratch && !state.values[id].elements.empty() && texts.size() < Few &&
-        rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) >= 0)
-      texts.push_back(variable.name + " = " + printValue(state.values[id], variable.item));
+  DeclaredVariables declared(programs);
+  for (auto [id, variable] : enumerate(programs.variables)) {
+    if (variable.isScratch || state.values[id].elements.empty() || texts.size() == Few ||
+        rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) < 0)
+      continue;
+    const DeclaredVariable *whole = declared.find(id);
+    std::string text = whole && whole->type.isPadded()
+                           ? whole->owner + whole->root + " = " + namedTextOf(whole->type, whole->valueIn(state.values))
+                           : variable.name + " = " + printValue(state.values[id], variable.item);
+    if (!is_contained(texts, text))
+      texts.push_back(std::move(text));
+  }
   return texts.empty() ? "" : ", with " + join(texts, ", ");
 }
 

@@ -3,6 +3,7 @@
 #include "Rules.h"
 
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -97,6 +98,8 @@ void Rules::findUsers() {
 }
 
 static std::shared_ptr<const MessageType> messageTypeOf(const ProgramAction &action) {
+  if (action.signature)
+    return action.signature;
   if (action.message && action.communicates())
     return action.message;
   std::vector<DataType> parameters;
@@ -148,6 +151,8 @@ void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransitio
   access.reads.set(component);
   if (transition.from != transition.to)
     access.writes.set(component);
+  for (VariableId id : system.bound ? variablesOf(system.bound) : std::vector<VariableId>())
+    access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
   if (!action.halves.empty()) { // Its partners may decide which elements it uses.
     for (VariableId id : action.variablesRead())
       access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
@@ -161,8 +166,8 @@ void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransitio
     part.updates.push_back({store.variable, store.index ? terms.store(whole, store.index, store.value) : store.value});
   }
   SmallVector<Term, 8> read{action.guard ? action.guard : terms.boolean(true), action.defined, action.guardAfter,
-                            action.definedAfter};
-  append_range(read, action.sent);
+                            action.definedAfter, action.fits};
+  append_range(read, concat<const Term>(action.sent, action.arguments));
   for (Term term : read)
     if (term) {
       part.guard = term;
@@ -176,12 +181,19 @@ void Rules::addWatcher(const Program &monitor, unsigned slot) {
   for (const ProgramTransition &transition : monitor.transitions)
     for (VariableId id : transition.action.variablesRead())
       read.set(slots.slotOf(id), slots.slotOf(id + 1));
+  bool seesAll = false;
+  for (const ProgramTransition &transition : monitor.transitions)
+    for (VariableId id : transition.breach ? variablesOf(transition.breach) : std::vector<VariableId>()) {
+      id %= system.variables.size();
+      read.set(slots.slotOf(id), slots.slotOf(id + 1));
+      seesAll = true;
+    }
   for (auto [number, component] : enumerate(components))
     read[number] = !component.alwaysAccepts;
   watched |= read;
   for (StepRule &rule : all) {
     LabelId seen = system.visible(rule.transition->action.label);
-    if (rule.access.writes.anyCommon(read) || is_contained(monitor.events, seen) ||
+    if (seesAll || rule.access.writes.anyCommon(read) || is_contained(monitor.events, seen) ||
         is_contained(monitor.channels, seen))
       rule.access.writes.set(slot);
   }

@@ -41,7 +41,7 @@ std::vector<DataValue> valuesOf(ArrayRef<Term> sorts, ArrayRef<int64_t> numbers)
 }
 
 /// It is empty if the system begins in ERROR, or with a number that is too long.
-Row Stepper::initial() {
+Row Stepper::rowOfInitializers() {
   Row row;
   append_range(row, initialPlace(rules.system));
   if (is_contained(row, ErrorLocation))
@@ -59,6 +59,24 @@ Row Stepper::initial() {
       row[rules.slots.slotOf(id) + element] = static_cast<int64_t>(number.numerator);
   }
   return row;
+}
+
+std::vector<Row> Stepper::initialRows() {
+  Row common = rowOfInitializers();
+  if (common.empty())
+    return {};
+  const InitialRows *solutions = rules.system.initialRows.get();
+  if (!solutions)
+    return {common};
+  std::vector<Row> rows;
+  for (ArrayRef<int64_t> solution : solutions->rows) {
+    Row &row = rows.emplace_back(common);
+    const int64_t *number = solution.begin();
+    for (VariableId id : solutions->variables)
+      for (unsigned slot = rules.slots.slotOf(id); slot < rules.slots.slotOf(id + 1); ++slot)
+        row[slot] = *number++;
+  }
+  return rows;
 }
 
 ConcreteState Stepper::concrete(const Row &row) const {

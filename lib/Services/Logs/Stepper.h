@@ -46,7 +46,8 @@ public:
   /// Where the environment has more than `maxWhole` messages, only values near the `numbers` are tried.
   Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
 
-  Row initial();
+  /// There are several only if the system has `initially`, and none if it begins in ERROR or with too long a number.
+  std::vector<Row> initialRows();
   /// Visits the steps of a rule whose messages fit `wanted`, which may be too short. The leader must be at the rule,
   /// which must read no Open slot. `visit` must not take steps.
   void take(const StepRule &rule, const Row &row, llvm::ArrayRef<int64_t> wanted,
@@ -67,6 +68,7 @@ public:
   const char *omission = nullptr;
 
 private:
+  Row rowOfInitializers();
   llvm::ArrayRef<FlatStep> stepsOf(const StepRule &rule, const Row &row);
   FlatStep flatten(const StepRule &rule, SystemStep step) const;
   void addStores(FlatStep &flat, VariableId variable, Term value) const;

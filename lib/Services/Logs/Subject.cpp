@@ -113,7 +113,16 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
     Lowered<ProgramSystem> programs = lowerSystem(*data, lowering, {.isOpen = isOpen});
     if (!programs)
       return errorOf(programs.failure(), lowering);
+    if (programs->initially && !programs->initialRows)
+      return problem("'" + system +
+                     "' has too many initial states to try them all; give the variables of `initially` and `bound` "
+                     "initializers or small ranges");
     result.programs = std::move(*programs);
+    result.programs.cuts = CutSteps::Vanish;
+    for (const Program &program : result.programs.components) // A log can have the arguments of any step.
+      for (const ProgramTransition &transition : program.transitions)
+        for (Term argument : transition.action.arguments)
+          append_range(result.programs.observed, variablesOf(argument));
   }
   result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent);
   result.strayInvariants = noteStrayInvariants(system, lowering);

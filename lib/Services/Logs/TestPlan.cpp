@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subject(system), inputs(table) {
-  Row row = inputs.stepper.initial();
+  Row row = inputs.stepper.initialRows().front();
   for (unsigned slot = 0; slot < subject.rules.slots.size(); ++slot)
     if (row[slot] == Open) {
       Numbers values = inputs.stepper.choicesAt(slot);

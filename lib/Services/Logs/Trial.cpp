@@ -13,8 +13,9 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-Trial::Trial(Subject &system, Inputs &table, Adapter &program)
-    : subject(&system), inputs(&table), adapter(&program), states{makeIntrusiveRefCnt<Node>(system.stepper.initial())} {
+Trial::Trial(Subject &system, Inputs &table, Adapter &program) : subject(&system), inputs(&table), adapter(&program) {
+  for (const Row &row : system.stepper.initialRows())
+    states.push_back(makeIntrusiveRefCnt<Node>(row));
   exchange(json::Object{{"reset", true}}, nullptr);
 }
 

@@ -2,6 +2,8 @@
 
 #include "Watch.h"
 
+#include "tenon/Core/Program/StepConditions.h"
+
 using namespace llvm;
 
 namespace tenon::logs {
@@ -45,6 +47,21 @@ void Watch::settle(size_t watcher, Place locations, Row &row) {
   row[first + watcher] = known->second;
 }
 
+bool Watch::isBreach(const Program &monitor, const Row &before, const Row &after) {
+  return any_of(monitor.from(monitor.initial), [&](const ProgramTransition &transition) {
+    if (!transition.breach)
+      return false;
+    if (!overSteps) {
+      twoRows = twoRowsOf(stepper.rules.system.variables);
+      overSteps = std::make_unique<RowEvaluator>(twoRows);
+    }
+    size_t count = stepper.rules.slots.size() - stepper.rules.components.size();
+    Row both = stepper.valuesIn(after).take_front(count);
+    append_range(both, stepper.valuesIn(before).take_front(count));
+    return overSteps->holds(transition.breach, both);
+  });
+}
+
 void Watch::follow(const Row &before, const Move &move) {
   const StepRule &rule = *move.step.rule;
   for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
@@ -67,6 +84,8 @@ void Watch::follow(const Row &before, const Move &move) {
       }
       stepper.evaluator.setInputs({});
     }
+    if (isBreach(monitor.program, before, move.next))
+      locations.push_back(ErrorLocation);
     settle(i, std::move(locations), move.next);
   }
 }

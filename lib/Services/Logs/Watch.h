@@ -24,6 +24,7 @@ public:
   }
 
 private:
+  bool isBreach(const Program &monitor, const Row &before, const Row &after);
   void settle(size_t watcher, Place locations, Row &row);
 
   Stepper &stepper;
@@ -31,6 +32,8 @@ private:
   unsigned first;
   std::vector<Place> sets;
   std::map<Place, int64_t> numbers;
+  std::vector<ProgramVariable> twoRows;
+  std::unique_ptr<RowEvaluator> overSteps; ///< It reads `twoRows`, and is made for the first invariant with `old`.
 };
 
 } // namespace tenon::logs

@@ -133,7 +133,7 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
                                      "fluent",  "assert",     "import",  "include",     "property", "deterministic",
                                      "minimal", "constraint", "compose", "ltl_property"};
   static const StringSet<> Contextual = {"component", "observer", "channel",   "struct", "operation",
-                                         "given",     "shared",   "invariant", "enum"};
+                                         "given",     "shared",   "invariant", "enum",   "union"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
   bool isGoalWord =
@@ -201,8 +201,7 @@ private:
     return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
   }
   void enter(const TextToken &token) {
-    if ((token.text == "component" || token.text == "struct" || token.text == "enum") &&
-        token.kind == TextToken::Kind::Keyword)
+    if (is_contained({"component", "struct", "union", "enum"}, token.text) && token.kind == TextToken::Kind::Keyword)
       inComponent = true;
     if (token.text == "{" || token.text == "(" || token.text == "[")
       ++depth;
@@ -344,7 +343,7 @@ Place Completer::placeFromTokens() const {
   std::vector<StringRef> open = bracketsOpenAfter(before);
   bool isComposite =
       any_of(ArrayRef(before).take_front(5), [](const TextToken &t) { return t.text == "||"; }) && first != "assert";
-  if (((first == "component" || first == "struct") && is_contained(open, "{")) || first == "operation" ||
+  if ((is_contained({"component", "struct", "union"}, first) && is_contained(open, "{")) || first == "operation" ||
       !functionNameAt(before).empty())
     return Place::Component;
   if (!open.empty() && open.back() == "[")
@@ -519,6 +518,7 @@ void Completer::offer(Place place) {
       addWords({"lock", "unlock", "wait", "signal", "broadcast", "notify", "notifyAll", "join"});
     addWords(
         {"spawn", "thread", "joinAll", "cas", "exchange", "fetchAdd", "any", "switch", "case", "default", "const"});
+    addWords({"step", "weak", "strong", "list", "none", "first", "subsets", "permutations"});
     addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
     addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
     addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
@@ -536,7 +536,7 @@ void Completer::offer(Place place) {
     return offerCondition();
   case Place::Type:
     addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
-    return addWords({"int", "real", "bool", "bits", "mutex", "cond"});
+    return addWords({"int", "real", "bool", "bits", "list", "mutex", "cond"});
   case Place::Values:
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');

@@ -119,8 +119,17 @@ static void writeWrittenForms(json::OStream &json, const Run &run) {
   if (run.programs && !run.initialValues.empty())
     json.attributeArray("changes", [&] {
       for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
-        json.value(json::Array(describeValues(step.values, /*withInner=*/false)));
+        json.value(json::Array(describeColumns(step.values, /*withInner=*/false)));
     });
+  json::Array changes;
+  bool saysMore = false;
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    std::vector<std::string> named = describeValues(step.values, /*withInner=*/false);
+    saysMore = saysMore || named != describeColumns(step.values, /*withInner=*/false);
+    changes.push_back(json::Array(named));
+  }
+  if (saysMore)
+    json.attribute("named_changes", std::move(changes));
 }
 
 void writeEnding(json::OStream &json, const Run &run) {
@@ -519,7 +528,9 @@ void writeJson(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnost
               json.attribute("depth", static_cast<int64_t>(result.statistics.depth));
               json.attribute("storage_bytes", static_cast<int64_t>(result.statistics.storageBytes));
               json.attribute("table_load", result.statistics.tableLoad);
-              writeTexts(json, "notes", result.notes);
+              std::vector<std::string> notes = result.notes;
+              append_range(notes, result.verboseNotes);
+              writeTexts(json, "notes", notes);
               if (!result.attempts.empty())
                 json.attributeObject("attempts", [&] {
                   for (const Attempt &attempt : result.attempts)

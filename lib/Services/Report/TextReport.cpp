@@ -182,7 +182,8 @@ static constexpr size_t LongTrace = 200;
 /// So many terminal sets, too.
 static constexpr size_t ListedSets = 3;
 
-/// The cells are those of writeSteps(). If they do not fit into one line, what the step reads and sets stands below it.
+/// The cells are those of writeSteps(). If they do not fit into one line, what the step chooses, reads and sets stands
+/// below it.
 static void writeStepRow(size_t number, const Run::Step &step, MutableArrayRef<std::string> cells,
                          ArrayRef<size_t> widths, raw_ostream &os) {
   constexpr size_t Indentation = 12, ValuesColumn = 2;
@@ -194,9 +195,9 @@ static void writeStepRow(size_t number, const Run::Step &step, MutableArrayRef<s
     return line + cells.back();
   };
   std::vector<std::string> below;
-  if (joined().size() > MaxTraceLine && !step.reads.empty()) {
-    below.push_back(step.shownReads());
-    cells.front() = step.text;
+  if (joined().size() > MaxTraceLine && (!step.reads.empty() || !step.namedAsides.empty())) {
+    below.push_back(StringRef(step.namedAsides + (step.reads.empty() ? "" : " " + step.shownReads())).ltrim().str());
+    cells.front() = step.namedText.empty() ? step.text : step.namedText;
   }
   if (joined().size() > MaxTraceLine && cells.size() > ValuesColumn && !cells[ValuesColumn].empty())
     below.push_back(std::exchange(cells[ValuesColumn], {}));
@@ -218,7 +219,7 @@ void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &
     std::string movers = join(map_range(step.movers, [&](const std::string &name) { return run.shown(name); }), ", ");
     std::string fluents = join(step.fluents, " && "), values = valuationText(step.values, options.verbose);
     auto &row = rows.emplace_back();
-    row = {step.hiddenAction.empty() || !step.text.empty() ? step.shown()
+    row = {step.hiddenAction.empty() || !step.text.empty() ? step.named()
                                                            : step.action + " (" + step.hiddenAction + ")",
            step.isAlone ? movers + " (alone)" : movers,
            fluents + (fluents.empty() || values.empty() ? "" : "  ") + values, step.lines()};
@@ -476,6 +477,8 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     if (result.contracts())
       writeContracts(result, options, os);
     if (options.verbose) {
+      for (const std::string &note : result.verboseNotes)
+        os << "  " << note << '\n';
       writeSearch(result, os);
       writeEffort(result, os);
       writeInvariant(result, os);

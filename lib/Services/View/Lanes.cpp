@@ -21,10 +21,13 @@ namespace tenon {
 static void addTitles(const ProgramSystem &system, size_t number, json::Object &lane) {
   constexpr size_t MaxElements = 1024;
   json::Object titles, elements;
+  json::Array pieces;
   for (VariableId id = 0; id < system.variables.size(); ++id) {
     const ProgramVariable &variable = system.variables[id];
     if (variable.component != number || variable.isScratch || !variable.written)
       continue;
+    if (variable.written->isChosen || variable.written->type.isPadded())
+      pieces.push_back(utf8(variable.name));
     Valuation valuation = valuationOf(system, id, leastValue(variable));
     if (std::string title = valuation.shownName(); title != variable.name)
       titles[utf8(variable.name)] = utf8(title);
@@ -41,6 +44,8 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
   }
   if (const std::string &title = programAt(system, number).shownName; !title.empty())
     lane["title"] = utf8(title);
+  if (!pieces.empty())
+    lane["pieces"] = std::move(pieces);
   if (!titles.empty())
     lane["titles"] = std::move(titles);
   if (!elements.empty())
@@ -50,7 +55,7 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
 static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
-    if (system.variables[id].component == memory)
+    if (system.variables[id].component == memory && !system.variables[id].linksThreads)
       names.insert(utf8(system.variables[id].name));
   };
   for (const ProgramTransition &access : user.transitions) {
@@ -77,6 +82,11 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   addTitles(system, number, lane);
   if (!lengths.empty())
     lane["lengths"] = std::move(lengths);
+  if (program.isSpawned)
+    lane["spawned"] = true;
+  if (program.isShared &&
+      all_of(system.variables, [&](const ProgramVariable &one) { return one.component != number || one.linksThreads; }))
+    lane["links_threads"] = true;
   if (program.isLibrary)
     lane["library"] = true;
   if (program.isBuffer || program.isShared) {

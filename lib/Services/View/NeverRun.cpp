@@ -13,8 +13,11 @@ std::vector<SMRange> findNeverRun(ArrayRef<Answer> results, Lowering &lowering) 
   // The work is enough for about so many states, so a system that is known to have more is not tried.
   constexpr Work MaxWork = 200 * WorkPerMillisecond;
   constexpr uint64_t MaxStates = 10'000;
+  // A search that ends at a violation has seen only a part of them.
+  constexpr uint64_t MaxStatesToViolation = 2000;
   for (const Answer &result : results)
-    if (result.verdict == Verdict::Unknown || result.statistics.states > MaxStates)
+    if (result.verdict == Verdict::Unknown ||
+        result.statistics.states > (result.verdict == Verdict::Violated ? MaxStatesToViolation : MaxStates))
       return {};
   Budget budget;
   budget.inherit(lowering.theBudget());

@@ -3,8 +3,10 @@
 #include "Runs.h"
 
 #include "Lanes.h"
+#include "StateCells.h"
 
 #include "tenon/Check/Runs/Exchange.h"
+#include "tenon/Check/Runs/Receipts.h"
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/StateNames.h"
@@ -24,10 +26,15 @@ static void writeNames(json::OStream &json, StringRef key, ArrayRef<std::string>
 
 /// Only for arrays and sets is there more to say than the new value.
 static void writeChanged(const Run::Step &step, json::OStream &json) {
-  json::Object changed;
-  for (const Valuation &value : step.values)
+  json::Object changed, named;
+  for (const Valuation &value : step.values) {
     if (!value.isScratch && (value.changed || value.queues))
-      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInner=*/true), utf8));
+      changed[utf8(value.variable)] = json::Array(map_range(describeColumns(value, /*withInner=*/true), utf8));
+    if (value.named)
+      named[utf8(value.variable)] = json::Array(map_range(*value.named, utf8));
+  }
+  if (!named.empty())
+    json.attribute("named_changes", std::move(named));
   if (!changed.empty())
     json.attribute("changed", std::move(changed));
 }
@@ -58,7 +65,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
       json.attribute("lines", utf8(lines));
     if (step.values.empty())
       return;
-    json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
+    json.attribute("changes", utf8(join(describeColumns(step.values, /*withInner=*/false), ", ")));
     writeChanged(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);
@@ -227,6 +234,19 @@ static void addProgram(const Run &run, uint32_t number, RunLanes::Lane &lane) {
   }
 }
 
+static void writeReceipts(ArrayRef<Receipt> receipts, json::OStream &json) {
+  if (!receipts.empty())
+    writeObjects(json, "receipts", receipts, [&](const Receipt &receipt) {
+      json.attribute("sent", receipt.sent + 1);
+      json.attribute("received", receipt.received + 1);
+      json.attribute("from", receipt.from);
+      json.attribute("to", receipt.to);
+      json.attribute("lane", receipt.memory);
+      json.attribute("container", utf8(receipt.container));
+      json.attribute("text", utf8(receipt.text));
+    });
+}
+
 /// A run that was found on transition systems has the names of these, and the property that stood in front of them.
 void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &json) {
   const ProgramSystem &system = *run.programs;
@@ -245,12 +265,14 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
     lanes.addProcess(run, i, /*isMonitor=*/true, systems);
   lanes.write(run, json);
   writeShownValues(run, json);
-  if (run.excerpted)
-    return;
-  std::vector<Watcher> watchers;
-  if (!system.monitor)
-    watchers = watchersOf(result.system, systems.theLowering(), system.reading);
-  json.attribute("stepping", steppingOf(system, systems.theLowering().theBudget(), watchers));
+  DeclaredVariables declared(system);
+  json.attribute("cells", stateCellsOf(run, declared));
+  std::vector<Receipt> receipts = receiptsOf(run, declared, systems.theLowering().theBudget());
+  append_range(receipts, threadReceiptsOf(run));
+  std::ranges::stable_sort(receipts, {}, &Receipt::received);
+  writeReceipts(receipts, json);
+  if (!run.excerpted)
+    systems.writeStepping(result.system, system, system.reading, json);
 }
 
 /// A property stands in front of the system. What stands behind it never moves, and is left out.

@@ -24,8 +24,26 @@ namespace tenon {
 // Lowering
 //===----------------------------------------------------------------------===//
 
+/// Whether shared variables that are used together have far more values than any graph could hold.
+static bool isWideMemory(const SystemLeaf &leaf) {
+  constexpr int64_t ManyValues = int64_t(1) << 40;
+  if (!leaf.component || !leaf.component->isShared)
+    return false;
+  DynamicAPInt values(1);
+  for (const VariableModel &column : leaf.component->variables)
+    for (uint64_t i = 0; column.type.isFinite() && i < column.type.scalarCount() && values <= ManyValues; ++i)
+      values *= column.type.innermost().valueCount();
+  return values > ManyValues;
+}
+
 bool Systems::hasLargeParts(const SystemModel &data) {
-  return !isShownByLabels(data, lowering) && !lowering.hasSmallParts(data, options.maxPartTransitions);
+  constexpr Work ShortTry = 30 * WorkPerMillisecond;
+  if (isShownByLabels(data, lowering))
+    return false;
+  // By itself, a memory takes all values that any order of accesses gives it. For a wide one, these are rarely few.
+  if (options.maxStates <= ModelPageOptions::DefaultStates && any_of(data.leaves, isWideMemory))
+    return !lowering.hasQuickParts(data, ShortTry);
+  return !lowering.hasSmallParts(data, options.maxPartTransitions);
 }
 
 Lowered<Network> Systems::network(StringRef name) {
@@ -199,6 +217,8 @@ void Systems::writeProgram(const ProgramSystem &system, const SystemModel &sourc
         json.attribute("name", utf8(component.name));
         if (source.leaves[number].isProperty)
           json.attribute("property", true);
+        if (std::optional<uint32_t> parent = source.leaves[number].parent)
+          json.attribute("parent", *parent);
         writePlace(place(add(system, number, source.name)), json);
         writeAlphabet(component, *system.labels, json);
         json.attribute("lane", laneOf(system, number));
@@ -242,6 +262,35 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
   });
 }
 
+/// It tells apart the forms that the programs of one system can have, as far as a table of their steps shows them.
+static std::string outlineOf(const ProgramSystem &system) {
+  std::string outline;
+  raw_string_ostream os(outline);
+  for (const ProgramVariable &variable : system.variables)
+    os << variable.name << ' ' << printType(variable) << '\n';
+  interleaveComma(system.hidden, os);
+  for (const Program &program : system.components) {
+    os << '\n' << program.name;
+    for (const ProgramTransition &step : program.transitions)
+      os << '\n'
+         << step.from << ' ' << step.to << ' ' << step.action.label << ' ' << step.action.stores.size() << ' '
+         << step.shownText();
+  }
+  return outline;
+}
+
+void Systems::writeStepping(StringRef name, const ProgramSystem &system, ConstraintReading watching,
+                            json::OStream &json) {
+  if (system.monitor)
+    return json.attribute("stepping", steppingOf(system, lowering.theBudget()));
+  std::string &text = steppings[(name + " " + Twine(static_cast<int>(watching)) + " " + outlineOf(system)).str()];
+  if (text.empty())
+    raw_string_ostream(text) << steppingOf(system, lowering.theBudget(), watchersOf(name, lowering, watching));
+  json.attributeBegin("stepping");
+  json.rawValue(text);
+  json.attributeEnd();
+}
+
 /// Each level of a nest of composites lists the leaves of all levels below it, so a page has a limit for their depths.
 static constexpr size_t MaxLevels = 100'000;
 
@@ -264,7 +313,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       // The table has thousands of states of all components, which is too much for a large DEFAULT that nobody wants.
       constexpr size_t ManyParts = 32;
       if (data->components.size() <= ManyParts || model().findComposite(name) || asked.contains(name))
-        json.attribute("stepping", steppingOf(*data, lowering.theBudget(), watchersOf(name, lowering, reading)));
+        writeStepping(name, *data, reading, json);
     } else if (parts) {
       writeNetwork(*parts, json);
       json.attribute("stepping", steppingOf(*parts));
@@ -284,10 +333,14 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
 void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
   for (const Answer &result : results)
     asked.insert(result.system);
+  auto isAskedAndSpawns = [&](StringRef name) {
+    const SystemModel *system = asked.contains(name) ? model().findSystem(name) : nullptr;
+    return system && any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
+  };
   bool hasComposite = false;
   json.attributeArray("systems", [&] {
     for (const DefinitionRef &definition : model().definitions)
-      if (definition.kind == DefinitionKind::Composite) {
+      if (definition.kind == DefinitionKind::Composite || isAskedAndSpawns(model().definitionName(definition))) {
         hasComposite = true;
         writeSystem(model().definitionName(definition), json);
       }

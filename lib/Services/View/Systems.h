@@ -32,6 +32,10 @@ public:
   /// That of programAt() in the system of this name.
   std::optional<size_t> add(const ProgramSystem &system, size_t number, llvm::StringRef name);
 
+  /// The `stepping` of these programs of a system. The system and its runs mostly have the same, which is made once.
+  void writeStepping(llvm::StringRef name, const ProgramSystem &system, ConstraintReading watching,
+                     llvm::json::OStream &json);
+
   const Model &model() const { return lowering.theModel(); }
   Lowering &theLowering() { return lowering; }
   const ModelPageOptions &theOptions() const { return options; }
@@ -57,7 +61,8 @@ private:
   const ModelPageOptions &options;
   ConstraintReading reading;
   llvm::StringSet<> asked;
-  size_t nesting = 0; ///< The sum of the depths of the leaves that were written.
+  llvm::StringMap<std::string> steppings; ///< As JSON, by the outline of their programs.
+  size_t nesting = 0;                     ///< The sum of the depths of the leaves that were written.
 };
 
 } // namespace tenon

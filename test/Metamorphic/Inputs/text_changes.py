@@ -5,7 +5,7 @@ import re
 
 from model import Goal, Model, System
 from verdicts import COMPLETE_METHODS
-from words import BUILT_IN, ENDINGS, KEYWORDS, OF_THREADS_AND_C, WORD, inner_word
+from words import BUILT_IN, ENDINGS, KEYWORDS, OF_PROTOCOLS, OF_THREADS_AND_C, WORD, inner_word
 
 STRING_OR_COMMENT = re.compile(r'("[^"\n]*")|//[^\n]*|/\*.*?(?:\*/|\Z)', re.DOTALL)
 GOAL = re.compile(r"\b(?:check\s+(?:\w+free\s+)?|(?:interface|repair|contract)\s+)([A-Z]\w*)[^;]*;")
@@ -34,7 +34,8 @@ def read_model(path, library):
         fixed.append(re.sub(r"\{[^{}]*\}", "", members))
     model.kinds = dict.fromkeys(WORD.findall(text), "name")
     model.kinds.update(dict.fromkeys([*WORD.findall(" ".join(fixed)), *KEYWORDS], "fixed"))
-    model.kinds.update((word, "fixed") for word in BUILT_IN + OF_THREADS_AND_C + ["DEFAULT"] if word in model.kinds)
+    fixed = BUILT_IN + OF_THREADS_AND_C + OF_PROTOCOLS + ["DEFAULT"]
+    model.kinds.update((word, "fixed") for word in fixed if word in model.kinds)
     return model
 
 

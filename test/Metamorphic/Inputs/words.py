@@ -20,6 +20,7 @@ BUILT_IN = ENDS_OF_LABELS + "length item crash restart lock unlock".split()
 OF_THREADS_AND_C = """
     any broadcast cas case cond default define enum exchange fetchAdd join joinAll notify notifyAll signal spawn switch
     thread wait""".split()
+OF_PROTOCOLS = "bound first is last list none old permutations step strong subsets union weak with".split()
 
 # Tenon makes its own labels, variables and definitions from these.
 INNER_LOWER = BUILT_IN + """

@@ -32,6 +32,7 @@ struct ProgressClaim {
   std::vector<const TerminalSet *> sets;
   /// How many sets violate the requirement in all; nullopt: not claimed.
   std::optional<uint64_t> count;
+  bool failsOnlyAtBound = false; ///< As in ThreadRoles.
 };
 
 /// Checks a claim. It is right if the following holds. The trace of each set leads into a closed, strongly connected

@@ -275,6 +275,7 @@ struct Answer {
   /// Deadlock: whether runs end in ERROR, if the search has found that out.
   std::optional<bool> reachesError;
   std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
+  std::vector<std::string> verboseNotes = {};  ///< Notes that people see only with --verbose.
 
   /// These give the evidence if it is of their kind, and else null or nothing.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }

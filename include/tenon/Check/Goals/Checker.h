@@ -88,6 +88,13 @@ private:
   /// Has the schedule decide it, with the specification as a safety property.
   std::optional<Answer> refinesAsSafety(const Question &question);
 
+  // MappingGoals.cpp
+  void checkMapping(const Question &question);
+
+  // BoundNotes.cpp
+  /// Tells in the results that rest on all states whether the bound of the system has left out a step.
+  void noteBound(const Question &question);
+
   // LabelledRuns.cpp
   /// safetyResult() for programs. A violation is told by labels such as `put.1` where the user speaks in these, if that
   /// takes only a moment.

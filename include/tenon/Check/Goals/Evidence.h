@@ -29,6 +29,7 @@ struct ProgramEvidence : Claim {
   SearchStatistics statistics;
   bool searched = false;
   std::optional<bool> reachesError;
+  std::vector<std::string> verboseNotes = {};
 };
 
 /// The outcome of an assume-guarantee rule.

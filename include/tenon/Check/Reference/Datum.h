@@ -34,6 +34,17 @@ struct Type {
   std::vector<const Type *> parts = {};      ///< The types of the members of a Record, or the one of an Array.
   const Type *setOf = nullptr; ///< A `set<T>` is an Array with a bool for each value of this T, in ascending order.
 
+  /// A list or a sorted set is a Record of its length and an Array, or else a *loose* Array of any length. An option is
+  /// a Record of a bool and a value. A union is a Record of its tag and all members, which can have equal names.
+  enum class Shape { Plain, List, SortedSet, Option, Union };
+  Shape shape = Shape::Plain;
+  std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
+  const Type *index = nullptr;                    ///< An Array may be declared with a range or an enumeration.
+
+  bool isSequence() const { return shape == Shape::List || shape == Shape::SortedSet; }
+  bool isLoose() const { return isSequence() && kind == Kind::Array; }
+  /// What a container holds.
+  const Type &element() const { return setOf ? *setOf : isLoose() ? part(0) : part(1).part(0); }
   bool isCompound() const { return kind == Kind::Record || kind == Kind::Array; }
   const Type &innermost() const { return kind == Kind::Array ? part(0).innermost() : *this; }
   size_t partCount() const { return kind == Kind::Array ? size : parts.size(); }

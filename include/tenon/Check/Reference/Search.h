@@ -32,9 +32,10 @@ struct SeenStep {
 struct Replay {
   enum class Outcome { Followed, Refused, GivenUp };
   Outcome outcome = Outcome::Followed;
-  size_t steps = 0;            ///< So many could be followed.
-  std::vector<Expansion> ends; ///< The states that the run can end in. There are none if it ends in ERROR.
-  bool breaksWatcher = false;  ///< As in Step, for a run that ends in ERROR.
+  size_t steps = 0;             ///< So many could be followed.
+  std::vector<Expansion> ends;  ///< The states that the run can end in. There are none if it ends in ERROR.
+  bool breaksWatcher = false;   ///< As in Step, for a run that ends in ERROR.
+  bool breaksInvariant = false; ///< As in Step, for the last one.
 };
 
 /// Follows the steps that `next` gives, until it gives none. The watcher moves as it can. A run may leave open what the
@@ -42,6 +43,11 @@ struct Replay {
 /// length of the run. If all steps were followed, `onStep` gets those of one run that fits, the last one first.
 Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget,
               llvm::function_ref<void(const Step &)> onStep = {});
+
+/// Whether a new system refines another by the mapping of a goal. There is no answer if either has more than
+/// `maxStates`, if a value has too many possibilities, or if the budget ends.
+std::optional<bool> refinesByMapping(System &system, System &specification, const ast::GoalDefinition &goal,
+                                     size_t maxStates, const Budget &budget);
 
 } // namespace tenon::reference
 

@@ -68,6 +68,7 @@ struct Source {
   std::vector<const ast::Definition *> queues; ///< The channels with buffers that are shared, or count as shared.
   std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< By component and arguments.
   std::vector<const char *> assignedParameters;                           ///< By where their names begin.
+  llvm::StringSet<> spelledSteps; ///< The labels of the steps with these names have their arguments.
   llvm::StringSet<> library;      ///< The names of the definitions that come from the built-in library.
   bool hasIdle = false;           ///< Some definition, in any system, has an idle state. This is checked.
   bool isLikeLtsa = false;        ///< Expressions are evaluated as with `--compat=ltsa`.

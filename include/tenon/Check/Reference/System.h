@@ -38,7 +38,16 @@ struct SystemOptions {
   std::function<std::vector<Rational>(const Slot &)> initialValues = {};
   /// All variables that conditions could see get their values before the first step, and not when they are first read.
   bool choosesAtOnce = false;
-  bool notesStatements = false; ///< Steps say what they have run.
+  bool notesStatements = false;                                      ///< Steps say what they have run.
+  std::vector<const ast::RestrictionDefinition *> restrictions = {}; ///< Those whose variables the system has.
+};
+
+/// What one `weak` or `strong` statement of a leaf asks for one row of values.
+struct Duty {
+  uint32_t leaf = 0;
+  const ast::FairStatement *statement = nullptr;
+  Words values = {};
+  friend auto operator<=>(const Duty &, const Duty &) = default;
 };
 
 struct Step {
@@ -57,6 +66,12 @@ struct Step {
   bool isCrash = false;
   llvm::SmallVector<uint32_t, 2> unfair; ///< The leaves for which it belongs to an `unfair` statement.
   std::vector<llvm::SMRange> ran;        ///< With `notesStatements`, the statements and actions that have run.
+  /// The leaves that have no fairness but that of their duties, and the duties that the step serves. It serves none
+  /// unless it `changesState`.
+  llvm::SmallVector<uint32_t, 2> selfRuled;
+  std::vector<Duty> duties;
+  bool changesState = true;
+  bool breaksInvariant = false; ///< The property is an invariant with `old`, and does not hold for it.
 };
 
 /// All that is true of one state.
@@ -64,6 +79,7 @@ struct Expansion {
   /// The state lacks an initial value that matters now. These states have one each, and nothing else below counts.
   std::vector<State> choices;
   std::vector<Step> steps;
+  std::vector<Step> cutSteps; ///< A bound leaves these out. They have no label, and their target is ErrorState.
   /// Some value has too many possibilities, and only one of them was taken.
   bool isPartial = false;
   /// There is no step, and that is no proper end. It `mayBeDeadlock` if only the doubts of the manual could excuse it.
@@ -98,6 +114,10 @@ public:
   /// Visits the values of the shared variables, of the buffers and of the variables at the top of the components, as
   /// far as they have been chosen.
   virtual void forEachValue(State state, llvm::function_ref<void(const Slot &, const Rational &)> visit) = 0;
+  /// The values of the left sides of a mapping, or with `like` those of its right sides, in the types of `like`. One
+  /// that fails is Undefined. The system must have `choosesAtOnce`.
+  virtual std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal,
+                                          llvm::ArrayRef<Datum> like = {}) = 0;
 };
 
 } // namespace tenon::reference

@@ -34,6 +34,7 @@ struct Exchange {
   std::string fate;      ///< `lost` or `duplicated`, of a message into a buffer.
   uint32_t position = 0; ///< Of a message out of a buffer, how many older ones stay behind.
   bool isHidden = false;
+  std::string namedText, namedResult; ///< With the names of the members of records. Each may be empty if it has none.
 
   friend bool operator==(const Exchange &, const Exchange &) = default;
 };
@@ -41,6 +42,12 @@ struct Exchange {
 /// Describes a step that is possible in the state `before`, with the values of its message.
 Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
                     llvm::ArrayRef<DataValue> message);
+
+/// Calls `visit` for each step of a run in which programs move. It gets the position in the trace and the cycle, the
+/// step that is taken, all steps of that place, and the states before and after.
+void forEachStepOf(const Run &run, llvm::function_ref<void(size_t, const SystemStep &, llvm::ArrayRef<SystemStep>,
+                                                           const ConcreteState &, const ConcreteState &)>
+                                       visit);
 
 /// Describes each step of the trace and the cycle of a run that has programs. There is nothing for a step in which no
 /// program moves. It takes as long as listing the steps of each place on the way.

@@ -32,6 +32,9 @@ struct Valuation {
   std::string owner = {};                              ///< What people see in front of the written name: `Client(1).`.
   /// After a step, this names the elements of an array or the members of a set that have changed.
   std::optional<std::vector<std::string>> changed = {};
+  /// locate() sets these texts, in which records have the names of their members. One column has those of the whole
+  /// variable, and its other columns have an empty list.
+  std::optional<std::vector<std::string>> named = {};
 
   bool isMutex() const { return written && written->isMutex; }
   std::string text() const { return printValue(value, item); }
@@ -54,6 +57,8 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
 /// Returns `x = 1` for each value that people want to see. Unused places of a buffer are left out, an empty buffer
 /// altogether, and so are the variables of the library unless `withInner` is set.
 std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool withInner);
+/// The same without Valuation::named, which is the form that JSON has as `changes`.
+std::vector<std::string> describeColumns(llvm::ArrayRef<Valuation> values, bool withInner);
 
 /// A place in the source. It has only its range until locate() fills in the rest, which outlives the source.
 struct SourcePlace {
@@ -100,9 +105,14 @@ struct Run {
     bool isInitialChoice = false;
     std::string reads = {}; ///< The shared variables that it reads, as in `x = 1, y = 0`. It then has a `text`.
     std::shared_ptr<const Code> code = {}; ///< Only a step of a C program has it.
+    /// If the step passes or chooses a record, these two parts make up `text` with the names of its members.
+    std::string namedText = {}, namedAsides = {};
+    std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
 
     std::string shownReads() const { return "(reads " + reads + ")"; }
     std::string shown() const { return text.empty() ? action : reads.empty() ? text : text + " " + shownReads(); }
+    /// As shown(), with the names of the members of records.
+    std::string named() const;
     /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
     std::string lines() const;
   };
@@ -166,6 +176,8 @@ struct Run {
     std::vector<std::string> reads = {}; ///< The elements that decide: `x[2] = 1`.
     std::string failure = {};            ///< Why it is undefined, unless a divisor or an index is to blame.
     bool readsMutex = false;             ///< One of `reads` is a clause, as in `m is free`.
+    std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
+    std::vector<std::string> namedReads = {}; ///< If locate() sets them, people see these instead of `reads`.
 
     /// As in: `x[i] < 2` at line 4 is false for i = 1, with x[1] = 2.
     std::string describe() const;

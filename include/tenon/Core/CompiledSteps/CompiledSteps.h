@@ -26,6 +26,8 @@ struct NamedStep {
   std::vector<DataValue> message;
   bool isEager = false;       ///< The steps of the other components were left out.
   bool changesReader = false; ///< It gives a new value to a variable of its second mover, or to a shared one.
+  bool changesState = false;  ///< It is only set for a step with duties.
+  std::vector<std::string> dutyValues = {}; ///< For each duty of the step, a key for its values.
 };
 
 /// The zero vector is no state of the system. Its successors are the initial states.
@@ -59,6 +61,8 @@ public:
   /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a
   /// fault, it has the least, in the order 0, 1, 2, ..., -1, -2, .... There is none if the budget ends.
   std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
+  /// The run through just the states of a path, which need not end in a fault. The plan must not reduce.
+  std::optional<ProgramRun> runThrough(const StatePath &path, const Budget &budget) const;
 
   /// The actions count from 0, in an order that depends on the threads. No search may run meanwhile.
   const std::deque<NamedStep> &namedSteps() const;
@@ -67,8 +71,12 @@ public:
   std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
   /// Compiles a condition on variables that are never forgotten. The function is for one thread.
   std::function<bool(const uint64_t *)> testOf(Term condition) const;
+  /// The same for scalars, to whose values the function appends a key. Equal values have equal keys in all systems.
+  std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)> keyOf(llvm::ArrayRef<Term> scalars) const;
 
 private:
+  std::optional<ProgramRun> runOn(const StatePath &path, bool keepsStates, const Budget &budget) const;
+
   const ProgramSystem &written;
   std::unique_ptr<StepTable> table; ///< It has the copies of the plan, if there are any.
   /// If it is set, the search runs on it, and the copies only tell how a run goes on behind a symmetry.

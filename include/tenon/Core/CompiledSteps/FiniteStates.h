@@ -10,6 +10,7 @@
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
 #include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/Allocator.h"
@@ -35,6 +36,8 @@ public:
   static std::optional<SmallDomain> domainOf(const ProgramVariable &variable);
   /// Whether a value did not fit its domain, so that a step was left out.
   bool hasOverflowed() const;
+  /// What running the steps has taken since the last call.
+  Work takeWork();
 
   size_t size() const { return states.size(); }
   Place place(uint32_t state) const;

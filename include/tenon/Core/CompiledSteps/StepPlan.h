@@ -81,9 +81,9 @@ struct StepPlan {
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
 
-/// planSteps() finds no symmetry where there are binders or choices, and takes each loop for one that uses all that it
-/// could. So this function writes them out first, unless there are more copies than the passes could make use of, or
-/// the budget ends.
+/// planSteps() finds fewer symmetries where there are binders or choices, and takes each loop for one that uses all
+/// that it could. So this function writes them out first, unless there are more copies than the passes could make use
+/// of, or the budget ends.
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget);
 /// About what planWithCopies() costs beyond planSteps(). It is 0 if it would make no copies.
 Work workOfCopies(const ProgramSystem &system, StepPasses passes);

@@ -27,7 +27,7 @@ Term forSomeChoice(const ProgramAction &action, Term condition, TermContext &ter
 ProgramTransition copyOf(const ProgramTransition &transition, llvm::ArrayRef<int64_t> values, ProgramAction action);
 
 /// The value of a choice, as the source writes it: `3`, `{2, ack}`.
-std::string chosenText(const StepChoice &choice, int64_t value);
+std::string chosenText(const StepChoice &choice, int64_t value, ValueWriter write = textOf);
 
 } // namespace tenon
 

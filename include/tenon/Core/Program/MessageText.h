@@ -14,7 +14,7 @@ struct MessageText {
 };
 
 /// `message` has the single values of a SystemStep that `action` leads, and whose delivery is not Undefined.
-MessageText messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message);
+MessageText messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write = textOf);
 
 } // namespace tenon
 

@@ -108,6 +108,14 @@ struct StepChoice {
   }
 };
 
+/// What one `weak` or `strong` statement asks for one row of values.
+struct StepDuty {
+  llvm::SMLoc site;
+  bool isStrong = false;
+  std::vector<Term> values = {};
+  friend bool operator==(const StepDuty &, const StepDuty &) = default;
+};
+
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
 /// values are substituted into the later parts of the step, so every term is over the variables before the step, and
 /// from the communication on also over the inputs. A condition that is null holds.
@@ -146,6 +154,13 @@ struct ProgramAction {
   /// second is the whole action without these stores, and its later reads are from FirstResumed on. An operation has no
   /// halves, because it runs in one piece. Each half has the choices that are made up to its end.
   std::vector<ProgramAction> halves = {};
+  /// An action that `step` has named has the types and the scalars of its arguments. They are only shown, and so are
+  /// not among its terms(). It is an Event, or a Write that nobody reads if the arguments are a part of its labels.
+  std::shared_ptr<const MessageType> signature = {};
+  std::vector<Term> arguments = {};
+  std::vector<StepDuty> duties = {};
+  /// In a system with a bound, this has the tests of ranges. They count only for a step that stays within the bound.
+  Term fits = nullptr;
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -199,6 +214,11 @@ struct ProgramTransition {
   llvm::SmallVector<uint32_t, 1> memories = {};
   /// These stand in parentheses behind the text of a statement: `with i = 2`, and last the remark.
   std::vector<std::string> asides = {};
+  bool hasOwnFairness = false; ///< Its component has `weak` or `strong`, so only the duties of its action count.
+  /// A monitor takes this transition along with any step for which this holds, and its action is never possible. The
+  /// term is over two rows of the system's variables: those after the step, and then those before it.
+  Term breach = nullptr;
+  std::vector<std::string> namedAsides = {}; ///< The same by namedTextOf(). It is empty unless that says more.
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;
@@ -245,6 +265,9 @@ DataValue leastValue(const ProgramVariable &variable);
 
 /// A value as a term.
 Term constantOf(TermContext &terms, const DataValue &value);
+
+/// This is textOf() or namedTextOf().
+using ValueWriter = std::string (*)(DataType, llvm::ArrayRef<Rational>);
 
 /// As printValue(), with the names of an enumeration or the members of a set, if the items are such.
 std::string printValue(const DataValue &value, DataType item);

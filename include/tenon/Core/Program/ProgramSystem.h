@@ -25,6 +25,20 @@ enum class ConstraintReading {
   Interleaved, ///< Constraints interleave with other steps, exactly as in Definition 9 of the paper above.
 };
 
+/// What becomes of a step that would pass the bound of a system.
+enum class CutSteps : uint8_t {
+  Stay,      ///< It changes nothing, and the monitor does not see it. So its state is no deadlock.
+  Vanish,    ///< It is no step.
+  Fail,      ///< It goes to ERROR.
+  FailAlone, ///< It goes to ERROR, and the steps that fail by themselves vanish.
+};
+
+/// All values that some variables can start with together. A row has the elements of one variable after the other.
+struct InitialRows {
+  std::vector<VariableId> variables;
+  std::vector<std::vector<int64_t>> rows;
+};
+
 /// Programs that run side by side, and what watches them.
 ///
 /// A channel that several components have in their alphabets passes values between them only: one that writes and one
@@ -49,6 +63,13 @@ struct ProgramSystem {
   llvm::DenseSet<LabelId> buffered{}; ///< The channels into and out of buffers.
   /// What a program does not tell of its rest: that it is part of a server, or that an action uses shared variables.
   llvm::DenseMap<uint32_t, RestProfile> servers{};
+  /// Unless it is null, this holds in each initial state. It mentions only variables without initializers.
+  Term initially = nullptr;
+  std::shared_ptr<const InitialRows> initialRows{}; ///< The solutions of `initially`, unless they are too many.
+  /// Unless it is null, this holds in each state, and the steps that would make it false are cut.
+  Term bound = nullptr;
+  CutSteps cuts = CutSteps::Stay;
+  std::vector<VariableId> observed{}; ///< These variables are never forgotten, even if no action reads them.
 
   /// The label of a rule that the monitor and the world see, which is tau if it is hidden.
   LabelId visible(LabelId rule) const;
@@ -72,7 +93,9 @@ struct SystemStep {
   llvm::SmallVector<Update, 2> updates;
   Place target;
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2>
-      movers; ///< (component, position in its transitions); the monitor counts as the last component.
+      movers;                   ///< (component, position in its transitions); the monitor counts as the last component.
+  std::vector<StepDuty> duties; ///< Those of each mover in turn.
+  bool isCut = false;           ///< It stands for a step that would pass the bound.
 };
 
 /// Whether an execution that is at `place` violates: a component is in ERROR; or all components accept and the monitor
@@ -118,7 +141,8 @@ std::string describeStep(const ProgramSystem &system, const SystemStep &step);
 
 /// A step with the values of its message: `swap(0, 3) = true`, `c!{3, ack} (lost)`. Empty where describeStep() says as
 /// much.
-std::string describeMessage(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> message);
+std::string describeMessage(const ProgramSystem &system, const SystemStep &step, llvm::ArrayRef<DataValue> message,
+                            ValueWriter write = textOf);
 
 } // namespace tenon
 

@@ -25,6 +25,11 @@ struct ThreadRoles {
   };
   std::vector<std::string> names;
   llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is not here is nobody's.
+  /// Fairness makes these threads move if they are able to again and again, and not only if they stay able. Each duty
+  /// of a `weak` or `strong` statement counts as a thread.
+  llvm::BitVector strong;
+  /// ERROR stands only for what lies beyond a bound. Steps to it make threads able to move, but are part of no run.
+  bool failsOnlyAtBound = false;
   /// Whether a thread has ended, is idle or need not get on for another reason, given the state of each component.
   std::function<bool(uint32_t thread, llvm::ArrayRef<StateId> states)> mayRest;
 };

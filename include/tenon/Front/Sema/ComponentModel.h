@@ -111,7 +111,15 @@ struct ComponentModel {
   };
   std::optional<Crash> crash; ///< `or crash` or `or restart`
   bool restart = false;
-  llvm::SMRange unfair; ///< Its first `unfair` statement, if it has one.
+  llvm::SMRange unfair;   ///< Its first `unfair` statement, if it has one.
+  llvm::SMRange fairness; ///< Its first `weak` or `strong` statement, if it has one.
+  bool hasStrongFairness = false;
+  /// The names that `step` gives, which are in `alphabet`, too. One has a message if its arguments are a part of its
+  /// labels (ModelSource::spelledSteps).
+  std::vector<ChannelModel> steps;
+  bool isStep(LabelId label) const {
+    return llvm::any_of(steps, [&](const ChannelModel &step) { return step.label == label; });
+  }
   bool isBuffer = false;
   /// The shared variables that it uses. Only atomic actions mention them.
   std::vector<VariableModel> shared;
@@ -147,6 +155,8 @@ struct ObserverTransition {
   ir::ExprRef guard; ///< The guard of the labels, evaluated on the values before the step. It may be null.
   std::vector<LabelId> labels;
   bool isElse = false;
+  /// The constraint has `old`. The values before the step are those of a second row of leaves, behind the real ones.
+  bool isAboutSteps = false;
   llvm::SMRange range;
   uint32_t target = 0; ///< Index of a state, or ErrorTarget.
 };
@@ -185,6 +195,7 @@ struct ObserverModel {
   /// An invariant and the target of `reaches` have only these (Conditions.h).
   std::vector<std::shared_ptr<const UnboundConstraint>> conditions = {};
   bool isInvariant = false;
+  bool isAboutSteps = false; ///< It is an invariant with `old`.
 };
 
 } // namespace tenon

@@ -426,6 +426,14 @@ struct Goal {
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;
   std::shared_ptr<const ContractModel> contract; ///< It is null for the other kinds.
+  /// A variable of the specification in `refines … with`, and its value in the system. Both are Tuples of scalars.
+  struct Mapped {
+    std::string name;
+    DataType type;
+    llvm::SMRange range;
+    ir::ExprRef target, value;
+  };
+  std::vector<Mapped> mapping;
 };
 
 /// A definition that denotes an LTS, in textual order.
@@ -439,6 +447,9 @@ struct DefinitionRef {
 struct ModelSource {
   std::vector<const ast::Definition *> definitions;
   std::vector<const ast::Definition *> queues; ///< Those of the shared channels with buffers.
+  /// A step has its arguments in its labels only if a label outside of the components goes on behind its name. These
+  /// are all such words, with the types of the arguments once a step has the name.
+  llvm::StringMap<std::shared_ptr<const MessageType>> spelledSteps;
   llvm::StringMap<Value> constants;
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<llvm::ArrayRef<LabelId>> sets;

@@ -17,6 +17,10 @@
 
 namespace tenon {
 
+namespace ast {
+class RestrictionDefinition;
+} // namespace ast
+
 class Evaluator;
 class Model;
 struct CompositeModel;
@@ -80,16 +84,27 @@ struct SystemLeaf {
   std::string operandName(const LabelTable &labels, size_t levels = SIZE_MAX) const;
 };
 
+/// `initially e;` or `bound e;`, over the variables of one system.
+struct Restriction {
+  const ast::RestrictionDefinition *written = nullptr;
+  llvm::SMRange range;
+  bool isBound = false;
+  ir::ExprRef condition;
+};
+
 struct SystemModel {
   std::string name;
   llvm::SMRange range = {};            ///< Of its name in the definition.
   std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
 
-  bool isAlone = false;   ///< It is a definition by itself, whose operations the environment calls.
-  bool isPending = false; ///< It has not been taken apart yet; see Model::systems.
-  bool isFlat = false;    ///< It has operations or buffers.
-  uint32_t scopes = 0;    ///< How many uses of composites hide something.
-  uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
+  bool isAlone = false;                       ///< It is a definition by itself, whose operations the environment calls.
+  bool isPending = false;                     ///< It has not been taken apart yet; see Model::systems.
+  bool isFlat = false;                        ///< It has operations or buffers.
+  uint32_t scopes = 0;                        ///< How many uses of composites hide something.
+  uint32_t ownScope = 0;                      ///< The scope of the system's own hiding, or 0 if it has none.
+  std::vector<Restriction> restrictions = {}; ///< Those of the file whose variables it has.
+
+  bool hasBound() const { return llvm::any_of(restrictions, std::mem_fn(&Restriction::isBound)); }
 };
 
 /// Composites may contain each other, and processes may run each other, this deep. Deeper is taken to be endless.

@@ -71,6 +71,7 @@ public:
     Spec,
     Shared,
     Invariant,
+    Restriction,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;       ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
@@ -229,6 +230,17 @@ public:
   static bool classof(const Definition *d) { return d->kind() == Kind::Invariant; }
 };
 
+/// `initially condition;` or `bound condition;`
+class RestrictionDefinition : public Definition {
+public:
+  RestrictionDefinition(llvm::SMRange range, bool isBound, const Expr *condition)
+      : Definition(Kind::Restriction, range, Identifier()), isBound(isBound), condition(condition) {}
+  llvm::StringRef word() const { return isBound ? "bound" : "initially"; }
+  bool isBound;
+  const Expr *condition;
+  static bool classof(const Definition *d) { return d->kind() == Kind::Restriction; }
+};
+
 /// `assert A(N=e) = f + set` or `constraint C = f`
 class FormulaDefinition : public Definition {
 public:
@@ -319,6 +331,12 @@ public:
   const FormulaNode *target = nullptr;
   const Expr *condition = nullptr;
   Expectation expectation = Expectation::None;
+  /// `for [i:R] x[i] = e;` in the braces of `refines Q with { … }`.
+  struct Mapped {
+    llvm::ArrayRef<IndexSpec> indices;
+    const Expr *target, *value;
+  };
+  llvm::ArrayRef<Mapped> mapping;
   /// A property or formula that a contract lists.
   struct Clause {
     Identifier name;
@@ -356,6 +374,11 @@ class StructDefinition : public Definition {
 public:
   StructDefinition(llvm::SMRange range, Identifier name) : Definition(Kind::Struct, range, name) {}
   llvm::ArrayRef<Declaration> members;
+  struct Alternative {
+    Identifier tag;
+    llvm::ArrayRef<Declaration> members;
+  };
+  llvm::ArrayRef<Alternative> alternatives; ///< A `union` divides the members among these.
   static bool classof(const Definition *d) { return d->kind() == Kind::Struct; }
 };
 

@@ -9,14 +9,16 @@ namespace tenon::ast {
 
 /// `int`, `bits[8]`, `0..3`, the name of a range; for a channel perhaps with the size of an array behind it.
 struct TypeName {
-  enum class Kind { Int, Real, Bool, Bits, Named, Range, Void, Set };
+  enum class Kind { Int, Real, Bool, Bits, Named, Range, Void, Set, List };
   Kind kind = Kind::Int;
   llvm::SMRange range;
   const Expr *width = nullptr; ///< Bits
   Identifier name;             ///< Named
   const Expr *low = nullptr;   ///< Range
   const Expr *high = nullptr;
-  const TypeName *member = nullptr;   ///< Set
+  const TypeName *member = nullptr; ///< Set, List
+  const Expr *capacity = nullptr;
+  bool isOptional = false;
   llvm::ArrayRef<const Expr *> sizes; ///< Of an array, the outermost first.
 };
 
@@ -67,6 +69,8 @@ public:
     Choose,
     Unfair,
     Switch,
+    Fair,
+    ForEach,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range; ///< With its semicolon.
@@ -218,11 +222,15 @@ public:
   static bool classof(const Statement *s) { return s->kind() == Kind::Claim; }
 };
 
-/// `atomic { … }`
+/// `atomic { … }`, or `step name(e, …) statement`
 class AtomicStatement : public Statement {
 public:
   AtomicStatement(llvm::SMRange range, const BlockStatement *body) : Statement(Kind::Atomic, range), body(body) {}
   const BlockStatement *body;
+  const LabelElement *name = nullptr; ///< It has one part. It is null for `atomic`.
+  llvm::ArrayRef<const Expr *> arguments;
+  bool hasParentheses = false;
+  bool hasBraces = true; ///< Otherwise the body is a single statement.
   static bool classof(const Statement *s) { return s->kind() == Kind::Atomic; }
 };
 
@@ -233,6 +241,9 @@ public:
       : Statement(Kind::When, range), condition(condition), step(step) {}
   const Expr *condition;
   const Statement *step;
+  /// In `when (e) select { … }`, these are the simple statements with which branches begin. Each is one step with e.
+  llvm::ArrayRef<const Statement *> heads;
+  bool guardsBranches() const { return step->kind() == Kind::Select; }
   static bool classof(const Statement *s) { return s->kind() == Kind::When; }
 };
 
@@ -263,6 +274,28 @@ public:
   llvm::ArrayRef<IndexSpec> indices;
   const Statement *body;
   static bool classof(const Statement *s) { return s->kind() == Kind::Choose; }
+};
+
+/// `weak statement` or `strong statement`
+class FairStatement : public Statement {
+public:
+  FairStatement(llvm::SMRange range, bool isStrong, const Statement *body)
+      : Statement(Kind::Fair, range), isStrong(isStrong), body(body) {}
+  llvm::StringRef word() const { return isStrong ? "strong" : "weak"; }
+  bool isStrong;
+  const Statement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::Fair; }
+};
+
+/// `for [i:R][m:net] statement`
+class ForEachStatement : public Statement {
+public:
+  ForEachStatement(llvm::SMRange range, llvm::SMRange head, llvm::ArrayRef<IndexSpec> indices, const Statement *body)
+      : Statement(Kind::ForEach, range), head(head), indices(indices), body(body) {}
+  llvm::SMRange head;
+  llvm::ArrayRef<IndexSpec> indices;
+  const Statement *body;
+  static bool classof(const Statement *s) { return s->kind() == Kind::ForEach; }
 };
 
 /// `unfair statement`

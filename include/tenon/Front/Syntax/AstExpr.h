@@ -71,6 +71,7 @@ public:
     List,
     Quantifier,
     Part,
+    Container,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;
@@ -150,6 +151,17 @@ public:
   llvm::SMRange opRange;
   const Expr *lhs;
   const Expr *rhs;
+  /// `a ==> b` is `!a || b`, whose `!` has no text. This is a then, and otherwise null.
+  const Expr *premise = nullptr;
+  /// On sets, `|` and `&` bind more tightly than a comparison. For `a == b | c`, this is `a == (b | c)`.
+  const BinaryExpr *overSets = nullptr;
+  /// The operand whose type tells whether `overSets` is meant.
+  const Expr &besideComparison() const {
+    return overSets->opRange.Start.getPointer() < opRange.Start.getPointer() ? *rhs : *lhs;
+  }
+  bool compares() const {
+    return op == BinaryOperator::In || (op >= BinaryOperator::Equal && op <= BinaryOperator::GreaterEqual);
+  }
   static bool classof(const Expr *e) { return e->kind() == Kind::Binary; }
 };
 
@@ -191,7 +203,7 @@ class PartExpr : public Expr {
 public:
   PartExpr(llvm::SMRange range, const Expr *whole, llvm::ArrayRef<PathStep> steps)
       : Expr(Kind::Part, range), whole(whole), steps(steps) {}
-  const Expr *whole;              ///< A CallExpr or a ParenExpr.
+  const Expr *whole;              ///< A CallExpr, a ParenExpr or a slice.
   llvm::ArrayRef<PathStep> steps; ///< At least one.
   static bool classof(const Expr *e) { return e->kind() == Kind::Part; }
 };
@@ -226,6 +238,21 @@ public:
   static bool classof(const Expr *e) { return e->kind() == Kind::List; }
 };
 
+class ContainerExpr : public Expr {
+public:
+  enum class Form {
+    Slice,  ///< `l[a..b]`
+    Is,     ///< `m is tag`
+    Tagged, ///< `tag{a, b}`
+  };
+  ContainerExpr(llvm::SMRange range, Form form, Identifier tag, llvm::ArrayRef<const Expr *> operands)
+      : Expr(Kind::Container, range), form(form), tag(tag), operands(operands) {}
+  Form form;
+  Identifier tag;
+  llvm::ArrayRef<const Expr *> operands;
+  static bool classof(const Expr *e) { return e->kind() == Kind::Container; }
+};
+
 /// `c ? a : b`
 class ConditionalExpr : public Expr {
 public:
@@ -251,6 +278,8 @@ struct IndexSpec {
   const Expr *low = nullptr;     ///< The expression, or the range's lower bound.
   const Expr *high = nullptr;    ///< The range's upper bound.
   const LabelSet *set = nullptr; ///< Kind::Set: an explicit set `{…}` or a difference.
+  Identifier tag = {};           ///< Of `[tag m:s]`; otherwise it is empty.
+  const Expr *filter = nullptr;  ///< Of `[i:R if c]`.
 
   /// Whether its variable ranges over `false` and `true`, as in `[b:bool]`.
   bool isOverBool() const {
@@ -259,7 +288,7 @@ struct IndexSpec {
   }
 
   /// The expression over whose members its variable ranges, as in `[m:net]` or `[m:a | b]`, or else null. That is any
-  /// expression but a bare upper-case name and `bool`. Sema checks that its type is a `set<T>`.
+  /// expression but a bare upper-case name and `bool`. Sema checks that it is a container.
   const Expr *setVariable() const {
     if (kind != Kind::Expression || !variable || isOverBool())
       return nullptr;
@@ -268,20 +297,22 @@ struct IndexSpec {
   }
 };
 
-/// `forall [i:R] (e)`, and likewise `exists`, `count`, `sum`, `min` and `max`
+/// `forall [i:R] (e)`, and likewise `exists`, `count`, `sum`, `min`, `max` and `set`. The operand of `first [i:R]`
+/// is its variable, and is not written.
 class QuantifierExpr : public Expr {
 public:
-  enum class Word { Forall, Exists, Count, Sum, Min, Max };
-  static constexpr llvm::StringLiteral Spellings[] = {"forall", "exists", "count", "sum", "min", "max"};
+  enum class Word { Forall, Exists, Count, Sum, Min, Max, Set, First };
+  static constexpr llvm::StringLiteral Spellings[] = {"forall", "exists", "count", "sum", "min", "max", "set", "first"};
   QuantifierExpr(llvm::SMRange range, Word word, llvm::ArrayRef<IndexSpec> indices, const Expr *operand)
       : Expr(Kind::Quantifier, range), word(word), indices(indices), operand(operand) {}
   llvm::StringRef spelling() const { return Spellings[static_cast<size_t>(word)]; }
   bool isUniversal() const { return word == Word::Forall; }
-  /// Whether its value is a number.
+  /// Whether its value is more than an answer.
   bool isAggregate() const { return word >= Word::Count; }
   Word word;
   llvm::ArrayRef<IndexSpec> indices;
   const Expr *operand;
+  const Expr *otherwise = nullptr; ///< `… else d`
   static bool classof(const Expr *e) { return e->kind() == Kind::Quantifier; }
 };
 

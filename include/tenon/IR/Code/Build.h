@@ -45,7 +45,8 @@ ExprRef withOperands(const ExprRef &e, std::vector<ExprRef> operands);
 /// A scalar other than a real as an int.
 ExprRef ordinalOf(const ExprRef &scalar);
 /// The value with another type, or null if the language does not convert it so. An int becomes a real, and numbers
-/// that are written out become bits if they fit.
+/// that are written out become bits if they fit. A value and its option become each other, and containers change their
+/// capacities and ranges.
 ExprRef converted(const ExprRef &e, DataType type);
 /// It turns a comparison of scalars around.
 ExprRef negation(const ExprRef &condition);
@@ -63,11 +64,11 @@ ExprRef isWithin(const ExprRef &value, DataType range);
 /// Joins one or more parts as a balanced tree.
 ExprRef joinAll(llvm::ArrayRef<ExprRef> parts, llvm::function_ref<ExprRef(const ExprRef &, const ExprRef &)> join);
 /// What a binder gives without any value.
-ExprRef neutralOf(Op binder);
+ExprRef neutralOf(Op binder, DataType type = {});
 /// Whether an instance of a binder makes those behind it needless.
 bool decides(Op binder, const Expr &instance);
 /// What a binder gives for these instances.
-ExprRef joinInstances(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range);
+ExprRef joinInstances(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range, DataType type = {});
 
 StmtRef compound(Stmt::Kind kind, llvm::SMRange range, std::vector<StmtRef> children = {});
 StmtRef block(llvm::SMRange range, std::vector<StmtRef> children = {});
@@ -77,6 +78,8 @@ StmtRef simple(Stmt::Kind kind, llvm::SMRange range, const ExprRef &target, cons
 StmtRef assign(const ExprRef &target, const ExprRef &value, llvm::SMRange range);
 StmtRef assume(const ExprRef &condition);
 StmtRef ifElse(llvm::SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse);
+/// The statement `body`, whose first step begins with all of `head`. Its last step ends with it.
+StmtRef withHead(llvm::SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep);
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children);
 
 } // namespace tenon::ir

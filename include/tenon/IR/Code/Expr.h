@@ -40,6 +40,9 @@ struct Variable {
   bool isAssigned = false;       ///< A statement other than its declaration changes it.
   bool isLent = false;           ///< It is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
+  bool isCursor = false;                 ///< A `for` over an index keeps its position or its values in it.
+  bool isAnyPosition = false;            ///< A quantifier or a `choose` gives it each position in a container.
+  bool isChosen = false;                 ///< A `choose` keeps the value of its index in it.
   bool linksThreads = false;             ///< The pass `threads` has made it.
   VariableRef waiters = {};              ///< A mutex has this condition variable of its own.
   std::vector<DataType> indexTypes = {}; ///< A shared channel declares the types of its indices.
@@ -79,11 +82,11 @@ struct Effects {
 enum class Op : uint8_t {
   Constant,
   Variable,
-  Element,   ///< `a[b]`. It fails if b is outside.
+  Element,   ///< `a[b]`, for an array or a sequence. It fails if b is outside.
   Member,    ///< The field of a that has the number `field`.
   Aggregate, ///< The value whose parts are the operands.
   Fill,      ///< The array whose elements are all a.
-  SetOf,     ///< The set of the operands. It fails if one does not fit.
+  SetOf,     ///< The set or the list of the operands. It fails if one does not fit.
   ToInt,     ///< From bits, a bool or an enumeration.
   ToReal,
   ToBits, ///< It wraps around.
@@ -98,7 +101,7 @@ enum class Op : uint8_t {
   BitAnd,
   Equal,
   NotEqual,
-  Less, ///< This and the next three compare sets by inclusion.
+  Less, ///< This and the next three compare sets by inclusion, and lists as prefixes.
   LessEqual,
   Greater,
   GreaterEqual,
@@ -116,6 +119,14 @@ enum class Op : uint8_t {
   Union,
   Intersection,
   Difference,
+  Concat,
+  Slice,       ///< The elements of the list a from b to c. It fails if there are some, and one is outside.
+  Convert,     ///< The option or container a with another type. Only a set of flags tests at once that it fits.
+  Subset,      ///< The subset of the sorted set a that has the number b.
+  Permutation, ///< Likewise, a list of all that a holds.
+  ValueAt,     ///< The value with the position b. The constant a is an option of its type, which may be a range.
+  Sorts,       ///< This and the next are true. Program/OrderMarks.h says what they tell the proof of symmetry.
+  NeedsOrder,
 
   // A binder joins the values of b for all values of `variable` in the domain a, in ascending order. A domain is a set,
   // a Span or Every. Forall and Exists stop as soon as they know their value.
@@ -124,11 +135,15 @@ enum class Op : uint8_t {
   Sum,
   Min, ///< Min and Max may have no value, and pass over a b that has none. After the layout, they give 0 then.
   Max,
+  Collect,  ///< The union of sets.
+  First,    ///< The first number of a Span for which b holds. It stops there, and may have no value.
   Tabulate, ///< The array of the values. Only the layout makes it.
   Span,     ///< The numbers from a to b. After the layout, c says which of them count.
   Every,    ///< All values of its type.
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
+  HasValue,
+  Sure,    ///< The value of a, which is known not to fail.
   Present, ///< The value of a. It fails if that has none.
 
   Let,     ///< b, where `variable` has the value of a.
@@ -162,7 +177,7 @@ struct Name {
   };
   std::vector<Part> parts;
   llvm::SMRange range;
-  std::shared_ptr<const MessageType> signature = {}; ///< Of an operation.
+  std::shared_ptr<const MessageType> signature = {}; ///< Of an operation or a `step`.
   uint32_t site = 0;                                 ///< The copies of one call of an operation have the same number.
   size_t prefixParts = 0; ///< So many parts are the prefix of a call, which a shared channel does not take.
 };
@@ -180,6 +195,8 @@ struct Expr {
   llvm::StringRef text = {};
   /// This Or, And or Conditional stands in a quantifier, where an operand that a constant rules out does not count.
   bool isLazy = false;
+  bool mayBeAbsent = false; ///< This Member fails unless the variant of a has it.
+  bool isFromEnd = false;   ///< This Element is the last one of a list.
 
   // The attributes follow from the rest, except for the value of a Constant.
   ConstantRef constant = {};           ///< Its value, if it is constant as docs/semantics.md defines that.

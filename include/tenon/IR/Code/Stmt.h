@@ -20,7 +20,7 @@ struct Stmt {
     Insert,  ///< `target += a` for a set.
     Remove,
     Evaluate, ///< It drops the value of a.
-    Action,   ///< It has a `name`, and later `labels`.
+    Action,   ///< It has a `name`, and later `labels`. The name of a `step` has a signature, and arguments.
     Send,     ///< This, Receive and Invoke have a `name`, and later a `channel`.
     Receive,
     Invoke,  ///< It calls an operation. The target is null if the result is dropped.
@@ -45,6 +45,8 @@ struct Stmt {
     Atomic,
     Idle,
     Unfair,
+    Weak, ///< The step that runs it is owed fairness, apart for each row of values of the operands.
+    Strong,
     Accept,
     Synchronized, ///< x, under the mutex `target` or with the operation `name`. y is as z in Locked.
 
@@ -60,7 +62,7 @@ struct Stmt {
     Any,
     Not,
 
-    // Only passes make these.
+    // Only passes make these, except that withHead() makes a Confined and a Prelude.
     Await,     ///< It waits for the test x. Wherever it does so, it can also take the step y, if it has that.
     Retest,    ///< An Atomic that leaves out the ways on which a loop has too many rounds.
     Rounds,    ///< It runs y and the test x. If that fails after its first step, it runs z and starts over.
@@ -88,7 +90,7 @@ struct Stmt {
   NameRef name = {};
   std::vector<LabelId> labels = {};
   uint32_t channel = 0;
-  std::shared_ptr<const MessageType> signature = {}; ///< An Invoke keeps that of its name.
+  std::shared_ptr<const MessageType> signature = {}; ///< An Invoke and an Action keep that of their name.
   FunctionRef function = {};
   std::string text = {};       ///< What a trace shows of an Instance, a Pick or an `[else]`.
   llvm::StringRef remark = {}; ///< A literal that a trace shows beside the step.
@@ -107,6 +109,7 @@ struct Stmt {
   bool isAtomic() const { return kind == Kind::Atomic || kind == Kind::Retest; }
   bool isLoop() const { return kind == Kind::While || kind == Kind::DoWhile; }
   bool meetsPartner() const { return kind >= Kind::Action && kind <= Kind::Invoke; }
+  bool asksFairness() const { return kind == Kind::Weak || kind == Kind::Strong; }
   bool usesQueue() const { return kind >= Kind::Enqueue && kind <= Kind::Clear; }
   /// Whether it is a test that has this outcome without a step.
   bool isDecided(bool outcome) const { return kind == Kind::Test && !takesStep && value()->isSurely(outcome); }

@@ -36,6 +36,7 @@ enum class Stage {
   Rounds,
   Scratch,
   Restart,
+  Containers,
   Layout
 };
 

@@ -27,9 +27,15 @@ struct QueueTraits {
 ///
 /// A value is a row of *scalars*, in the order in which the source writes them. A set has a bool for each value of its
 /// members' type. A queue has the members `length`, `item` and, if it duplicates, `twice`.
+///
+/// A list, a sorted set, an option and a union have *variants*. Their first field is the number of the variant: the
+/// length, whether there is a value, or the tag. It says which of the *slots* behind it are in use. The others have
+/// their least value, so that equal values have equal scalars.
 class DataType {
 public:
-  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record, Array, Set, Queue };
+  enum class Kind { Int, Real, Bool, Bits, Range, Enum, Record, Array, Set, Queue, List, SortedSet, Option, Union };
+  /// A set of flags, and an index over a type, can have so many values.
+  static constexpr int64_t MaxEnumerated = 1 << 16;
   struct Node;
 
   /// The type `int`.
@@ -43,6 +49,15 @@ public:
   static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
   static DataType record(llvm::StringRef name, std::vector<std::string> members, std::vector<DataType> types);
   static DataType array(DataType element, uint32_t size);
+  /// An array with an element for each value of a range or an enumeration.
+  static DataType array(DataType element, DataType index);
+  /// These two have the fields `length` and `item`. The items of the set ascend.
+  static DataType list(DataType element, uint32_t capacity);
+  static DataType sortedSet(DataType member, uint32_t capacity);
+  /// It has the fields `some` and `value`.
+  static DataType option(DataType value);
+  /// The alternatives are records, whose names are the tags. Their members of one name and type share a field.
+  static DataType unionOf(llvm::StringRef name, std::vector<DataType> alternatives);
   /// The type of the members must have fewer than 2^32 values.
   static DataType set(DataType member);
   static DataType queue(DataType message, uint32_t capacity, QueueTraits traits);
@@ -53,7 +68,18 @@ public:
   bool isArray() const { return is(Kind::Array); }
   bool isSet() const { return is(Kind::Set); }
   bool isEnum() const { return is(Kind::Enum); }
-  bool hasFields() const { return is(Kind::Record) || is(Kind::Queue); }
+  bool isList() const { return is(Kind::List); }
+  bool isSortedSet() const { return is(Kind::SortedSet); }
+  bool isOption() const { return is(Kind::Option); }
+  bool isUnion() const { return is(Kind::Union); }
+  bool isSequence() const { return isList() || isSortedSet(); }
+  bool isContainer() const { return isSet() || isSequence(); }
+  bool hasVariants() const { return kind() >= Kind::List; }
+  bool hasFields() const { return is(Kind::Record) || kind() >= Kind::Queue; }
+  /// Whether it or a part of it has variants.
+  bool isPadded() const;
+  /// The greatest capacity of a sorted set within it, or 0.
+  uint32_t sortedCapacity() const;
   /// Whether a term can have it: a scalar, or an array of scalars.
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
   /// Whether it is flat, and its values have no names.
@@ -67,12 +93,24 @@ public:
   /// The least and the greatest number of a finite scalar. Both are 0 for other types.
   const llvm::DynamicAPInt &low() const;
   const llvm::DynamicAPInt &high() const;
-  /// What an array, a set or a queue holds, and how many of these it can hold. The size of other types is 0.
+  /// What an array, a container, a queue or an option holds, and how many of these it can hold. The size of other types
+  /// is 0.
   DataType element() const;
   uint32_t size() const;
   /// The type without the arrays around it.
   DataType innermost() const { return isArray() ? element().innermost() : *this; }
   QueueTraits traits() const;
+  /// The values by which the source names the elements of an array.
+  DataType index() const;
+  llvm::ArrayRef<DataType> alternatives() const;
+  /// The field of a union for each member of one alternative.
+  llvm::ArrayRef<uint32_t> fieldsOf(uint32_t tag) const;
+  /// The two counts are 0 for a type without variants.
+  uint32_t variantCount() const;
+  uint32_t slotCount() const { return isSequence() ? size() : hasVariants() ? partCount() - 1 : 0; }
+  DataType slot(uint32_t number) const { return isSequence() ? element() : part(number + 1); }
+  uint64_t offsetOfSlot(uint32_t slot) const { return isSequence() ? 1 + part(1).offsetOf(slot) : offsetOf(slot + 1); }
+  bool hasSlot(uint32_t variant, uint32_t slot) const;
   /// The names of the values of an enumeration, or of the fields.
   llvm::ArrayRef<std::string> members() const;
   std::optional<uint32_t> find(llvm::StringRef member) const;
@@ -91,8 +129,12 @@ public:
   uint32_t columnOf(uint32_t field) const;
 
   bool isFinite() const;
-  /// How many values it has, or 0 if they are infinitely many.
+  /// How many values it has, or 0 if they are infinitely many. A sorted set counts like a list.
   llvm::DynamicAPInt valueCount() const;
+  /// Whether it has at most MaxEnumerated values, and each position is that of one.
+  bool isEnumerable() const;
+  /// How many values the earlier variants have.
+  llvm::DynamicAPInt firstOfVariant(uint32_t variant) const;
   /// The value with this position among all, of which the last scalar varies fastest.
   std::vector<Rational> valueAt(llvm::DynamicAPInt position) const;
   /// The reverse of valueAt(). There is no position if the value does not fit.
@@ -115,6 +157,7 @@ private:
 struct PartStep {
   std::string member;
   uint32_t size = 0;
+  DataType index = {}; ///< As DataType::index().
 };
 
 /// A scalar or a row of scalars in a state. A record has the columns of all its fields. An array has those of its
@@ -123,6 +166,7 @@ struct Column {
   DataType type; ///< It is flat.
   DataType item; ///< The scalar or the set that the steps lead to.
   std::vector<PartStep> steps;
+  bool isInVariant = false; ///< The steps lead through a type with variants.
 
   uint32_t length() const { return type.isArray() ? type.size() : 1; }
 };

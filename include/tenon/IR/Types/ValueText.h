@@ -15,10 +15,13 @@ namespace tenon {
 /// finite decimal. A queue is `[1, 2]`, where a message that will be read twice stands twice.
 std::string textOf(DataType type, llvm::ArrayRef<Rational> value);
 
+/// What stands in the brackets for an element of an array with this DataType::index().
+std::string indexText(DataType index, uint64_t position);
 /// The members of a set with these flags, as the source writes them.
 std::vector<std::string> memberTexts(DataType set, llvm::ArrayRef<Rational> flags);
 
-/// A record is an object, an array or a set is an array, and the member of an enumeration is a string.
+/// A record is an object, an array or a container is an array, and the member of an enumeration is a string. So is
+/// `none`. A union is an object whose one member has the name of the tag.
 llvm::json::Value jsonOf(DataType type, llvm::ArrayRef<int64_t> value);
 
 } // namespace tenon

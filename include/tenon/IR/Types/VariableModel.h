@@ -15,6 +15,9 @@ struct WrittenVariable {
   std::string root;
   std::vector<Step> steps = {}; ///< They lead to one value, or to one set.
   bool isMutex = false;
+  DataType type = {};    ///< The type of the whole variable.
+  uint32_t column = 0;   ///< The position of this one among its columns.
+  bool isChosen = false; ///< It is the index of a `choose`, so its value means nothing outside of that.
 };
 
 /// One column of a variable of a component. A record `p` has a column `p.id` for its field `id`.

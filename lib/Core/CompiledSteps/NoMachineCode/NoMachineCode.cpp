@@ -4,7 +4,7 @@
 
 namespace tenon {
 
-MachineCode makeMachineCode(llvm::ArrayRef<Instruction>, llvm::ArrayRef<uint32_t>, const PackedLayout &) {
+MachineCode makeMachineCode(llvm::ArrayRef<Instruction>, llvm::ArrayRef<uint32_t>, const PackedLayout &, bool) {
   return {};
 }
 

@@ -1,7 +1,8 @@
 //===- X86Code.cpp - Flat code for x86-64 ---------------------------------===//
 //
 // Each instruction is translated by itself, and the machine's registers stay in memory. The gain comes from having no
-// dispatch, and a branch of the processor for each test. Routines follow the calling convention of System V.
+// dispatch, and a branch of the processor for each test. Each routine has an entry with the calling convention of
+// System V. Among each other, routines keep the processor's registers as they are.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,21 +19,23 @@ namespace {
 namespace x86 = asmjit::x86;
 using x86::CondCode, x86::Inst::Id, x86::qword_ptr, x86::rax, x86::rcx, x86::rdi, x86::rdx, x86::rsi;
 
-constexpr x86::Gp FramePointer = x86::rbx, Registers = x86::r12, Before = x86::r13, After = x86::r14, Count = x86::r15;
-/// Their number is odd, which aligns the stack for calls.
-constexpr std::array SavedRegisters{FramePointer, Registers, Before, After, Count};
+constexpr x86::Gp FramePointer = x86::rbx, Registers = x86::r12, Before = x86::r13, After = x86::r14, Count = x86::r15,
+                  Noted = x86::rbp;
+/// With two return addresses, their even number aligns the stack within a routine.
+constexpr std::array SavedRegisters{FramePointer, Registers, Before, After, Count, Noted};
 
 class X86Writer : asmjit::ErrorHandler {
 public:
-  X86Writer(asmjit::CodeHolder &holder, llvm::ArrayRef<Instruction> instructions, const PackedLayout &layout)
-      : out(&holder), instructions(instructions), layout(layout) {
+  X86Writer(asmjit::CodeHolder &holder, llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
+            const PackedLayout &layout, bool notesBits)
+      : out(&holder), instructions(instructions), starts(starts), layout(layout), notesBits(notesBits) {
     out.setErrorHandler(this);
     labels.resize(instructions.size() + 1);
     for (asmjit::Label &label : labels)
       label = out.newLabel();
   }
   /// Returns the offsets of the routines, or none after an error.
-  std::vector<size_t> run(llvm::ArrayRef<uint32_t> starts);
+  std::vector<size_t> run();
 
 private:
   void handleError(asmjit::Error, const char *, asmjit::BaseEmitter *) override { hasFailed = true; }
@@ -43,7 +46,10 @@ private:
   static x86::Mem member(int32_t offset) { return qword_ptr(FramePointer, offset); }
   asmjit::Label labelAt(int32_t distance) const { return labels[position + distance]; }
 
-  void enter();
+  void writeEntry();
+  void note(uint32_t word, uint64_t mask);
+  void demand(const Instruction &i);
+  void operate(const Instruction &i);
   void leave(const Instruction &i);
   void withConstant(Id operation, const x86::Gp &target, int64_t constant);
   void branch(const Instruction &i, CondCode condition);
@@ -60,7 +66,9 @@ private:
 
   x86::Assembler out;
   llvm::ArrayRef<Instruction> instructions;
+  llvm::ArrayRef<uint32_t> starts;
   const PackedLayout &layout;
+  bool notesBits;
   std::vector<asmjit::Label> labels;
   std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< By the position of their instruction.
   size_t position = 0;
@@ -69,22 +77,80 @@ private:
 
 } // namespace
 
-void X86Writer::enter() {
+void X86Writer::writeEntry() {
   for (const x86::Gp &saved : SavedRegisters)
     out.push(saved);
   out.mov(FramePointer, rdi);
   out.mov(Registers, member(offsetof(MachineFrame, registers)));
   out.mov(Before, member(offsetof(MachineFrame, state)));
   out.mov(After, member(offsetof(MachineFrame, successor)));
+  out.mov(Noted, member(offsetof(MachineFrame, noted)));
   out.xor_(Count, Count);
-}
-
-void X86Writer::leave(const Instruction &i) {
-  out.mov(rax, valueOf(i.a));
+  out.call(rsi);
   out.add(member(offsetof(MachineFrame, work)), Count);
   for (const x86::Gp &saved : llvm::reverse(SavedRegisters))
     out.pop(saved);
   out.ret();
+}
+
+void X86Writer::leave(const Instruction &i) {
+  out.mov(rax, valueOf(i.a));
+  out.ret();
+}
+
+/// It changes rcx.
+void X86Writer::note(uint32_t word, uint64_t mask) {
+  if (!notesBits)
+    return;
+  out.mov(rcx, mask);
+  out.or_(wordAt(Noted, word), rcx);
+}
+
+void X86Writer::demand(const Instruction &i) {
+  x86::Mem epoch = wordAt(rdx, 2 * size_t(i.b)), value = wordAt(rdx, 2 * size_t(i.b) + 1),
+           isExact = x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact));
+  asmjit::Label isStale = out.newLabel(), isKnown = out.newLabel();
+  out.mov(rdx, member(offsetof(MachineFrame, known)));
+  out.mov(rax, epoch);
+  for (uint64_t clocks = i.x; clocks != 0; clocks &= clocks - 1) {
+    out.cmp(rax, wordAt(FramePointer, offsetof(MachineFrame, changedAt) / 8 + llvm::countr_zero(clocks)));
+    out.jb(isStale);
+  }
+  out.cmp(rax, member(offsetof(MachineFrame, loadedAt)));
+  out.jae(isKnown);
+  out.bind(isStale);
+  out.cmp(isExact, 0);
+  out.je(isKnown);
+  out.add(Count, WorkOfRoutine);
+  out.push(rdx);
+  out.call(labels[starts[i.b]]);
+  out.pop(rdx);
+  out.mov(value, rax);
+  out.movzx(rax, isExact);
+  out.imul(rax, member(offsetof(MachineFrame, epoch)));
+  out.mov(epoch, rax);
+  out.bind(isKnown);
+  out.mov(rax, value);
+  out.mov(valueOf(i.to), rax);
+}
+
+/// Loops add, and take the positions of members apart.
+void X86Writer::operate(const Instruction &i) {
+  if (i.bits != 0 || !llvm::is_contained({TermOp::Add, TermOp::Divide, TermOp::Remainder}, i.op))
+    return interpret(i);
+  out.mov(rax, valueOf(i.a));
+  out.mov(rcx, valueOf(i.b));
+  if (i.op == TermOp::Add) {
+    out.add(rax, rcx);
+    out.jo(slowWay());
+  } else {
+    out.lea(rdx, qword_ptr(rcx, -1));
+    out.or_(rdx, rax);
+    out.shr(rdx, 31); // It is 0 if the divisor is positive, and both numbers fit a short division.
+    out.jnz(slowWay());
+    out.div(x86::ecx);
+  }
+  out.mov(valueOf(i.to), i.op == TermOp::Remainder ? rdx : rax);
 }
 
 /// A long constant goes through rcx.
@@ -122,6 +188,8 @@ void X86Writer::interpret(const Instruction &i) {
 
 void X86Writer::loadBits(const Instruction &i) {
   out.mov(rax, i.x);
+  if (notesBits)
+    out.or_(wordAt(Noted, i.b), rax);
   out.and_(rax, wordAt(Before, i.b));
 }
 
@@ -134,6 +202,10 @@ void X86Writer::findCell(uint32_t index, size_t first, int64_t count) {
   out.shl(rdx, llvm::Log2_64(sizeof(BitField)));
   withConstant(Id::kIdAdd, rdx, reinterpret_cast<intptr_t>(&layout.cells[first]));
   out.mov(x86::esi, x86::dword_ptr(rdx, offsetof(BitField, word)));
+  if (notesBits) {
+    out.mov(rcx, qword_ptr(rdx, offsetof(BitField, mask)));
+    out.or_(qword_ptr(Noted, rsi, 3), rcx);
+  }
   out.mov(x86::ecx, x86::dword_ptr(rdx, offsetof(BitField, shift)));
 }
 
@@ -148,6 +220,7 @@ void X86Writer::readElement(const Instruction &i) {
 
 void X86Writer::writeCell(const Instruction &i) {
   const BitField &field = layout.cells[i.b];
+  note(field.word, field.mask);
   out.mov(rax, valueOf(i.a));
   withConstant(Id::kIdSub, rax, field.domain.low);
   withConstant(Id::kIdCmp, rax, field.domain.high - field.domain.low);
@@ -228,6 +301,15 @@ void X86Writer::write(const Instruction &i) {
     return;
   case Opcode::Element:
     return readElement(i);
+  case Opcode::Input:
+    out.mov(rax, member(offsetof(MachineFrame, inputs)));
+    out.mov(rax, wordAt(rax, i.b));
+    out.mov(valueOf(i.to), rax);
+    return;
+  case Opcode::Demand:
+    return demand(i);
+  case Opcode::Operate:
+    return operate(i);
   case Opcode::Scale:
   case Opcode::ScaleAndAdd:
     return scale(i);
@@ -256,6 +338,7 @@ void X86Writer::write(const Instruction &i) {
   case Opcode::Open:
     return open(i);
   case Opcode::WriteBits:
+    note(i.b, i.x);
     out.mov(rax, ~i.x);
     out.and_(rax, wordAt(After, i.b));
     withConstant(Id::kIdOr, rax, i.y);
@@ -272,15 +355,20 @@ void X86Writer::write(const Instruction &i) {
   }
 }
 
-std::vector<size_t> X86Writer::run(llvm::ArrayRef<uint32_t> starts) {
+std::vector<size_t> X86Writer::run() {
   std::vector<size_t> offsets;
+  // All entries share the code that saves the registers. They pass their routine to it in rsi.
+  asmjit::Label common = out.newLabel();
+  for (uint32_t start : starts) {
+    offsets.push_back(out.offset());
+    out.lea(rsi, x86::ptr(labels[start]));
+    out.jmp(common);
+  }
+  out.bind(common);
+  writeEntry();
   for (; position < instructions.size(); ++position) {
-    if (offsets.size() < starts.size() && starts[offsets.size()] == position) {
-      offsets.push_back(out.offset());
-      enter();
-    }
     out.bind(labels[position]);
-    out.inc(Count);
+    out.add(Count, notesBits ? WorkOfInstruction : 1);
     write(instructions[position]);
   }
   for (const auto &[at, label] : slowWays) {
@@ -292,12 +380,12 @@ std::vector<size_t> X86Writer::run(llvm::ArrayRef<uint32_t> starts) {
 }
 
 MachineCode makeMachineCode(llvm::ArrayRef<Instruction> instructions, llvm::ArrayRef<uint32_t> starts,
-                            const PackedLayout &layout) {
+                            const PackedLayout &layout, bool notesBits) {
   auto runtime = std::make_shared<asmjit::JitRuntime>();
   asmjit::CodeHolder holder;
   if (holder.init(runtime->environment()) != asmjit::kErrorOk)
     return {};
-  std::vector<size_t> offsets = X86Writer(holder, instructions, layout).run(starts);
+  std::vector<size_t> offsets = X86Writer(holder, instructions, starts, layout, notesBits).run();
   char *base = nullptr;
   if (offsets.empty() || runtime->add(&base, &holder) != asmjit::kErrorOk)
     return {};

@@ -35,6 +35,7 @@ class ComponentCard {
       make("header", {}, make("h3", { title: name }, breakable(shorten(title, 40))), role === "process" ? null : make("span", { class: "quiet" }, role), this.badge),
       this.code?.element, this.view?.element, automaton || isPassive ? null : make("p", { class: "quiet" }, "Its automaton is not in the page."),
       this.values, story.page.statementsAbout({ name: story.result.system }, [component]));
+    this.element.classList.toggle("tabled", Boolean(story.run.cells?.some((cell) => cell.lane === lane.index)));
   }
 
   async update(position: number): Promise<void> {
@@ -46,11 +47,11 @@ class ComponentCard {
     const standing = (role === "shared" || parcels.get(index)?.length) && !hasFailed ? "" : shorten(story.standing(lane, position), 30);
     const isHeld = standing !== "" && !hasFailed && story.holderTitles(lane, position).length > 0;
     const verb = role === "shared" || role === "buffer" || story.onlyProvides(lane) || isHeld ? "" : hasMoved ? "moved to " : automaton?.source ? "at " : "in ";
-    this.badge.replaceChildren(make("span", { class: "verb" }, standing === "idle" ? "" : verb), standing);
+    this.badge.replaceChildren(make("span", { class: "verb" }, standing === "idle" || story.isUnstarted(lane, position) ? "" : verb), standing);
     const parts: { name: string; state: string }[] = automaton && state !== null ? automaton.parts(state) : [];
     this.values.replaceChildren(...parts.map((part) => make("li", {}, `${part.name} in `, make("b", {}, part.state))), ...(role === "buffer"
       ? (parcels.get(index) ?? []).map(({ text, sent, copies }) => make("li", {}, make("b", {}, text), ` from step ${sent}${copies > 1 ? ", twice" : ""}`))
-      : valueList(story, position, component.lane?.variables ?? [])));
+      : valueList(story, position, (component.lane?.variables ?? []).filter((name) => !story.run.cells || !component.lane?.pieces?.includes(name)))));
     // Most cards stay as they are in a step, and drawing takes time.
     const before = hasMoved ? story.stateOf(lane, position - 1) : null, transition = exchange?.transitions?.[exchange.lanes.indexOf(index)];
     const shown = `${before} ${transition} ${state}`;

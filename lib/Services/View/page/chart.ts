@@ -23,6 +23,12 @@ function fitted(text: string, width: number, font = chartSize.font): string {
   return whole <= width ? text : shorten(text, Math.max(2, Math.floor((text.length * width) / whole)));
 }
 
+/** The same with its last words, which say what a step has chosen. */
+function fittedWithEnd(text: string, width: number): string {
+  const end = text.slice(-13);
+  return textWidth(text) <= width ? text : fitted(text, width - textWidth(end)) + end;
+}
+
 /** Breaks a text into lines where `breaks` allows it. */
 function wrapped(text: string, width: number, breaks: RegExp, font = chartSize.font): string[] {
   const lines = [""];
@@ -156,7 +162,7 @@ class SequenceChart {
     const { story } = this, { cycle = Infinity } = story.run, { left } = this.span;
     const lifelines = new Map<string, string>();
     for (const lane of this.shown) {
-      const kind = story.isOver(lane, after) ? "over" : lane.role;
+      const kind = story.isOver(lane, after) || story.isUnstarted(lane, position ?? after) ? "over" : lane.role;
       lifelines.set(kind, `${lifelines.get(kind) ?? ""}M${this.columns.get(lane.index)!.x} 0v${height}`);
     }
     const repeats = after >= cycle && after < story.last;

@@ -9,6 +9,8 @@ interface Exchange {
   lanes: number[];
   transitions?: number[];
   result?: string;
+  named_text?: string;
+  named_result?: string;
   from?: number;
   to?: number;
   fate?: "lost" | "duplicated";
@@ -28,6 +30,37 @@ interface StepData {
   values?: Record<string, Value>;
   /** For each of these variables, the elements that change, as in `m[1][2] = true`. */
   changed?: Record<string, string[]>;
+  /** The same with the names of the members of records. One column of a variable has the texts of all. */
+  named_changes?: Record<string, string[]>;
+}
+
+/** A part of a variable that is neither an array nor a record (View/StateCells.h). */
+interface CellData {
+  lane: number;
+  variable: string;
+  root: string;
+  path: string;
+  /** Its first index and the size of the array, if the variable is one and all its cells are listed. */
+  index?: number;
+  size?: number;
+  /** From each of these positions on, it has this text or these members. */
+  values: [number, string | string[]][];
+  ordered?: boolean;
+  decides?: boolean;
+  /** The goal reads only these members of a set. */
+  deciding_members?: string[];
+}
+
+/** A step uses what an earlier one has put into a shared container (Runs/Receipts.h). */
+interface ReceiptData {
+  sent: number;
+  received: number;
+  from: number;
+  to: number;
+  lane: number;
+  /** It is empty where a thread is spawned or joined. */
+  container: string;
+  text: string;
 }
 
 /** For each variable, how the source would write those of its values that `printValue` writes otherwise. */
@@ -48,7 +81,10 @@ interface ComponentData {
   monitor?: boolean;
   property?: boolean;
   alphabet?: string[];
-  lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; variables: string[]; prefix: string;
+  lane?: { role?: "buffer" | "shared"; partners?: number[]; library?: boolean; spawned?: boolean; links_threads?: boolean;
+    /** These variables are pieces of lists, options and unions, or keep the index of a `choose`. The tables say more. */
+    pieces?: string[];
+    variables: string[]; prefix: string;
     title?: string; titles?: Record<string, string>; elements?: Record<string, string[]>;
     /** For each shared channel, this is the variable that counts its messages. */
     lengths?: string[] };
@@ -84,6 +120,8 @@ interface RunData {
   waits?: WaitData[];
   wait_cycle?: number[];
   shown_values?: ShownValues;
+  cells?: CellData[];
+  receipts?: ReceiptData[];
   missing?: string[];
   starved?: string[][];
 }

@@ -138,10 +138,10 @@ class HandView implements Steering {
   }
 
   private button(move: Move, i: number, all: Move[], position: number): HTMLElement {
-    const { story } = this, { text, result, fate, hidden, lanes, transitions } = move.exchange, names: string[] = this.machine.namesOf(move.target);
+    const { story } = this, { text, result, fate, hidden, lanes, transitions } = withNames(move.exchange), names: string[] = this.machine.namesOf(move.target);
     const movers = lanes.map((lane) => story.lanes[lane]).filter(({ role }) => role === "process" || role === "property");
     const targets = movers.filter((lane) => !story.onlyProvides(lane)).map((lane) => `${lane.title} → ${story.stateName(lane, names[lane.index])}`).join(", ");
-    const hasTwin = all.some((other) => other !== move && other.exchange.text === text);
+    const hasTwin = all.some((other) => other !== move && other.exchange.text === move.exchange.text);
     const buffered = new Set(story.lanes.flatMap(({ role, component }) => (role === "buffer" && component.lane?.variables) || []));
     const changes = Object.entries(this.changesBy(move, position)).filter(([name]) => !buffered.has(name) && story.showsVariable(name))
       .flatMap(([name, value]) => story.differences(name, story.moments[position].values.get(name), value)).join(", ");

@@ -1,15 +1,25 @@
 // The rows of a sequence chart: how high they are, and their arrows, signs and labels.
 
-type ChartShape = Pick<ChartRow, "height" | "marks">;
+/** `y` is where the sign of a step stands. */
+type ChartShape = Pick<ChartRow, "height" | "marks"> & { y?: number };
+
+/** An exchange among the lanes that are shown. Without the lane of its shared variables, an access is an own step. */
+function exchangeAmong(shown: { has(lane: number): boolean }, exchange: Exchange): Exchange {
+  const ifShown = (lane?: number) => (shown.has(lane ?? -1) ? lane : undefined), { kind, from, to } = exchange;
+  const rest = { ...withNames(exchange), lanes: exchange.lanes.filter((lane) => shown.has(lane)), from: ifShown(from), to: ifShown(to) };
+  return (kind === "read" || kind === "write") && rest.to === undefined ? { ...rest, kind: "local", from: undefined, result: kind === "read" ? rest.result : undefined } : rest;
+}
 
 /** What a lane needs beside it for an arrow that leads out of the system. */
 const outsideLength = 26;
 
 class ChartPen {
   private readonly story: Story;
+  private readonly post: Post;
 
   constructor(private readonly chart: SequenceChart) {
     this.story = chart.story;
+    this.post = new Post((chart.story.run.receipts ?? []).filter(({ from, to }) => chart.columns.has(from) && chart.columns.has(to)));
   }
 
   private xOf(lane: number): number {
@@ -68,7 +78,8 @@ class ChartPen {
 
   caption(text: string, kind: "begin" | "cycle"): ChartShape {
     const height = 20, after = kind === "cycle" ? this.story.run.cycle ?? 0 : 0;
-    return { height, marks: () => [...this.bars(after, after, 0, height), this.label(text, 0, 14, kind)] };
+    const passing = () => this.post.underWayAt(after + 0.5).map((posting) => draw("path", { class: "posting", d: `M${this.xOfPosting(posting)} 0v${height}` }));
+    return { height, marks: () => [...passing(), ...this.bars(after, after, 0, height), this.label(text, 0, 14, kind)] };
   }
 
   remark({ text, tone, lane }: Remark): ChartShape {
@@ -98,17 +109,17 @@ class ChartPen {
   }
 
   /** The lines below the arrow. */
-  private notesOf(position: number, exchange: Exchange): [string, string][] {
+  private notesOf(position: number, exchange: Exchange, width: number): [string, string][] {
     const { story } = this, { step, breaks } = story.moments[position], before = story.moments[position - 1], { kind, result, fate } = exchange;
     const emptied = kind === "action" || kind === "crash" ? exchange.lanes.flatMap((lane) => before.parcels.get(lane) ?? []) : [];
     const fluents = step?.fluents ?? [], earlier = before.step?.fluents ?? [];
     const flipped = [...fluents.filter((name) => !earlier.includes(name)).map((name) => `${name} is true`),
       ...earlier.filter((name) => !fluents.includes(name)).map((name) => `${name} is false`)];
-    const notes: [string, string][] = [[kind === "read" && result ? `reads ${result}` : "", "result"], [fate ?? "", "fate"],
+    const notes: [string, string][] = [[(kind === "read" || kind === "local") && result ? `reads ${result}` : "", "result"], [fate ?? "", "fate"],
       [emptied.length ? `lost: ${fewOf(emptied.map(({ text }) => text))}` : "", "fate"], [step?.alone ? "alone: it has no partner" : "", "fate"],
       [kind === "message" ? "" : story.changesAt(position).filter((change) => change !== exchange.text.replace(":=", "=")).join(", "), "changes"],
       [flipped.join(", "), "fluents"], [breaks.length ? `breaks ${breaks.join(", ")}` : "", "fate"]];
-    const mostLines = 3, width = this.chart.sight - chartSize.gutter - 8;
+    const mostLines = 3;
     return notes.filter(([text]) => text).flatMap(([text, look]) => {
       const lines = look === "changes" ? wrapped(text, width, /(?<=, )(?=[^ ]+ [-+]?= )/) : [text];
       return [...lines.slice(0, mostLines - 1), lines.slice(mostLines - 1).join(" ")].filter(Boolean).map((line): [string, string] => [line, look]);
@@ -148,15 +159,42 @@ class ChartPen {
 
   /** A hidden lane is drawn as if it were outside the system. A step of hidden lanes alone is an empty row. */
   step(position: number): ChartShape {
-    const exchange = this.story.moments[position].exchange!, { columns } = this.chart, height = chartSize.line;
-    const ifShown = (lane?: number) => (columns.has(lane ?? -1) ? lane : undefined), lanes = exchange.lanes.filter((lane) => columns.has(lane));
-    if (exchange.lanes.length && !lanes.length) return { height, marks: () => this.bars(position, position, 0, height) };
-    return this.exchange(position, { ...exchange, lanes, from: ifShown(exchange.from), to: ifShown(exchange.to) });
+    const whole = this.story.moments[position].exchange!, exchange = exchangeAmong(this.chart.columns, whole), height = chartSize.line;
+    return this.withPost(position, whole.lanes.length && !exchange.lanes.length ? { height, marks: () => this.bars(position, position, 0, height) }
+      : this.exchange(position, exchange));
+  }
+
+  /** Very many postings share tracks. */
+  private xOfPosting({ from, track }: Posting): number {
+    return this.xOf(from) - (1 + (track % 6)) * chartSize.track;
+  }
+
+  /** Puts an arrow above a step for each message that it uses, and draws those that it sends or that pass by. */
+  private withPost(position: number, step: ChartShape): ChartShape {
+    if (!this.story.run.receipts) return step;
+    const { post } = this, receipts = post.receivedAt(position), pitch = 19, top = receipts.length * pitch, height = top + step.height;
+    const yOf = (i: number) => (i + 1) * pitch - 1.5;
+    const track = (posting: Posting) => {
+      const x = this.xOfPosting(posting), end = posting.last === position ? yOf(receipts.findLastIndex(({ sent }) => sent === posting.sent)) : height;
+      return draw("path", { class: "posting", d: `${posting.sent === position ? `M${this.xOf(posting.from)} ${top + (step.y ?? 0)}H${x}` : `M${x} 0`}V${end}` });
+    };
+    const arrival = (receipt: ReceiptData, i: number) => {
+      const start = this.xOfPosting(post.sentAt(receipt.sent)), end = this.xOf(receipt.to);
+      return draw("g", { class: "receipt" }, this.label(textOfReceipt(receipt), (start + end) / 2, yOf(i) - 5, "result"),
+        draw("circle", { class: "spot", cx: start, cy: yOf(i), r: 2.5 }), this.arrow(start, end, yOf(i), "message"));
+    };
+    return { height, marks: () => [draw("path", { class: "rule", d: `M0 0.5H${this.chart.width}` }), ...post.underWayAt(position).map(track), ...this.bars(position - 1, position - 1, 0, top),
+      draw("g", { transform: `translate(0 ${top})` }, step.marks()), ...receipts.map(arrival)] };
   }
 
   private exchange(position: number, exchange: Exchange): ChartShape {
-    const { line, gutter } = chartSize, { kind, result, text, hidden } = exchange;
-    const ends = this.endsOf(position, exchange), [start, end] = ends, notes = this.notesOf(position, exchange);
+    const { line, gutter } = chartSize, { kind, result, hidden } = exchange, { sight } = this.chart, widestStatement = 320;
+    const ends = this.endsOf(position, exchange), [start, end] = ends;
+    // Among messages, an own step keeps to one side of its lane and a long statement is cut, so that the arrows stand out.
+    const isBrief = start === end && this.story.run.receipts?.some(({ container }) => container);
+    const room = isBrief ? Math.min(Math.max(this.chart.width - start, start - gutter), sight - 2 * gutter) - 17 : sight - gutter - 8;
+    const text = isBrief ? (this.post.receivedAt(position).length ? fitted : fittedWithEnd)(exchange.text, Math.min(room, widestStatement)) : exchange.text;
+    const notes = this.notesOf(position, exchange, isBrief ? Math.max(room, ...this.story.changesAt(position).map((one) => textWidth(`${one},`))) : room);
     const arrivals = this.arrivalsOf(position, exchange);
     // What one lane does alone is written beside it, if there is room.
     const width = Math.max(...[text, ...notes.map(([note]) => note)].map((one) => textWidth(one)));
@@ -167,12 +205,12 @@ class ChartPen {
     const middleOf = (one: string) => (isTaken ? clearOf(start, end, one) : (start + end) / 2 + side * (textWidth(one) / 2 + 11));
     const answer = kind === "call" ? result : `reads ${result}`;
     // Of a step that reads more than a line can tell, the changes matter. Its tooltip has the rest.
-    const hasReply = result && kind !== "read" && (kind === "call" || textWidth(`reads ${result}`) < this.chart.sight - gutter);
+    const hasReply = result && kind !== "read" && kind !== "local" && (kind === "call" || textWidth(`reads ${result}`) < this.chart.sight - gutter);
     const y = side ? 10.5 : 21.5, reply = hasReply ? 22 : 0;
     const below = y + reply + (side ? 4 : 2), height = Math.round(below + (notes.length + (arrivals.length ? 1 : 0)) * line + 5.5);
     // The label of a step whose lanes are all out of sight stands at the edge, and would seem to be another lane's.
     const isAway = () => Math.max(start, end) < this.chart.span.left + gutter || Math.min(start, end) > this.chart.span.right;
-    return { height, marks: () => [...this.bars(position - 1, position, y, height), ...(start > gutter && isAway()
+    return { height, y, marks: () => [...this.bars(position - 1, position, y, height), ...(start > gutter && isAway()
       ? [this.label(start < this.chart.span.right ? `◀ ${text}` : `${text} ▶`, start, y, "away")] : [
       draw("g", { class: `exchange is-${kind} ${hidden ? "hidden" : ""}` }, this.signsOf(position, exchange, ends, y),
         this.label(text, middleOf(text), side ? y + 4 : y - 8, "what"),
@@ -185,12 +223,13 @@ class ChartPen {
 }
 
 /** What the signs of this chart mean. */
-function chartLegend({ lanes, moments }: Story): string {
-  const has = (test: (exchange: Exchange) => unknown) => moments.some(({ exchange }) => exchange && test(exchange));
+function chartLegend({ lanes, moments, run }: Story, shown: Set<number>): string {
+  const has = (test: (exchange: Exchange) => unknown) => moments.some(({ exchange }) => exchange && test(exchangeAmong(shown, exchange)));
   const isOwn = (lane: number) => lanes[lane].role !== "property";
-  return ["Time runs downwards", has(({ kind, lanes }) => kind === "action" && lanes.filter(isOwn).length > 1) && "●─● done together",
+  return ["Time runs downwards", run.receipts && "↳ uses what an earlier step has sent",
+    has(({ kind, lanes }) => kind === "action" && lanes.filter(isOwn).length > 1) && "●─● done together",
     has(({ kind }) => kind === "local") && "▪ own step", has(({ from, to }) => (from === undefined) !== (to === undefined)) && "○ outside the system",
-    has(({ kind, result }) => kind === "read" || result) && "⇠ result or read", lanes.some(({ role }) => role === "buffer") && "┃ message in a buffer",
+    has(({ kind, result }) => kind === "read" || (result && kind !== "local")) && "⇠ result or read", lanes.some(({ role }) => role === "buffer") && "┃ message in a buffer",
     has(({ hidden }) => hidden) && "gray: hidden", has(({ lanes }) => !lanes.every(isOwn)) && "◇ a property watches"]
     .flatMap((sign) => (sign ? [sign.replaceAll(" ", "\u00a0")] : [])).join("    ");
 }

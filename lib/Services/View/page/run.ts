@@ -41,6 +41,7 @@ class RunView {
   at = 0;
   private readonly chart: SequenceChart;
   private readonly cards: ComponentCard[];
+  private readonly tables: StateTables | null;
   private readonly source: SourceView | null;
   private readonly slider: HTMLInputElement = make("input", { type: "range", id: "position", min: 0, step: 1, "aria-label": "Position in the run",
     input: () => this.goTo(Number(this.slider.value)) });
@@ -59,9 +60,11 @@ class RunView {
   constructor(readonly run: RunData, private readonly result: ResultData, private readonly page: Page, private readonly steering?: Steering) {
     this.story = new Story(run, result, page);
     this.cards = run.components ? this.story.lanes.map((lane) => new ComponentCard(lane, this.story)) : [];
+    this.tables = run.cells?.length ? new StateTables(run.cells, this.story) : null;
     this.source = page.isProgram ? new SourceView(page) : null;
     this.chart = new SequenceChart(this.story, `Run of ${result.system}`, (position) => this.goTo(position), (lane) => this.showCard(lane));
-    this.filter = new RunFilter(this.story, !steering && this.cards.length > 12 ? this.involved() : this.story.lanes, () => this.retell(this.at));
+    const lanes = !steering && this.cards.length > 12 ? this.involved() : this.story.lanes;
+    this.filter = new RunFilter(this.story, lanes.filter((lane) => !this.story.isGoBetween(lane)), () => this.retell(this.at));
   }
 
   build(): HTMLElement {
@@ -73,10 +76,10 @@ class RunView {
     appendAll(this.stage, [this.free, stageOf("shared", "buffer"), stageOf("process", "property"), this.source?.build(),
       this.story.lanes.some(({ automaton }) => automaton?.source) && make("p", { class: "legend" }, "In a source, ", make("mark", { class: "next" }, "this comes next"),
         ", and ", make("mark", { class: "done" }, "this was just done"), ".")]);
-    this.split.style.setProperty("--lanes", String(this.story.lanes.length));
+    this.split.style.setProperty("--lanes", String(this.story.lanes.length + Number(Boolean(this.run.receipts))));
     this.split.append(make("div", { class: "chart-area" }, this.chart.element,
       make("div", { class: "chart-foot" }, this.legend, this.lines, this.filter.element, save), steering?.choices),
-      make("div", { class: "side-area" }, this.standstill, this.stage));
+      make("div", { class: "side-area" }, this.standstill, this.tables?.element, this.stage));
     const element = make("section", { class: `run ${steering ? "by-hand" : ""}` },
       steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
         make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text),
@@ -133,8 +136,9 @@ class RunView {
   retell(position: number, remarks: Remark[] = []): void {
     const lanes = this.story.lanes.filter((lane) => this.filter.shows(lane)), shown = new Set(lanes.map(({ index }) => index));
     for (const { element, lane } of this.cards) element.hidden = !shown.has(lane.index);
+    this.tables?.arrange();
     this.slider.max = String(this.story.last);
-    this.legend.title = this.legend.textContent = chartLegend(this.story);
+    this.legend.title = this.legend.textContent = chartLegend(this.story, shown);
     const teller = this.steering ?? this.story;
     this.standstill.replaceChildren(...standstillBlock(teller.standstill(), this.story));
     this.chart.show(lanes, [...remarks, ...teller.ending()].map((remark) => (shown.has(remark.lane ?? -1) ? remark : { ...remark, lane: undefined })));
@@ -169,6 +173,7 @@ class RunView {
     const { story } = this, at = (this.at = Math.max(0, Math.min(story.last, position))), { step, exchange, values } = story.moments[at];
     this.steering?.arrive(at);
     this.chart.goTo(at);
+    this.tables?.update(at);
     const drawings = this.cards.filter(({ element }) => !element.hidden).map((card) => card.update(at));
     this.free.replaceChildren(...valueList(story, at, this.cards.length ? [] : [...values.keys()]));
     this.source?.showStep(step);

@@ -43,7 +43,13 @@ function titleOfComponent({ name, lane }: ComponentData): string {
   return `${lane?.title ?? name}${others ? ", …" : ""}`;
 }
 
+/** An exchange as people see it. */
+function withNames(exchange: Exchange): Exchange {
+  return { ...exchange, text: exchange.named_text ?? exchange.text, result: exchange.named_result ?? exchange.result };
+}
+
 class Story {
+  readonly post: Post;
   readonly lanes: Lane[];
   readonly moments: Moment[];
   readonly shownValues: ShownValues[];
@@ -57,6 +63,7 @@ class Story {
     this.lanes = components.map((component, index) => ({ index, component, name: component.name,
       title: run.short_names?.[component.name] ?? titleOfComponent(component), automaton: page.automaton(component.automaton),
       role: component.monitor || component.property ? "property" : component.lane?.role ?? "process" }));
+    this.post = new Post(run.receipts ?? []);
     this.shownValues = [run.shown_values ?? {}];
     this.owners = new Map(this.lanes.flatMap((lane) => (lane.component.lane?.variables ?? []).map((name) => [name, lane] as const)));
     this.moments = [{ step: null, exchange: null, states: run.states?.[0] ?? [], values: new Map(Object.entries(run.initial ?? {})), parcels: new Map(), breaks: [] }];
@@ -83,7 +90,7 @@ class Story {
     // A step that fails leaves the buffers as they are, but a property only watches.
     const hasFailed = exchange.lanes.some((lane) => states[lane] === "ERROR" && this.lanes[lane].role !== "property");
     for (const lane of exchange.lanes)
-      if (this.lanes[lane].role === "buffer" && !hasFailed) parcels = new Map(parcels).set(lane, this.passOn(parcels.get(lane) ?? [], exchange, lane));
+      if (this.lanes[lane].role === "buffer" && !hasFailed) parcels = new Map(parcels).set(lane, this.passOn(parcels.get(lane) ?? [], withNames(exchange), lane));
     this.moments.push({ step, exchange, states, values, parcels, breaks });
   }
 
@@ -126,6 +133,15 @@ class Story {
   /** A component that has nothing but operations is never at a line, so only its values say how it stands. */
   onlyProvides({ automaton, role }: Lane): boolean {
     return role === "process" && Boolean(automaton?.source?.next.every((spans) => !spans.length));
+  }
+
+  /** Arrows between the threads say more than the lane of a container of messages, or of what only starts and joins threads. */
+  isGoBetween({ index, component }: Lane): boolean {
+    return Boolean(component.lane?.links_threads || this.run.receipts?.some(({ lane, container }) => container && lane === index));
+  }
+
+  isUnstarted({ index, component }: Lane, position: number): boolean {
+    return Boolean(component.lane?.spawned) && this.moments[position].states[index] === this.moments[0].states[index];
   }
 
   // Variables
@@ -181,6 +197,7 @@ class Story {
   standing(lane: Lane, position: number): string {
     const { states, parcels, values } = this.moments[position], name = states[lane.index];
     if (name === undefined || name === "ERROR") return name ?? "";
+    if (this.isUnstarted(lane, position)) return "not started";
     const holders = this.holderTitles(lane, position);
     if (holders.length) return `held by ${fewOf(holders)}`;
     const own = lane.component.lane?.variables ?? [], variables = own.filter((variable) => this.showsVariable(variable));
@@ -197,9 +214,10 @@ class Story {
     const { step, exchange, values } = this.moments[position], before = this.moments[position - 1].values;
     const lanes = (exchange?.lanes ?? []).map((lane) => this.lanes[lane]), own = lanes.filter(({ role }) => role === "process");
     return Object.keys(step?.values ?? {})
-      .filter((name) => (exchange?.kind === "local" || printValue(values.get(name)) !== printValue(before.get(name))) && this.showsVariable(name) &&
+      .filter((name) => (exchange?.kind === "local" || step?.named_changes?.[name] ||
+        printValue(values.get(name)) !== printValue(before.get(name))) && this.showsVariable(name) &&
         !lanes.some(({ role, component: { lane } }) => (role === "buffer" || lane?.library) && lane?.variables.includes(name)))
-      .flatMap((name) => (step?.changed?.[name] ?? this.differences(name, before.get(name), values.get(name)))
+      .flatMap((name) => (step?.named_changes?.[name] ?? step?.changed?.[name] ?? this.differences(name, before.get(name), values.get(name)))
         .map((text) => (own.length === 1 && own[0] === this.owners.get(name) ? this.ownName(name, text) : text)));
   }
 
@@ -207,11 +225,12 @@ class Story {
   describe(position: number): string {
     const { step, exchange } = this.moments[position];
     if (!step || !exchange) return `Beginning, ${count(this.last, "step")} follow`;
-    const { kind, text, result, fate, lanes, from, to, hidden } = exchange;
+    const { kind, text, result, fate, lanes, from, to, hidden } = withNames(exchange);
+    const receipts = this.post.receivedAt(position).map((one) => `${textOfReceipt(one)} of ${this.lanes[one.from].title}`);
     const name = (lane?: number) => (lane === undefined ? "outside" : this.lanes[lane].title);
-    const who = kind === "message" || kind === "call" ? `from ${name(from)} to ${name(to)}` : lanes.length ? `by ${lanes.map(name).join(", ")}` : "";
+    const who = kind === "message" || kind === "call" ? `from ${name(from)} to ${name(to)}` : lanes.length ? `by ${lanes.filter((lane) => !this.lanes[lane].component.lane?.links_threads).map(name).join(", ")}` : "";
     return [`Step ${position} of ${this.last}: ${text} ${who}`.trim(), result && `${kind === "call" ? "returns" : "reads"} ${result}`, fate,
-      hidden && "hidden", ...this.changesAt(position), step.lines].filter(Boolean).join("; ");
+      hidden && "hidden", ...receipts, ...this.changesAt(position), step.lines].filter(Boolean).join("; ");
   }
 
   // The end

@@ -27,7 +27,7 @@ function kindOf(component) {
 /** The components as the drawing has them: copies of one definition may be one. */
 function groupsOf(system, isCollapsed) {
   const groups = new Map();
-  const all = [...(system.components || []).map((component) => ({ component, isProperty: Boolean(component.property) })),
+  const all = [...(system.components || []).filter(({ lane }) => !lane?.links_threads).map((component) => ({ component, isProperty: Boolean(component.property) })),
     ...(system.properties || []).map((component) => ({ component, isProperty: true }))];
   all.sort((a, b) => a.isProperty - b.isProperty).forEach(({ component, isProperty }, i) => {
     const key = isCollapsed && !isProperty ? kindOf(component) : `${i}`;
@@ -90,6 +90,8 @@ function structureGraph(system, isCollapsed, page) {
     edge(`c${from}`, `c${to}`, labels, { kind: "uses" });
   }
   groups.forEach((group, i) => {
+    const parent = groups.findIndex(({ members }) => members.includes(system.components?.[group.members[0].parent]));
+    if (parent >= 0) edge(`c${parent}`, `c${i}`, ["spawns"], {});
     if (!group.isProperty) return;
     components.forEach((other, c) => {
       const watched = other.alphabet.filter((label) => group.alphabet.includes(label));
@@ -143,7 +145,7 @@ class StructureView {
     const { system } = this;
     this.view = new GraphView(`Structure of ${system.name}`, (id) => this.pick(id));
     this.cards = make("div", { class: "cards" });
-    const parts = system.components ? count(system.components.length, "component") : "";
+    const parts = system.components ? count(system.components.filter(({ lane }) => !lane?.links_threads).length, "component") : "";
     const element = make("section", { class: "structure" },
       make("h2", {}, system.name, make("span", { class: "sub" }, parts)),
       this.toolbar(), this.view.element,

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/SourceSteps.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -28,10 +29,12 @@ struct Sight {
   std::vector<std::pair<std::string, uint32_t>> steps;
   Happens error = Happens::No, deadlock = Happens::No;
   std::vector<uint32_t> choices; ///< If there are some, they stand for this state.
+  bool isChoice = false;         ///< They stand for it even if there are none.
 };
 
-std::string stepText(ArrayRef<uint32_t> leaves, StringRef label) {
-  return "by {" + join(map_range(leaves, [](uint32_t leaf) { return std::to_string(leaf); }), ",") + "} " + label.str();
+std::string stepText(ArrayRef<uint32_t> leaves, StringRef label, bool isBreach) {
+  return (isBreach ? "a breach by {" : "by {") +
+         join(map_range(leaves, [](uint32_t leaf) { return std::to_string(leaf); }), ",") + "} " + label.str();
 }
 
 /// An unfair step adds no run if the same step is also fair. So what is compared is which steps can be due.
@@ -100,8 +103,8 @@ private:
       if (step.target == ErrorState)
         sight.error = std::max(sight.error, step.isDoubtful ? Happens::Maybe : Happens::Yes);
       else
-        addStep(sight, stepText(step.leaves, step.isHidden ? "" : reference::textOf(step.label)), !step.unfair.empty(),
-                step.target);
+        addStep(sight, stepText(step.leaves, step.isHidden ? "" : reference::textOf(step.label), step.breaksInvariant),
+                !step.unfair.empty(), step.target);
     sight.deadlock = expansion.isDeadlock ? Happens::Yes : expansion.mayBeDeadlock ? Happens::Maybe : Happens::No;
     return sight;
   }
@@ -180,15 +183,30 @@ private:
       forEachValue(inputs, visit);
   }
 
+  /// `initially` is tested as soon as its variables have their values.
+  bool mayStart(const ConcreteState &state) const {
+    return !programs.initially ||
+           any_of(variablesOf(programs.initially), [&](VariableId id) { return state.values[id].elements.empty(); }) ||
+           meetsInitially(programs, state.values);
+  }
+
+  bool isBreach(const ConcreteState &before, ConcreteState after) const {
+    append_range(after.values, before.values);
+    return invariant &&
+           any_of(invariant->from(0), [&](const ProgramTransition &t) { return t.breach && holds(t.breach, after); });
+  }
+
   /// A variable without elements has not been given its initial value yet.
   Sight choose(const ConcreteState &state, VariableId id) {
     const ProgramVariable &variable = programs.variables[id];
     Sight sight;
+    sight.isChoice = true;
     forEachOf({{programs.terms->variable(FirstInput, variable.sort), variable.low, variable.high}},
               [&](ArrayRef<DataValue> values) {
                 ConcreteState next = state;
                 next.values[id] = values.front();
-                sight.choices.push_back(numberOf(std::move(next)));
+                if (mayStart(next))
+                  sight.choices.push_back(numberOf(std::move(next)));
               });
     return sight;
   }
@@ -215,9 +233,13 @@ private:
       if (state.values[id].elements.empty())
         return choose(state, id);
     Sight sight = describe(state);
+    bool isAtBound = false;
     for (const SystemStep &step : steps.all)
       forEachOf(step.inputs, [&](ArrayRef<DataValue> inputs) {
         if (!holds(step.guard, state, inputs))
+          return;
+        isAtBound |= step.isCut;
+        if (step.isCut)
           return;
         reference::SeenStep seen = seenStepOf(programs, step, state, inputs);
         if (seen.fails) {
@@ -228,9 +250,10 @@ private:
         for (const SystemStep::Update &update : step.updates)
           next.values[update.variable] = valueOf(update.value, state, inputs);
         bool isUnfair = any_of(step.movers, [&](auto mover) { return transitionAt(programs, mover).isUnfair; });
-        addStep(sight, stepText(seen.leaves, seen.label), isUnfair, numberOf(std::move(next)));
+        std::string text = stepText(seen.leaves, seen.label, isBreach(state, next));
+        addStep(sight, text, isUnfair, numberOf(std::move(next)));
       });
-    if (sight.steps.empty() && sight.error == Happens::No && !rest.contains(state.place))
+    if (sight.steps.empty() && !isAtBound && sight.error == Happens::No && !rest.contains(state.place))
       sight.deadlock = Happens::Yes;
     return sight;
   }
@@ -282,7 +305,7 @@ private:
     const Sight &sight = sides[side]->sightOf(state);
     for (uint32_t choice : sight.choices)
       arrive(side, step, choice, next);
-    if (sight.choices.empty())
+    if (sight.choices.empty() && !sight.isChoice)
       next[step + " => " + sight.text][side].insert(state);
   }
 

@@ -28,6 +28,13 @@ std::string randomMeeting(uint64_t seed);
 /// The same for choices, sets, arrays and loops that are too large to be written out, and for conditions over them.
 std::string randomWideData(uint64_t seed);
 
+/// The same for named steps, `weak`, `strong`, guarded selects, `initially`, `bound` and `old`. The text also has a
+/// formula `Live` and a component `Spec` with a variable `n`, without goals.
+std::string randomSteps(uint64_t seed);
+
+/// The same for lists, sorted sets, options, unions, filters and the other forms of an index.
+std::string randomContainers(uint64_t seed);
+
 /// The same for `spawn`, condition variables, references, the built-in calls and the forms of C.
 std::string randomThreads(uint64_t seed);
 /// The same for compositions. The leaves are tiny, and the names of their actions, channels and prefixes collide.

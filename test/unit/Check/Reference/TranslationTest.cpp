@@ -87,6 +87,10 @@ TEST(Translation, HasTheRunsOfMeetings) {
   compareRuns(randomMeeting, systemsToTry(200));
 }
 
+TEST(Translation, HasTheRunsOfListsOptionsAndUnions) {
+  compareRuns(randomContainers, systemsToTry(150));
+}
+
 TEST(Translation, HasTheRunsOfSpawnedThreads) {
   compareRuns(randomThreads, systemsToTry(200));
 }
@@ -109,6 +113,27 @@ TEST(Translation, HasCertifiedVerdictsOnSpawnedThreads) {
     }
   }
   EXPECT_GT(fromSource, wanted);
+}
+
+TEST(Translation, HasTheRunsOfNamedSteps) {
+  compareRuns(randomSteps, systemsToTry(200));
+}
+
+TEST(Translation, HasCertifiedVerdictsOnNamedSteps) {
+  CheckOptions options = optionsFor();
+  options.certify = true;
+  options.review = false;
+  uint64_t wanted = systemsToTry(400) / 10, fromSource = 0;
+  for (uint64_t seed = 0; seed < wanted; ++seed) {
+    std::string source = randomSteps(seed) + "check S using reduced;\ncheck S satisfies Live fair weak;\n"
+                                             "check S refines Spec with { Spec.n = g; };\n";
+    LoweredText text(source);
+    for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
+      EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " of seed " << seed << ":\n" << source;
+      fromSource += answer.certified == true && !answer.isAfterTranslation;
+    }
+  }
+  EXPECT_GT(fromSource, 2 * wanted);
 }
 
 TEST(Translation, HasTheRunsOfWideData) {

@@ -65,6 +65,9 @@ public:
       expr(llvm::cast<ast::FluentDefinition>(d).initially);
       expr(llvm::cast<ast::FluentDefinition>(d).condition);
       break;
+    case Kind::Restriction:
+      expr(llvm::cast<ast::RestrictionDefinition>(d).condition);
+      break;
     case Kind::Invariant:
       expr(llvm::cast<ast::InvariantDefinition>(d).condition);
       break;
@@ -204,6 +207,12 @@ private:
       os << llvm::cast<ast::QuantifierExpr>(e)->spelling();
       indices(llvm::cast<ast::QuantifierExpr>(e)->indices);
       expr(llvm::cast<ast::QuantifierExpr>(e)->operand);
+      if (const ast::Expr *otherwise = llvm::cast<ast::QuantifierExpr>(e)->otherwise)
+        expr(otherwise);
+      break;
+    case Kind::Container:
+      os << llvm::cast<ast::ContainerExpr>(e)->tag.name;
+      exprs(llvm::cast<ast::ContainerExpr>(e)->operands);
       break;
     case Kind::Conditional:
       expr(llvm::cast<ast::ConditionalExpr>(e)->condition);
@@ -228,6 +237,9 @@ private:
     expr(i.low);
     expr(i.high);
     set(i.set);
+    os << i.tag.name;
+    if (i.filter)
+      expr(i.filter);
     os << ')';
   }
   void indices(llvm::ArrayRef<ast::IndexSpec> items) {
@@ -321,7 +333,9 @@ private:
   void type(const ast::TypeName &t) {
     if (t.member)
       type(*t.member);
-    os << "(t" << int(t.kind) << ' ' << t.name.name;
+    if (t.capacity)
+      expr(t.capacity);
+    os << "(t" << int(t.kind) << ' ' << t.name.name << (t.isOptional ? "?" : "");
     for (const ast::Expr *e : {t.width, t.low, t.high})
       expr(e);
     exprs(t.sizes);
@@ -424,6 +438,10 @@ private:
       expr(llvm::cast<ast::WhenStatement>(s)->condition);
       statement(llvm::cast<ast::WhenStatement>(s)->step);
       break;
+    case Kind::ForEach:
+      indices(llvm::cast<ast::ForEachStatement>(s)->indices);
+      statement(llvm::cast<ast::ForEachStatement>(s)->body);
+      break;
     case Kind::Switch:
       expr(llvm::cast<ast::SwitchStatement>(s)->value);
       list(llvm::cast<ast::SwitchStatement>(s)->cases, [this](const ast::SwitchStatement::Case &one) {
@@ -434,6 +452,9 @@ private:
     case Kind::Choose:
       indices(llvm::cast<ast::ChooseStatement>(s)->indices);
       statement(llvm::cast<ast::ChooseStatement>(s)->body);
+      break;
+    case Kind::Fair:
+      statement(llvm::cast<ast::FairStatement>(s)->body);
       break;
     case Kind::Unfair:
       statement(llvm::cast<ast::UnfairStatement>(s)->body);

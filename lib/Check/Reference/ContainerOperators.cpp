@@ -1,0 +1,227 @@
+//===- ContainerOperators.cpp - Computing with lists, options and unions --===//
+//
+// The comments follow docs/data.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+#include <numeric>
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "Using `none` as a T fails."
+Datum Machine::valueIn(const Datum &value) {
+  return isNone(value) ? *convert(fail(), value.type->part(1)) : heldBy(value);
+}
+
+/// Whether the value of the innermost frame is wanted even if it is `none`.
+bool Machine::takesOption() const {
+  const Frame &own = thread.frames.back();
+  if (!own.as<ast::Expr>() || thread.frames.size() == floor + 1 ||
+      (own.expected && isOption(&own.expected->innermost())))
+    return true;
+  const Frame &user = thread.frames.end()[-2];
+  const auto *e = user.as<ast::Expr>();
+  if (const auto *both = dyn_cast_or_null<ast::BinaryExpr>(e))
+    return both->compares();
+  if (const auto *test = dyn_cast_or_null<ast::ContainerExpr>(e))
+    return test->form == ast::ContainerExpr::Form::Is;
+  if (const auto *call = dyn_cast_or_null<ast::CallExpr>(e))
+    return file().isOld(*e) || (call->label && builtinAt(*call->label) == Builtin::Extreme);
+  if (const auto *all = dyn_cast_or_null<ast::QuantifierExpr>(e))
+    return all->word >= ast::QuantifierExpr::Word::Min &&
+           user.values.size() > operandsOf(all->indices[user.phase]).size();
+  return e ? isa<ast::ConditionalExpr>(e) && !user.values.empty() : user.asStatement<ast::AtomicStatement>() != nullptr;
+}
+
+Datum Machine::loose(Type::Shape shape, const Type &element, std::vector<Datum> members) const {
+  if (shape == Type::Shape::SortedSet)
+    sortAsSet(members);
+  return {Datum::Kind::Parts, &file().sequenceType(shape, element, 0), {}, {}, std::move(members)};
+}
+
+static Type::Shape shapeOfResult(const Type &container) {
+  return container.setOf ? Type::Shape::SortedSet : container.shape;
+}
+
+/// "`l + m` joins two lists, and `l <= m` says whether l is a prefix of m."
+Datum Machine::combinedContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const {
+  using Op = ast::BinaryOperator;
+  if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
+    return {};
+  if (op == Op::Greater || op == Op::GreaterEqual)
+    return combinedContainers(op == Op::Greater ? Op::Less : Op::LessEqual, right, left);
+  std::vector<Datum> own = membersIn(left), others = membersIn(right);
+  auto isInOther = [&](const Datum &member) { return any_of(others, std::bind_front(areEqual, member)); };
+  if (op == Op::Less || op == Op::LessEqual)
+    return Datum::ofBool(own.size() + (op == Op::Less) <= others.size() &&
+                         (left.type->shape == Type::Shape::List
+                              ? std::equal(own.begin(), own.end(), others.begin(), areEqual)
+                              : all_of(own, isInOther)));
+  if (op == Op::Add || op == Op::BitOr)
+    append_range(own, others);
+  else
+    llvm::erase_if(own, [&](const Datum &member) { return isInOther(member) == (op == Op::Subtract); });
+  const Type *element = &left.type->element(), &other = right.type->element();
+  if (element->kind == Type::Kind::Int && element->bounds && other.kind == Type::Kind::Int)
+    element = !other.bounds ? &other
+                            : &file().rangeType(std::min(element->bounds->first, other.bounds->first),
+                                                std::max(element->bounds->second, other.bounds->second));
+  else if (isOption(&other) && !isOption(element))
+    element = &other;
+  return loose(shapeOfResult(*left.type), *element, std::move(own));
+}
+
+/// "`l += x` appends, and `l -= x` removes the first x."
+Datum Machine::withElement(const Datum &sequence, const Datum &value, bool adds) {
+  const Type &element = sequence.type->element();
+  Datum given = adds ? fitted(value, element) : value;
+  if (sequence.has(Datum::Kind::Undefined) || given.has(Datum::Kind::Undefined))
+    return {};
+  std::vector<Datum> members = membersIn(sequence);
+  if (adds)
+    members.push_back(given);
+  else if (auto first = find_if(members, std::bind_front(areEqual, given)); first != members.end())
+    members.erase(first);
+  return loose(sequence.type->shape, element, std::move(members));
+}
+
+const Type *Machine::unionWith(StringRef tag, const Type *expected) const {
+  if (const Type *type = unlessOption(expected); type && type->shape == Type::Shape::Union)
+    return is_contained(type->part(0).members, tag) ? type : nullptr;
+  for (const ast::Definition *definition : file().source.definitions)
+    if (const auto *record = dyn_cast<ast::StructDefinition>(definition))
+      if (any_of(record->alternatives, [&](const auto &one) { return one.tag.name == tag; }))
+        return &namedType(record->name.name);
+  return nullptr;
+}
+
+static Datum withTag(const Type &type, StringRef tag) {
+  Datum value = Datum::filled(type, Datum::Kind::Number);
+  value.parts.front().number = Integer(find(type.part(0).members, tag) - type.part(0).members.begin());
+  return value;
+}
+
+/// A name that nothing declares can be `none`, a tag, or "all values of a range or an enumeration".
+Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) const {
+  Datum label = Datum::ofLabel(name.name);
+  const Type *tagged = unionWith(name.name, expected);
+  if ((tagged || name.name == "none") && !isOption(expected) && tagged != expected &&
+      numbered(label, name.range.Start).type)
+    return label;
+  if (tagged && (expected || !numbered(label, name.range.Start).type))
+    return withTag(*tagged, name.name);
+  if (name.name == "none" && expected)
+    return Datum::filled(file().optionType(*unlessOption(expected)), Datum::Kind::Number);
+  const Type *values = valuesNamed(name);
+  if (!values)
+    return label;
+  Datum all = Datum::filled(file().setType(*values), Datum::Kind::Number);
+  std::ranges::fill(all.parts, Datum::ofBool(true));
+  return all;
+}
+
+Datum Machine::hasTag(const Datum &value, StringRef tag) {
+  if (value.has(Datum::Kind::Undefined))
+    return {};
+  return Datum::ofBool(!isNone(value) && heldBy(value).parts.front().text() == tag);
+}
+
+void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
+  using Form = ast::ContainerExpr::Form;
+  ArrayRef<Datum> values = frame.values;
+  if (e.form == Form::Tagged) {
+    const Type &type = *unionWith(e.tag.name, frame.expected);
+    Datum result = withTag(type, e.tag.name);
+    ArrayRef<uint32_t> fields = type.fields[variantOf(result)];
+    if (values.size() < fields.size())
+      return evaluate(*e.operands[values.size()], &type.part(fields[values.size()]));
+    // As in a record, a number has to fit only when it is stored.
+    for (auto [field, value] : zip(fields, values))
+      result.parts[field] = convert(value, type.part(field)).value_or(value);
+    return yield(std::move(result));
+  }
+  if (values.size() < e.operands.size())
+    return evaluate(*e.operands[values.size()]);
+  if (e.form == Form::Is)
+    return yield(hasTag(values.front(), e.tag.name));
+  if (any_of(values, [](const Datum &value) { return value.has(Datum::Kind::Undefined); }))
+    return yield({});
+  // "`l[a..b]` has the elements a to b, and is empty if b < a."
+  std::vector<Datum> all = membersIn(values[0]), part;
+  for (Integer at = values[1].number.numerator; at <= values[2].number.numerator; ++at) {
+    if (at < 0 || at >= std::ssize(all))
+      return yield(fail());
+    part.push_back(all[static_cast<int64_t>(at)]);
+  }
+  yield(loose(Type::Shape::List, values[0].type->element(), std::move(part)));
+}
+
+/// `min` and `max` of two values, and the list of all subsets or permutations, which only an index can use.
+void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
+  if (size_t next = frame.values.size(); next < e.arguments.size())
+    return evaluate(*e.arguments[next], typeOf(*e.arguments[e.arguments.size() - 1 - next]));
+  const Datum &first = frame.values.front(), &last = frame.values.back();
+  if (first.has(Datum::Kind::Undefined) || last.has(Datum::Kind::Undefined))
+    return yield({});
+  if (builtinAt(*e.label) == Builtin::Extreme) {
+    Datum a = numbered(first, e.range.Start, last), b = numbered(last, e.range.Start, first);
+    return yield(std::is_lt(orderOf(a, b)) == (e.callee.name == "min") ? a : b);
+  }
+  std::vector<Datum> members = membersIn(first), all;
+  std::vector<size_t> order(members.size());
+  std::iota(order.begin(), order.end(), 0);
+  bool permutes = builtinAt(*e.label) == Builtin::Permutations;
+  do {
+    std::vector<Datum> some;
+    for (size_t i : order)
+      if (permutes || (all.size() >> (members.size() - 1 - i)) % 2 != 0)
+        some.push_back(members[i]);
+    all.push_back(loose(permutes ? Type::Shape::List : Type::Shape::SortedSet, first.type->element(), std::move(some)));
+    if (!permutes && first.type->setOf)
+      all.back() = fitted(all.back(), *first.type);
+  } while (permutes ? std::ranges::next_permutation(order).found : all.size() >> members.size() == 0);
+  yield(loose(Type::Shape::List, *all.front().type, all));
+}
+
+/// Goes from a place to a part of it. "An index outside of the list, and a member of another tag, fail."
+void Machine::descend(Place &place, const ast::PathStep &step, const Datum &index) {
+  const Datum *value = place.exists && (!isBlind || place.variable->isConstant()) ? &place.variable->value : nullptr;
+  for (uint32_t position : place.cell.path)
+    value = value && position < value->parts.size() ? &value->parts[position] : nullptr;
+  if (place.type->shape == Type::Shape::Plain || (value && value->has(Datum::Kind::Undefined)))
+    value = nullptr;
+  place.exists &= place.type->shape == Type::Shape::Plain || value;
+  auto enter = [&](size_t position, bool isThere) {
+    if (!isThere)
+      fail();
+    place.exists &= isThere;
+    place.cell.path.push_back(position);
+    place.type = &place.type->part(position);
+  };
+  const Type &type = *place.type;
+  if (isOption(&type)) {
+    enter(1, !value || !isNone(*value));
+    return descend(place, step, index);
+  }
+  if (!step.index && !type.isSequence()) {
+    for (uint32_t field : value ? ArrayRef(type.fields[variantOf(*value)]) : ArrayRef<uint32_t>())
+      if (type.members[field] == step.name.name)
+        return enter(field, true);
+    return enter(llvm::find(type.members, step.name.name) - type.members.begin(), !value);
+  }
+  int64_t length = value ? std::ssize(membersIn(*value)) : type.size;
+  Datum given = step.index ? numbered(index, step.range.Start, Datum{.type = type.index}) : Datum::ofInt(length - 1);
+  Integer position = given.number.numerator - (type.index ? type.index->bounds->first : Integer(0));
+  bool isKnown = given.kind == Datum::Kind::Number && (value || !type.isSequence()),
+       isInside = position >= 0 && position < length;
+  place.exists &= isKnown;
+  if (type.isSequence() && !type.isLoose())
+    enter(1, true);
+  enter(place.exists && isInside ? static_cast<int64_t>(position) : 0, isInside || !isKnown);
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,106 @@
+//===- Containers.cpp - The values of lists, sets, options and unions -----===//
+//
+// The comments follow docs/data.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Containers.h"
+
+#include "Domain.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+std::vector<Datum> membersIn(const Datum &container) {
+  if (container.type->isSequence())
+    return container.type->isLoose() ? container.parts
+                                     : ArrayRef(container.parts.back().parts).take_front(variantOf(container)).vec();
+  std::vector<Datum> members;
+  for (auto [position, flag] : enumerate(container.parts))
+    if (isTrue(flag.number))
+      members.push_back(Domain(container)[position]);
+  return members;
+}
+
+std::strong_ordering orderOf(const Datum &a, const Datum &b) {
+  if (isNone(a) || isNone(b))
+    return isNone(b) <=> isNone(a);
+  const Datum &left = heldBy(a), &right = heldBy(b);
+  if (left.kind != Datum::Kind::Parts)
+    return (right.number < left.number) <=> (left.number < right.number);
+  if (left.parts.size() != right.parts.size())
+    return left.parts.size() <=> right.parts.size();
+  return std::lexicographical_compare_three_way(left.parts.begin(), left.parts.end(), right.parts.begin(),
+                                                right.parts.end(), orderOf);
+}
+
+void sortAsSet(std::vector<Datum> &members) {
+  stable_sort(members, [](const Datum &a, const Datum &b) { return std::is_lt(orderOf(a, b)); });
+  members.erase(llvm::unique(members, areEqual), members.end());
+}
+
+bool areEqual(const Datum &left, const Datum &right) {
+  if (isNone(left) || isNone(right))
+    return isNone(left) && isNone(right);
+  if (isOption(left.type) || isOption(right.type))
+    return areEqual(heldBy(left), heldBy(right));
+  if (left.type != right.type && isContainer(left.type) && isContainer(right.type))
+    return std::ranges::equal(membersIn(left), membersIn(right), areEqual);
+  if (left.kind == Datum::Kind::Parts)
+    return std::ranges::equal(left.parts, right.parts, areEqual);
+  if (left.kind == Datum::Kind::Label || right.kind == Datum::Kind::Label)
+    return left.text() == right.text();
+  return left.number == right.number;
+}
+
+/// "Places beyond its length are no part of the state", so they have their least value.
+std::optional<Datum> reshaped(const Datum &value, const Type &type,
+                              function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
+  if (value.has(Datum::Kind::Undefined))
+    return Datum::filled(type, Datum::Kind::Undefined);
+  Datum result = Datum::filled(type, Datum::Kind::Number);
+  bool fits = true;
+  auto put = [&](Datum &place, const Datum &part, const Type &wanted) {
+    std::optional<Datum> fitted = fit(part, wanted);
+    fits &= fitted.has_value();
+    place = fitted.value_or(place);
+  };
+  if (isOption(&type) && !isNone(value)) {
+    result.parts.front() = Datum::ofBool(true);
+    put(result.parts.back(), heldBy(value), type.part(1));
+  } else if (type.shape == Type::Shape::Union) {
+    result.parts.front() = value.parts.front();
+    for (uint32_t field : type.fields[variantOf(value)])
+      put(result.parts[field], value.parts[field], type.part(field));
+  } else if (isContainer(&type)) {
+    std::vector<Datum> members = membersIn(value);
+    for (Datum &member : members)
+      put(member, member, type.element());
+    if (type.shape == Type::Shape::SortedSet)
+      sortAsSet(members);
+    if (type.isLoose()) {
+      result.parts = members;
+    } else if (type.setOf) {
+      for (auto [position, flag] : enumerate(result.parts))
+        flag = Datum::ofBool(any_of(members, std::bind_front(areEqual, Domain(*type.setOf)[position])));
+    } else {
+      put(result.parts.front(), Datum::ofInt(std::ssize(members)), type.part(0));
+      for (auto [place, member] : zip(result.parts.back().parts, members))
+        place = member;
+    }
+  }
+  return fits ? std::optional(result) : std::nullopt;
+}
+
+const Type *typeBehind(const Type *whole, const ast::PathStep &step) {
+  const Type *type = unlessOption(whole);
+  if (!type || type->isSequence())
+    return type && (step.index || step.name.name == "last") ? &type->element() : nullptr;
+  if (step.index ? type->kind != Type::Kind::Array
+                 : type->kind != Type::Kind::Record || !is_contained(type->members, step.name.name))
+    return nullptr;
+  return &type->part(step.index ? 0 : find(type->members, step.name.name) - type->members.begin());
+}
+
+} // namespace tenon::reference

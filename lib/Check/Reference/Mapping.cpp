@@ -1,0 +1,92 @@
+//===- Mapping.cpp - Refinement by a mapping of variables -----------------===//
+
+#include "tenon/Check/Reference/Search.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+namespace {
+
+/// The states of one side, each with the values that the mapping gives it.
+struct MappedGraph {
+  struct Node {
+    std::vector<State> choices, targets = {};
+    std::string image = {};
+  };
+
+  /// The first state of the specification sets `like`.
+  bool read(System &system, const ast::GoalDefinition &goal, std::vector<Datum> &like, size_t maxStates,
+            const Budget &budget) {
+    const std::vector<Datum> given = like;
+    return system.initial() != ErrorState &&
+           explore(system, maxStates, budget, [&](State state, const Expansion &expansion) {
+             Node &node = nodes.emplace_back(Node{expansion.choices});
+             append_range(node.targets, map_range(expansion.steps, std::mem_fn(&Step::target)));
+             if (node.choices.empty()) {
+               std::vector<Datum> values = system.mappedValues(state, goal, given);
+               for (const Datum &value : values)
+                 node.image += value.text() + ";";
+               if (like.empty())
+                 like = std::move(values);
+             }
+             return none_of(expansion.steps, std::mem_fn(&Step::isDoubtful));
+           }) == Explored::All;
+  }
+
+  /// Adds the states with this image that `state` stands for, and those that they lead to without changing it.
+  void addAlike(State state, const std::string &image, std::set<State> &found) const {
+    for (SmallVector<State> pending{state}; !pending.empty();)
+      if (State next = pending.pop_back_val(); next != ErrorState) {
+        append_range(pending, nodes[next].choices);
+        if (nodes[next].image == image && found.insert(next).second)
+          append_range(pending, nodes[next].targets);
+      }
+  }
+
+  std::vector<Node> nodes;
+};
+
+} // namespace
+
+/// "Each step of P leaves them as they are, or changes them as Q can." So a state of P goes with all states that Q can
+/// be in by then. There are none before the first.
+std::optional<bool> refinesByMapping(System &system, System &specification, const ast::GoalDefinition &goal,
+                                     size_t maxStates, const Budget &budget) {
+  MappedGraph own, allowed;
+  std::vector<Datum> like;
+  if (!allowed.read(specification, goal, like, maxStates, budget) || !own.read(system, goal, like, maxStates, budget))
+    return std::nullopt;
+  using Pair = std::pair<State, std::set<State>>;
+  std::set<Pair> seen;
+  for (SmallVector<Pair, 0> pending(1); !pending.empty();) {
+    auto [state, before] = pending.pop_back_val();
+    if (state == ErrorState)
+      return false;
+    const MappedGraph::Node &node = own.nodes[state];
+    for (State choice : node.choices)
+      pending.emplace_back(choice, before);
+    if (!node.choices.empty())
+      continue;
+    std::set<State> after;
+    if (before.empty())
+      allowed.addAlike(0, node.image, after);
+    for (const State &earlier : before)
+      for (State next : concat<const State>(ArrayRef(earlier), allowed.nodes[earlier].targets))
+        allowed.addAlike(next, node.image, after);
+    if (after.empty())
+      return false;
+    if (seen.size() > maxStates || budget.exceeded() != Budget::Limit::None)
+      return std::nullopt;
+    if (seen.emplace(state, after).second)
+      for (State target : node.targets)
+        pending.emplace_back(target, after);
+  }
+  return true;
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,133 @@
+//===- StepMarks.cpp - Names, fairness, common guards, `old`, and late tests of ranges -===//
+//
+// The comments follow docs/steps.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Machine.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "The arguments are evaluated before the statement." Returns whether the step has got its name, or needs none.
+bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
+  if (!statement.name || frame.phase == 1)
+    return true;
+  if (frame.values.empty())
+    push(statement.name);
+  else if (frame.values.size() <= statement.arguments.size())
+    evaluate(*statement.arguments[frame.values.size() - 1]);
+  else if (communicate({Communication::Kind::Action, frame.values.front(),
+                        Datum::ofParts(ArrayRef(frame.values).drop_front().vec())}))
+    frame.phase = 1;
+  return false;
+}
+
+/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself."
+void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
+  if (frame.count == 1) {
+    endOpenStep();
+    return pop();
+  }
+  if (!leadsToStep())
+    return;
+  hasChosen = true;
+  Duty &duty = duties.emplace_back(Duty{instance->leaf, &statement});
+  for (const Frame &outer : reverse(thread.frames)) {
+    const auto *function = outer.as<ast::FunctionStatement>();
+    if (function || outer.asStatement<ast::ChooseStatement>())
+      for (const Variable &variable : ArrayRef(outer.locals).take_front(function ? function->formals.size() : SIZE_MAX))
+        if (!variable.referent)
+          duty.values.push_back(variable.value.text());
+    if (function)
+      break;
+  }
+  sequence(frame, statement.body);
+}
+
+/// "The condition is tested in the first step of each branch." A frame that is atomic stands around one head.
+void Machine::guardBranches(Frame &frame, const ast::WhenStatement &statement) {
+  if (frame.count == 1) {
+    endOpenStep();
+    return pop();
+  }
+  if (frame.values.empty()) {
+    if (leadsToStep())
+      push(statement.condition).isAtomic = true;
+    return;
+  }
+  // The marks of the branches count even where the condition is false.
+  Datum condition = std::exchange(frame.values, {}).front();
+  if (!waitsUntil(condition) && !isWithinStep()) {
+    status = Status::Running;
+    isRuledOut = true;
+  }
+  sequence(frame, statement.step);
+}
+
+/// "A simple statement at the beginning of a branch is one step, as behind any `when`."
+bool Machine::guardsHead(Frame &frame, const ast::Statement &statement) {
+  for (const Frame &outer : thread.frames) {
+    const auto *guarded = outer.asStatement<ast::WhenStatement>();
+    if (!guarded || !is_contained(guarded->heads, &statement) || isAtomic())
+      continue;
+    if (beginsStep()) {
+      frame = {.node = static_cast<const ast::Statement *>(guarded), .count = 1, .isAtomic = true};
+      push(&statement);
+    }
+    return true;
+  }
+  return false;
+}
+
+/// "`old(e)` is the value of e before the step."
+void Machine::old(Frame &frame, const ast::CallExpr &e) {
+  if (!oldSurroundings) { // It is no constant.
+    status = Status::Blocked;
+    return;
+  }
+  std::swap(shared, oldShared);
+  std::swap(surroundings, oldSurroundings);
+  frame.values.empty() ? evaluate(*e.arguments.front(), frame.expected) : yield(Datum(frame.values.front()));
+}
+
+/// "In a system with a bound, ranges are tested at the end of a step." That is not so within an expression.
+bool Machine::defersRanges() const {
+  return file().hasBound && instance->component && !outer && !isBlind && !hasFailed &&
+         none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
+}
+
+static bool isPlainType(const Type &type) {
+  return type.shape == Type::Shape::Plain && all_of(make_pointee_range(type.parts), isPlainType);
+}
+
+/// "Within a step, a shared variable or one at the top of a component can leave its range and come back."
+bool Machine::mayComeBack(const Place &place) const {
+  return isPlainType(*place.cell.type) &&
+         (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
+}
+
+/// A value that does not fit, with this type all the same.
+Datum Machine::overflown(const Datum &value, const Type &type) {
+  hasOverflown = failsLate = true;
+  if (!type.isCompound())
+    return Datum::ofNumber(value.number, type);
+  if (type.shape != Type::Shape::Plain || type.setOf)
+    return *reshaped(value, type, [&](const Datum &part, const Type &wanted) { return fitted(part, wanted); });
+  Datum result{Datum::Kind::Parts, &type};
+  for (size_t i = 0; i < type.partCount(); ++i)
+    result.parts.push_back(fitted(value.parts.size() == type.partCount() ? value.parts[i] : value, type.part(i)));
+  return result;
+}
+
+static bool hasLeftRange(const Datum &value) {
+  return value.kind == Datum::Kind::Number ? !convert(value, *value.type) : any_of(value.parts, hasLeftRange);
+}
+
+bool Machine::isOutOfRange() const {
+  return any_of(concat<const Variable>(thread.variables, *shared),
+                [](const Variable &variable) { return hasLeftRange(variable.value); });
+}
+
+} // namespace tenon::reference

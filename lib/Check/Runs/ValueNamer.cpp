@@ -1,0 +1,206 @@
+//===- ValueNamer.cpp - Values with the names of their parts --------------===//
+
+#include "tenon/Check/Runs/ValueNamer.h"
+
+#include "Recorder.h"
+
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether a column says all about such a cell.
+static bool needsNoNames(DataType cell) {
+  return cell.isScalar() || (cell.is(DataType::Kind::Set) && cell.element().isScalar());
+}
+
+/// The whole value. If most elements of an array are equal, only the others are listed.
+static std::string shortNamedText(DataType type, ArrayRef<Rational> value) {
+  std::string whole = namedTextOf(type, value);
+  if (!type.isArray())
+    return whole;
+  uint64_t width = type.innermost().scalarCount();
+  std::vector<std::string> texts, others;
+  StringMap<size_t> counts;
+  for (size_t offset = 0; offset < value.size(); offset += width)
+    ++counts[texts.emplace_back(namedTextOf(type.innermost(), value.slice(offset, width)))];
+  std::string usual = *std::ranges::max_element(texts, {}, [&](const std::string &text) { return counts[text]; });
+  for (auto [item, text] : enumerate(texts)) {
+    if (text == usual)
+      continue;
+    std::string &other = others.emplace_back();
+    for (DataType array = type; array.isArray(); array = array.element())
+      other += "[" + indexText(array.index(), item * width / array.element().scalarCount() % array.size()) + "]";
+    other += " = " + text;
+  }
+  std::string sparse = "all " + usual + (others.empty() ? "" : " but {" + join(others, ", ") + "}");
+  return sparse.size() < whole.size() ? sparse : whole;
+}
+
+/// Says what went and came. There is nothing if that would not tell the new order.
+static std::vector<std::string> describeMembers(const std::string &name, DataType element,
+                                                const ContainerMembers &before, const ContainerMembers &after) {
+  MemberChanges changes(before, after);
+  for (size_t old = 0, kept = 0; before.isOrdered && old < before.all.size(); ++old)
+    if (!binary_search(changes.gone, old) && before.all[old].value != after.all[kept++].value)
+      return {};
+  std::vector<std::string> texts;
+  auto add = [&](const char *sign, ArrayRef<size_t> positions, const ContainerMembers &members) {
+    std::vector<std::string> own;
+    for (size_t position : positions)
+      own.push_back(namedTextOf(element, members.all[position].value));
+    if (own.size() > 1 && element.isScalar() && !members.isOrdered)
+      own = {"{" + join(own, ", ") + "}"};
+    for (const std::string &text : own)
+      texts.push_back(name + sign + text);
+  };
+  add(" -= ", changes.gone, before);
+  add(" += ", changes.come, after);
+  return texts;
+}
+
+namespace {
+
+/// What one step does to one variable.
+struct VariableChange {
+  std::vector<std::string> describe(const std::string &name, DataType type, uint64_t offset) const;
+
+  std::vector<Rational> before, after = {};
+  std::vector<uint64_t> assigned = {}; ///< These scalars are shown even if they keep their values.
+  Valuation *shown = nullptr;
+};
+
+} // namespace
+
+std::vector<std::string> VariableChange::describe(const std::string &name, DataType type, uint64_t offset) const {
+  constexpr size_t FewChanges = 8;
+  ArrayRef<Rational> old = ArrayRef(before).slice(offset, type.scalarCount()),
+                     now = ArrayRef(after).slice(offset, old.size());
+  if (old == now && (membersOfValue(type, now) || none_of(assigned, [&](uint64_t scalar) {
+                       return scalar >= offset && scalar < offset + now.size();
+                     })))
+    return {};
+  std::vector<std::string> texts;
+  size_t changedParts = 0;
+  bool isRecord = type.is(DataType::Kind::Record);
+  for (uint32_t i = 0; (isRecord || type.isArray()) && i < type.partCount(); ++i) {
+    std::vector<std::string> inner =
+        describe(name + (isRecord ? "." + type.members()[i] : "[" + indexText(type.index(), i) + "]"), type.part(i),
+                 offset + type.offsetOf(i));
+    changedParts += !inner.empty();
+    append_range(texts, inner);
+  }
+  // The statement says what a channel gets or gives, so its queue is shown whole.
+  if (std::optional<ContainerMembers> members = membersOfValue(type, now); members && !type.is(DataType::Kind::Queue))
+    texts = describeMembers(name, type.element(), *membersOfValue(type, old), *members);
+  bool isReplaced = isRecord && changedParts > 1 && changedParts == type.partCount();
+  if (!texts.empty() && texts.size() < FewChanges && !isReplaced)
+    return texts;
+  std::string whole = name + " = " + shortNamedText(type, now);
+  return texts.empty() || whole.size() < join(texts, ", ").size() ? std::vector{whole} : texts;
+}
+
+ValueNamer::ValueNamer(const Run &run) : programs(run.programs), declared(*programs) {
+  for (const Valuation &value : run.initialValues) {
+    ids[value.variable] = now.size();
+    now.push_back(value.value);
+  }
+}
+
+void ValueNamer::nameState(MutableArrayRef<Valuation> values) const {
+  auto state = to_vector<0>(map_range(values, std::mem_fn(&Valuation::value)));
+  for (const DeclaredVariable &variable : declared.all()) {
+    bool isChosen = programs->variables[variable.columns.front()].written->isChosen;
+    if (needsNoNames(variable.type.innermost()) && !isChosen)
+      continue;
+    for (VariableId id : variable.columns)
+      values[id].named.emplace();
+    std::vector<std::string> &texts = *values[variable.columns.front()].named;
+    std::vector<Rational> value = variable.valueIn(state);
+    if (isChosen)
+      values[variable.columns.front()].isInner = true;
+    else if (variable.type.innermost().is(DataType::Kind::Queue)) // An empty one is left out.
+      texts = VariableChange{variable.type.leastValue(), value}.describe(variable.root, variable.type, 0);
+    else
+      texts = {variable.owner + variable.root + " = " + shortNamedText(variable.type, value)};
+  }
+}
+
+std::vector<std::string> ValueNamer::describeCells(ArrayRef<VariableElement> elements) const {
+  std::vector<std::string> texts;
+  std::set<std::pair<const DeclaredVariable *, uint64_t>> seen;
+  for (VariableElement element : elements) {
+    const DeclaredVariable *variable = declared.find(element.first);
+    if (!variable || programs->variables[element.first].written->isMutex)
+      append_range(texts, valuationOf(*programs, element.first, now[element.first]).describeElements(element.second));
+    else if (VariableCell cell = declared.cellOf(element); seen.emplace(variable, cell.offset).second) {
+      std::vector<std::string> some = declared.membersRead(element, elements, now);
+      texts.push_back(
+          variable->owner + variable->root + cell.path + " = " +
+          (some.empty() ? namedTextOf(cell.type, cell.in(variable->valueIn(now))) : "{" + join(some, ", ") + ", ...}"));
+    }
+  }
+  texts.erase(llvm::unique(texts), texts.end());
+  return texts;
+}
+
+static bool someNeedNames(ArrayRef<VariableElement> elements, const DeclaredVariables &declared) {
+  return any_of(elements, [&](VariableElement one) {
+    return declared.find(one.first) && !needsNoNames(declared.cellOf(one).type);
+  });
+}
+
+void ValueNamer::nameStep(Run::Step &step) {
+  if (someNeedNames(step.readElements, declared)) {
+    // A whole container would hide the values that matter.
+    std::vector<VariableElement> elements = step.readElements;
+    llvm::erase_if(elements, [&](VariableElement one) {
+      DataType type = declared.find(one.first) ? declared.cellOf(one).type : DataType();
+      return membersOfValue(type, type.leastValue()).has_value();
+    });
+    step.reads = fewReadsOf(describeCells(elements));
+  }
+  std::map<const DeclaredVariable *, VariableChange> changes;
+  for (Valuation &value : step.values) {
+    VariableId id = ids.at(value.variable);
+    if (const DeclaredVariable *variable = declared.find(id);
+        variable && (!variable->type.innermost().isScalar() || programs->variables[id].written->isChosen)) {
+      if (!changes.contains(variable))
+        changes[variable] = {.before = variable->valueIn(now), .shown = &value};
+      if (value.value.sort.kind != SortKind::Array)
+        changes[variable].assigned.push_back(declared.cellOf({id, 0}).offset);
+      value.named.emplace();
+    }
+    now[id] = value.value;
+  }
+  for (auto &[variable, change] : changes) {
+    change.after = variable->valueIn(now);
+    // The name of a step and its arguments say what it has chosen.
+    if (!programs->variables[variable->columns.front()].written->isChosen)
+      change.shown->named = change.describe(variable->owner + variable->root, variable->type, 0);
+    else if (step.inPrograms.movers.empty() ||
+             !transitionAt(*programs, step.inPrograms.movers.front()).action.signature)
+      change.shown->named = {{"with " + variable->root + " = " + namedTextOf(variable->type, change.after)}};
+  }
+}
+
+void ValueNamer::nameCondition(Run::Condition &condition) const {
+  if (someNeedNames(condition.readElements, declared))
+    condition.namedReads = describeCells(condition.readElements);
+}
+
+void nameValues(Run &run) {
+  if (run.initialValues.empty())
+    return;
+  ValueNamer namer(run);
+  namer.nameState(run.initialValues);
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
+    namer.nameStep(step);
+  if (run.condition)
+    namer.nameCondition(*run.condition);
+}
+
+} // namespace tenon

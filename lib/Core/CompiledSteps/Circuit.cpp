@@ -1,0 +1,301 @@
+//===- Circuit.cpp - Small numbers as gates -------------------------------===//
+
+#include "Circuit.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Circuit::spend(size_t operations) {
+  constexpr size_t Batch = 4096;
+  constexpr Work WorkOfOperation = 40;
+  if ((unpaid += operations) >= Batch)
+    isLost |= budget.spend(WorkOfOperation * std::exchange(unpaid, 0)) != Budget::Limit::None ||
+              outer.exceeded() != Budget::Limit::None;
+}
+
+Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {
+  SmallVector<Wire, 8> parts;
+  for (Wire wire : wires) {
+    if (wire == 0)
+      return 0;
+    if (wire != 1)
+      parts.push_back(wire);
+  }
+  std::sort(parts.begin(), parts.end());
+  parts.erase(llvm::unique(parts), parts.end());
+  if (parts.size() < 2 || isLost)
+    return parts.empty() ? 1 : parts.front();
+  for (size_t i = 1; i < parts.size(); ++i)
+    if (parts[i] == negated(parts[i - 1]))
+      return 0;
+  spend(parts.size());
+  if (Wire known = knownGates.lookup(parts))
+    return known;
+  gates.push_back({ArrayRef(parts).copy(memory)});
+  return knownGates[gates.back().operands] = 2 * (gates.size() - 1);
+}
+
+Circuit::Wire Circuit::any(ArrayRef<Wire> wires) {
+  return negated(all(to_vector<8>(map_range(wires, negated))));
+}
+
+int64_t Circuit::smallValueOf(const Rational &value) {
+  isLost |= !SmallDomain{-FirstOpaque, FirstOpaque - 1}.contains(value);
+  return isLost ? 0 : static_cast<int64_t>(value.numerator);
+}
+
+Circuit::Number Circuit::input(SmallDomain domain) {
+  uint32_t first = gates.size(), count = domain.size() == 2 ? 1 : domain.size();
+  gates.resize(first + count, {{}, first, count});
+  Cases cases;
+  for (uint32_t i : seq<uint32_t>(domain.size()))
+    cases.emplace_back(domain.low + i, count == 1 ? 2 * first + 1 - i : 2 * (first + i));
+  return numberOf(std::move(cases));
+}
+
+Circuit::Cases Circuit::casesOf(Number number) const {
+  if (number >= FirstWide)
+    return Cases(wide[number - FirstWide]);
+  return number < 2 ? Cases{{number, 1}} : Cases{{0, negated(number)}, {1, number}};
+}
+
+Circuit::Number Circuit::numberOf(Cases cases) {
+  spend(cases.size());
+  std::sort(cases.begin(), cases.end());
+  Cases merged;
+  for (size_t i = 0; i < cases.size();) {
+    SmallVector<Wire, 8> ways;
+    int64_t value = cases[i].first;
+    for (; i < cases.size() && cases[i].first == value; ++i)
+      ways.push_back(cases[i].second);
+    if (Wire wire = ways.size() == 1 ? ways.front() : any(ways))
+      merged.emplace_back(value, wire);
+  }
+  if (merged.empty())
+    return 0;
+  if (merged.size() == 1)
+    merged.front().second = 1;
+  if (merged.front().first >= 0 && merged.back().first <= 1)
+    return merged.back().first == 0 ? 0 : merged.back().second;
+  if (Number known = merged.size() == 1 ? constants.lookup(merged.front().first) : knownNumbers.lookup(merged))
+    return known;
+  wide.push_back(ArrayRef(merged).copy(memory));
+  return (merged.size() == 1 ? constants[merged.front().first] : knownNumbers[wide.back()]) =
+             FirstWide + wide.size() - 1;
+}
+
+void Circuit::addCases(Cases &cases, Wire condition, Number number) {
+  for (auto [value, wire] : casesOf(number))
+    cases.emplace_back(value, all({condition, wire}));
+}
+
+Circuit::Number Circuit::choose(Wire condition, Number a, Number b) {
+  if (condition < 2 || a == b)
+    return condition == 0 ? b : a;
+  if (a < FirstWide && b < FirstWide)
+    return any({all({condition, a}), all({negated(condition), b})});
+  Cases cases;
+  addCases(cases, condition, a);
+  addCases(cases, negated(condition), b);
+  return numberOf(std::move(cases));
+}
+
+Circuit::Wire Circuit::compareOpaque(TermOp op, int64_t a, int64_t b) {
+  if (a == b)
+    return op == TermOp::Equal;
+  if (op == TermOp::Equal && a > b)
+    std::swap(a, b);
+  Wire &wire = opaqueComparisons[{unsigned(op), a, b}];
+  if (wire == 0)
+    wire = input({0, 1});
+  return oracle ? oracle->holds(wire) : wire;
+}
+
+Circuit::Wire Circuit::compare(TermOp op, Number a, Number b) {
+  Operation key(unsigned(op), a, b);
+  if (auto known = results.find(key); known != results.end())
+    return known->second;
+  Cases left = casesOf(a), right = casesOf(b);
+  SmallVector<Wire, 8> ways;
+  if (isOpaque(left.back().first) || isOpaque(right.back().first)) {
+    for (auto [x, hasX] : left)
+      for (auto [y, hasY] : right) {
+        Wire holds = isOpaque(x) || isOpaque(y) ? compareOpaque(op, x, y) : op == TermOp::Equal ? x == y : x < y;
+        ways.push_back(all({hasX, hasY, holds}));
+      }
+    spend(ways.size());
+    return any(ways);
+  }
+  if (op == TermOp::Less && left.back().first < right.front().first)
+    return 1;
+  Wire isBelow = 0;
+  const auto *next = left.begin();
+  for (auto [value, wire] : right) {
+    SmallVector<Wire, 8> lower{isBelow};
+    for (; next != left.end() && next->first < value; ++next)
+      lower.push_back(next->second);
+    if (op == TermOp::Less)
+      ways.push_back(all({wire, isBelow = any(lower)}));
+    else if (next != left.end() && next->first == value)
+      ways.push_back(all({wire, next->second}));
+  }
+  return results[key] = any(ways);
+}
+
+Circuit::Wire Circuit::equal(Number a, Number b) {
+  return a == b ? 1 : compare(TermOp::Equal, a, b);
+}
+
+Circuit::Wire Circuit::less(Number a, Number b) {
+  return a == b ? 0 : compare(TermOp::Less, a, b);
+}
+
+int64_t Circuit::opaqueResult(Operation operation) {
+  return opaqueResults.try_emplace(operation, nextOpaque++).first->second;
+}
+
+Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optional<Number> b) {
+  constexpr size_t MaxPairs = 1 << 16;
+  unsigned code = unsigned(op) | sort.width << 8;
+  Operation key(code, a, b.value_or(0));
+  if (auto known = results.find(key); known != results.end())
+    return known->second;
+  Cases left = casesOf(a), right = casesOf(b.value_or(0)), cases;
+  auto compute = [&](int64_t x, int64_t y) {
+    if (isOpaque(x) || isOpaque(y))
+      return opaqueResult({code, x, y});
+    Rational first{DynamicAPInt(x)}, second{DynamicAPInt(y)};
+    SmallVector<const Rational *, 2> operands{&first, &second};
+    operands.truncate(b ? 2 : 1);
+    isLost |= !isComputable(op, sort, operands);
+    return isLost ? 0 : smallValueOf(applyScalar(op, sort, operands));
+  };
+  isLost |= left.size() * right.size() > MaxPairs;
+  if (isLost)
+    return 0;
+  for (auto [x, hasX] : left)
+    for (auto [y, hasY] : right)
+      cases.emplace_back(compute(x, y), all({hasX, hasY}));
+  return results[key] = numberOf(std::move(cases));
+}
+
+Circuit::Number Circuit::exchanged(Number number, int64_t value) {
+  Cases cases = casesOf(number);
+  for (int64_t &x : make_first_range(cases))
+    if (isOpaque(x))
+      x = opaqueResult({unsigned(TermOp::Select), x, value});
+    else if (x == value || x == value + 1)
+      x = 2 * value + 1 - x;
+  return numberOf(std::move(cases));
+}
+
+//===----------------------------------------------------------------------===//
+// Solving
+//===----------------------------------------------------------------------===//
+
+CircuitSolver::CircuitSolver(Circuit &source) : circuit(source) {
+  constexpr uint64_t MaxConflicts = 25'000; // That is about a second. What takes longer mostly takes far longer.
+  solver.limitConflicts(MaxConflicts);
+  solver.addClause(~(literals[0] = solver.addVariable()));
+}
+
+/// This is the sequential counter, whose size is linear.
+void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
+  SmallVector<SatLiteral, 8> inputs;
+  for (uint32_t gate : seq(first, first + count))
+    inputs.push_back(literals[gate] = solver.addVariable());
+  if (count > 1)
+    solver.addClause(inputs);
+  SatLiteral earlier = inputs.front();
+  for (SatLiteral input : drop_begin(inputs)) {
+    SatLiteral either = solver.addVariable();
+    solver.addClause({~earlier, ~input});
+    solver.addClause({~input, either});
+    solver.addClause({~std::exchange(earlier, either), either});
+  }
+}
+
+/// If the gate is the negation of `c ? a : b`, it gets clauses that propagate more than those of its three
+/// conjunctions.
+std::optional<SatLiteral> CircuitSolver::literalOfChoice(ArrayRef<Wire> operands) {
+  auto partsOf = [&](Wire wire) { return wire % 2 != 0 ? circuit.gates[wire / 2].operands : ArrayRef<Wire>(); };
+  ArrayRef<Wire> left = partsOf(operands.front()), right = partsOf(operands.back());
+  if (operands.size() != 2 || left.size() != 2 || right.size() != 2)
+    return std::nullopt;
+  for (size_t i : {0, 1})
+    for (size_t j : {0, 1}) {
+      if (left[i] != Circuit::negated(right[j]))
+        continue;
+      SatLiteral c = literalOf(left[i]), a = literalOf(left[1 - i]), b = literalOf(right[1 - j]);
+      SatLiteral result = solver.addVariable();
+      solver.addClause({~c, ~a, ~result});
+      solver.addClause({~c, a, result});
+      solver.addClause({c, ~b, ~result});
+      solver.addClause({c, b, result});
+      solver.addClause({~a, ~b, ~result});
+      solver.addClause({a, b, result});
+      return result;
+    }
+  return std::nullopt;
+}
+
+SatLiteral CircuitSolver::literalOf(Wire wire) {
+  if (wire % 2 != 0)
+    return ~literalOf(Circuit::negated(wire));
+  if (auto known = literals.find(wire / 2); known != literals.end())
+    return known->second;
+  const Circuit::Gate &gate = circuit.gates[wire / 2];
+  if (gate.operands.empty()) {
+    addInputs(gate.first, gate.count);
+    return literals[wire / 2];
+  }
+  if (std::optional<SatLiteral> choice = literalOfChoice(gate.operands))
+    return literals[wire / 2] = *choice;
+  SmallVector<SatLiteral, 8> clause;
+  for (Wire operand : gate.operands)
+    clause.push_back(~literalOf(operand));
+  SatLiteral result = solver.addVariable();
+  for (SatLiteral lacking : clause)
+    solver.addClause({~result, ~lacking});
+  clause.push_back(result);
+  solver.addClause(clause);
+  return literals[wire / 2] = result;
+}
+
+bool CircuitSolver::solve(ArrayRef<Wire> wires) {
+  if (circuit.hasGivenUp() || is_contained(wires, 0))
+    return false;
+  computed.clear();
+  SmallVector<SatLiteral, 8> assumptions;
+  for (Wire wire : wires)
+    assumptions.push_back(literalOf(wire));
+  SatSolver::Answer answer = solver.solve(assumptions, circuit.budget);
+  circuit.isLost |= answer == SatSolver::Answer::Unknown;
+  return answer == SatSolver::Answer::Satisfiable;
+}
+
+bool CircuitSolver::holds(Wire wire) {
+  if (wire % 2 != 0)
+    return !holds(Circuit::negated(wire));
+  if (auto known = literals.find(wire / 2); known != literals.end())
+    return solver.value(known->second);
+  const Circuit::Gate &gate = circuit.gates[wire / 2];
+  if (gate.operands.empty())
+    return gate.count > 1 && gate.first == wire / 2;
+  if (auto known = computed.find(wire); known != computed.end())
+    return known->second;
+  circuit.spend(1);
+  return computed[wire] = all_of(gate.operands, [&](Wire operand) { return holds(operand); });
+}
+
+int64_t CircuitSolver::valueOf(Circuit::Number number) {
+  for (auto [value, wire] : circuit.casesOf(number))
+    if (holds(wire))
+      return value;
+  return 0;
+}
+
+} // namespace tenon

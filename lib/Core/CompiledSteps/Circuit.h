@@ -1,0 +1,126 @@
+//===- Circuit.h - Small numbers as gates ---------------------------------===//
+//
+// A number has a wire for each value that it can take, so renaming values only exchanges wires. Equal gates are one
+// gate, whatever the order of their operands. So most of what a symmetry must keep is the same wire on both sides, and
+// a SAT solver decides the rest.
+//
+// A number with too many values is opaque: all that is known of it is that equal operations on it give equal results.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_CIRCUIT_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_CIRCUIT_H
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Solver/Sat.h"
+
+#include "llvm/Support/Allocator.h"
+
+namespace tenon {
+
+class CircuitSolver;
+
+/// Owns wires and numbers. After hasGivenUp(), they mean nothing.
+class Circuit {
+public:
+  /// The wires 0 and 1 are false and true. The lowest bit negates.
+  using Wire = uint32_t;
+  /// A number that is always 0 or 1 is its wire.
+  using Number = uint32_t;
+  /// The values of a number in ascending order, each with the condition under which it has that.
+  using Cases = llvm::SmallVector<std::pair<int64_t, Wire>, 8>;
+
+  /// It gives up after so much work, or when `outer` ends, from which it spends nothing.
+  Circuit(Work most, const Budget &outer) : outer(outer) { budget.limitWork(most); }
+
+  static Wire negated(Wire wire) { return wire ^ 1; }
+  Wire all(llvm::ArrayRef<Wire> wires);
+  Wire any(llvm::ArrayRef<Wire> wires);
+
+  Number constant(int64_t value) { return numberOf({{value, 1}}); }
+  Number constant(const Rational &value) { return constant(smallValueOf(value)); }
+  /// A new input, which has any of these values.
+  Number input(SmallDomain domain);
+  Number opaqueInput() { return constant(nextOpaque++); }
+  static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
+  Cases casesOf(Number number) const;
+  /// The cases may have any order, and several may have one value. Exactly one value must apply.
+  Number numberOf(Cases cases);
+  /// Appends the cases of a number, as far as a condition holds.
+  void addCases(Cases &cases, Wire condition, Number number);
+
+  Number choose(Wire condition, Number a, Number b);
+  Wire equal(Number a, Number b);
+  Wire less(Number a, Number b);
+  /// An operator of arithmetic with one or two operands.
+  Number apply(TermOp op, const Sort &sort, Number a, std::optional<Number> b);
+  /// The number with `value` in the place of `value + 1`, and the reverse.
+  Number exchanged(Number number, int64_t value);
+
+  /// Counts operations that each take about one look-up in a table.
+  void spend(size_t operations);
+  void giveUp() { isLost = true; }
+  bool hasGivenUp() const { return isLost; }
+
+  /// While it is set, comparisons of opaque numbers are constants, as in the last solution of this solver.
+  CircuitSolver *oracle = nullptr;
+
+private:
+  friend class CircuitSolver;
+  static constexpr int64_t FirstOpaque = int64_t(1) << 60;
+  static constexpr Number FirstWide = Number(1) << 31;
+  /// A conjunction, or else an input. Exactly one of the `count` inputs from `first` on is true, if there are several.
+  struct Gate {
+    llvm::ArrayRef<Wire> operands = {};
+    uint32_t first = 0, count = 0;
+  };
+  using Operation = std::tuple<unsigned, int64_t, int64_t>;
+
+  int64_t smallValueOf(const Rational &value);
+  int64_t opaqueResult(Operation operation);
+  Wire compare(TermOp op, Number a, Number b);
+  Wire compareOpaque(TermOp op, int64_t a, int64_t b);
+
+  llvm::BumpPtrAllocator memory;
+  std::vector<Gate> gates{Gate()};
+  std::vector<llvm::ArrayRef<Cases::value_type>> wide;
+  llvm::DenseMap<llvm::ArrayRef<Wire>, Wire> knownGates;
+  llvm::DenseMap<llvm::ArrayRef<Cases::value_type>, Number> knownNumbers;
+  llvm::DenseMap<int64_t, Number> constants;
+  llvm::DenseMap<Operation, Number> results, opaqueComparisons;
+  llvm::DenseMap<Operation, int64_t> opaqueResults;
+  int64_t nextOpaque = FirstOpaque;
+  Budget budget;
+  const Budget &outer;
+  size_t unpaid = 0;
+  bool isLost = false;
+};
+
+/// It makes clauses only of the gates that it is asked about.
+class CircuitSolver {
+public:
+  using Wire = Circuit::Wire;
+
+  explicit CircuitSolver(Circuit &source);
+
+  void require(Wire wire) { solver.addClause(literalOf(wire)); }
+  /// Whether all the wires can be true. It is also false if the circuit gives up.
+  bool solve(llvm::ArrayRef<Wire> wires);
+  /// These read the solution that the last call has found. They take any wire or number of the circuit.
+  bool holds(Wire wire);
+  int64_t valueOf(Circuit::Number number);
+
+private:
+  SatLiteral literalOf(Wire wire);
+  std::optional<SatLiteral> literalOfChoice(llvm::ArrayRef<Wire> operands);
+  void addInputs(uint32_t first, uint32_t count);
+
+  Circuit &circuit;
+  SatSolver solver;
+  llvm::DenseMap<uint32_t, SatLiteral> literals;
+  llvm::DenseMap<uint32_t, bool> computed;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_CIRCUIT_H

@@ -1,0 +1,229 @@
+//===- DeclaredData.cpp - Where the variables of the source can hold identities -===//
+
+#include "DeclaredData.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Types
+//===----------------------------------------------------------------------===//
+
+static bool hasItems(DataType type) {
+  return type.isSequence() || type.is(DataType::Kind::Queue);
+}
+
+static std::vector<SmallDomain> sitesOf(DataType type) {
+  constexpr int64_t Largest = 1 << 16;
+  if (type.hasBounds() && type.low() > -Largest && type.high() < Largest)
+    return {{int64_t(type.low()), int64_t(type.high())}};
+  if (type.isSet() || hasItems(type))
+    return sitesOf(type.element());
+  std::vector<SmallDomain> sites;
+  if (type.isArray()) {
+    sites = sitesOf(type.element());
+    sites.insert(sites.begin(), {0, type.size() - 1});
+  } else if (type.hasFields()) {
+    for (uint32_t field : seq<uint32_t>(type.hasVariants(), type.partCount()))
+      append_range(sites, sitesOf(type.part(field)));
+  }
+  return sites;
+}
+
+namespace {
+
+/// The variants and sorted sets within a value. Here a slot is the position of a scalar.
+struct VariantsOfType {
+  explicit VariantsOfType(DataType type) : unused(type.scalarCount()) { add(type, 0); }
+
+  void add(DataType type, unsigned offset) {
+    if (type.isScalar() || type.isSet())
+      return;
+    for (uint32_t part : seq(type.partCount()))
+      add(type.part(part), offset + type.offsetOf(part));
+    bool isRow = hasItems(type);
+    for (uint32_t slot : seq(isRow ? type.size() : type.slotCount())) {
+      BitVector lacks;
+      for (uint32_t variant : seq(isRow ? type.size() + 1 : type.variantCount()))
+        lacks.push_back(!type.hasSlot(variant, slot));
+      unsigned size = (isRow ? type.element() : type.slot(slot)).scalarCount();
+      unsigned first = offset + (isRow ? 1 + slot * size : type.offsetOfSlot(slot));
+      for (unsigned scalar : seq(first, first + size))
+        unused[scalar].push_back({offset, lacks});
+    }
+    if (type.isSortedSet() && type.size() > 1 && type.element().scalarCount() != 0) {
+      sets.push_back({offset, unsigned(type.element().scalarCount()), {}});
+      append_range(sets.back().items, seq<unsigned>(offset + 1, offset + type.scalarCount()));
+    }
+  }
+
+  std::vector<SmallVector<StepSymmetry::Exemption, 0>> unused;
+  std::vector<StepSymmetry::SortedSet> sets;
+};
+
+} // namespace
+
+/// Swaps the flags of a set whose members undergo an exchange.
+static void exchangeFlags(DataType set, unsigned offset, const SiteExchange &inner, SiteExchange &exchange) {
+  VariantsOfType variants(set.element());
+  for (uint32_t position : seq(set.size())) {
+    std::vector<Rational> member = set.element().valueAt(DynamicAPInt(position));
+    auto applies = [&](const StepSymmetry::Exemption &one) { return one.values[int64_t(member[one.slot].numerator)]; };
+    for (unsigned scalar : inner.renamed)
+      if (SmallDomain{inner.value, inner.value + 1}.contains(member[scalar]) &&
+          none_of(variants.unused[scalar], applies))
+        member[scalar] = 2 * inner.value + 1 - member[scalar].numerator;
+    for (auto [a, b] : inner.swapped)
+      std::swap(member[a], member[b]);
+    if (auto image = int64_t(*set.element().positionOf(member)); image > position)
+      exchange.swapped.emplace_back(offset + position, offset + image);
+  }
+}
+
+static void addExchange(DataType type, unsigned offset, size_t site, SiteExchange &exchange) {
+  if (type.isScalar())
+    return exchange.renamed.push_back(offset);
+  if (type.isSet()) {
+    SiteExchange inner{exchange.value};
+    addExchange(type.element(), 0, site, inner);
+    return exchangeFlags(type, offset, inner, exchange);
+  }
+  if (hasItems(type))
+    return addExchange(type.part(1), offset + 1, site + 1, exchange);
+  if (type.isArray() && site == 0) {
+    for (unsigned scalar : seq(type.offsetOf(exchange.value), type.offsetOf(exchange.value + 1)))
+      exchange.swapped.emplace_back(offset + scalar, offset + scalar + type.offsetOf(1));
+  } else if (type.isArray()) {
+    for (uint32_t element : seq(type.size()))
+      addExchange(type.element(), offset + type.offsetOf(element), site - 1, exchange);
+  } else {
+    uint32_t field = type.hasVariants();
+    while (site >= sitesOf(type.part(field)).size())
+      site -= sitesOf(type.part(field++)).size();
+    addExchange(type.part(field), offset + type.offsetOf(field), site, exchange);
+  }
+}
+
+SiteExchange TypedSlots::exchangeAt(size_t site, int64_t value) const {
+  SiteExchange exchange{value};
+  addExchange(type, 0, site, exchange);
+  for (auto &pair : exchange.swapped)
+    pair = {slots[pair.first], slots[pair.second]};
+  for (unsigned &scalar : exchange.renamed)
+    scalar = slots[scalar];
+  return exchange;
+}
+
+//===----------------------------------------------------------------------===//
+// Variables
+//===----------------------------------------------------------------------===//
+
+/// The type of the variable whose columns come first, if all are there as declared. Otherwise it is that of one column.
+static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
+  const ProgramVariable &first = variables.front();
+  ArrayRef<Column> columns = first.written ? first.written->type.columns() : ArrayRef<Column>();
+  auto isAsDeclared = [&](size_t number) {
+    const ProgramVariable &variable = variables[number];
+    DataType scalar = columns[number].type.innermost();
+    return variable.written && variable.written->type == first.written->type && variable.written->column == number &&
+           variable.written->root == first.written->root && variable.component == first.component &&
+           variable.sort == sortOf(columns[number].type) && scalar.hasBounds() == variable.low.has_value() &&
+           (!variable.low || (variable.low->numerator == scalar.low() && variable.high->numerator == scalar.high()));
+  };
+  if (!columns.empty() && columns.size() <= variables.size() && all_of(seq(columns.size()), isAsDeclared))
+    return first.written->type;
+  DataType scalar = first.low ? DataType::range(first.low->numerator, first.high->numerator) : DataType();
+  return first.sort.kind == SortKind::Array ? DataType::array(scalar, first.sort.length) : scalar;
+}
+
+/// Says whether all columns have constants as their initializers.
+static bool fixInitialValues(const TypedSlots &declared, const ProgramSystem &system,
+                             MutableArrayRef<DeclaredData::Slot> slots) {
+  std::vector<int64_t> values;
+  for (const ProgramVariable &column :
+       ArrayRef(system.variables).slice(declared.first, declared.type.columns().size())) {
+    if (!column.initial || column.initial->hasVariables())
+      return false;
+    DataValue initial = evaluate(column.initial, [](VariableId) { return DataValue(); });
+    for (const Rational &element : initial.elements) {
+      if (!slots[declared.begin + values.size()].domain.contains(element))
+        return false;
+      values.push_back(int64_t(element.numerator));
+    }
+  }
+  for (auto [number, value] : enumerate(values))
+    slots[declared.begin + number].fixed = value;
+  return true;
+}
+
+static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> locations,
+                        MutableArrayRef<DeclaredData::Slot> slots) {
+  auto outlives = [&](unsigned slot, unsigned other) {
+    return all_of(locations, [&](const StepPlan::AtLocation &at) {
+      return at.live[slots[slot].variable] || !at.live[slots[other].variable];
+    });
+  };
+  VariantsOfType variants(declared.type);
+  bool isQueue = declared.type.innermost().is(DataType::Kind::Queue);
+  for (auto [slot, unused] : zip(declared.slots, variants.unused)) {
+    for (const StepSymmetry::Exemption &exemption : unused)
+      if (outlives(declared.slots[exemption.slot], slot))
+        slots[slot].unused.push_back({declared.slots[exemption.slot], exemption.values});
+    if (slots[slot].unused.size() != unused.size())
+      declared.sites.clear();
+    if (!isQueue)
+      slots[slot].padding = std::clamp<int64_t>(0, slots[slot].domain.low, slots[slot].domain.high);
+  }
+  for (StepSymmetry::SortedSet &set : variants.sets) {
+    set.length = declared.slots[set.length];
+    for (unsigned &item : set.items)
+      item = declared.slots[item];
+    unsigned first = set.items.front();
+    if (!isQueue && outlives(set.length, first) &&
+        all_of(set.items, [&](unsigned item) { return outlives(item, first) && outlives(first, item); }))
+      declared.sets.push_back(std::move(set));
+  }
+  if (declared.sets.size() != variants.sets.size()) {
+    declared.sets.clear();
+    declared.sites.clear();
+  }
+  for (auto [inner, next] : zip(declared.sets, drop_begin(declared.sets, !declared.sets.empty())))
+    declared.nestsSets |= is_contained(next.items, inner.length);
+}
+
+DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepSlots &numbers,
+                           ArrayRef<StaticStep> steps) {
+  for (SmallDomain domain : domainsOfSlots(system))
+    slots.push_back({0, domain});
+  BitVector isWritten(slots.size());
+  for (const StaticStep &step : steps)
+    isWritten |= step.access.writes;
+  for (VariableId id = 0; id < system.variables.size();) {
+    TypedSlots declared{id, typeOfFirst(ArrayRef(system.variables).drop_front(id)), numbers.slotOf(id)};
+    declared.slots.resize(declared.type.scalarCount());
+    for (const std::vector<uint32_t> &scalars : scalarsByColumn(declared.type)) {
+      for (auto [element, scalar] : enumerate(scalars))
+        slots[declared.slots[scalar] = numbers.slotOf(id) + element].variable = id;
+      ++id;
+    }
+    declared.end = numbers.slotOf(id);
+    if (isWritten.find_first_in(declared.begin, declared.end) >= 0 || !fixInitialValues(declared, system, slots)) {
+      declared.sites = sitesOf(declared.type);
+      addVariants(declared, plan.components[system.variables[declared.first].component], slots);
+    }
+    variables.push_back(std::move(declared));
+  }
+  for (const TypedSlots &variable : variables)
+    if (!variable.nestsSets)
+      append_range(flatSets, variable.sets);
+  for (const StepSymmetry::SortedSet &set : flatSets) {
+    slots[set.length].isSizeOfFlatSet = true;
+    for (unsigned item : set.items)
+      slots[item].isInFlatSet = true;
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,61 @@
+//===- DeclaredData.h - Where the variables of the source can hold identities -===//
+//
+// A *site* is a place in a type at which the identity of a thread could stand: a scalar, or the index of an array. The
+// type `set<Message>[3]` has one for its index, and one for each member of Message. To exchange two identities at a
+// site moves some slots, or renames their values. Exchanges at different sites commute.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_DECLAREDDATA_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_DECLAREDDATA_H
+
+#include "StepReductions.h"
+
+namespace tenon {
+
+/// What it does to exchange `value` and `value + 1` at one site.
+struct SiteExchange {
+  int64_t value = 0;
+  std::vector<std::pair<unsigned, unsigned>> swapped = {};
+  std::vector<unsigned> renamed = {};
+};
+
+/// A variable of the source, which is a run of the system's. Its slots are neighbors.
+struct TypedSlots {
+  /// Its slots are those of the system.
+  SiteExchange exchangeAt(size_t site, int64_t value) const;
+
+  VariableId first = 0;
+  DataType type;
+  unsigned begin = 0, end = 0;
+  std::vector<unsigned> slots = {};    ///< By scalar.
+  std::vector<SmallDomain> sites = {}; ///< The values of each.
+  /// An inner set comes before the one around it.
+  std::vector<StepSymmetry::SortedSet> sets = {};
+  bool nestsSets = false;
+};
+
+/// What becomes of a live slot depends only on slots that are live too. A length, a tag or an order that a search may
+/// forget too early is left out here.
+struct DeclaredData {
+  struct Slot {
+    VariableId variable = 0;
+    SmallDomain domain;
+    llvm::SmallVector<StepSymmetry::Exemption, 0> unused = {}; ///< It is not in use if one of these applies.
+    std::optional<int64_t> padding = {};                       ///< Then it has this value, if that is certain.
+    /// It always has this value, and the rest of its declared variable does not change either. That has no sites.
+    std::optional<int64_t> fixed = {};
+    bool isInFlatSet = false, isSizeOfFlatSet = false;
+  };
+
+  DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepSlots &numbers,
+               llvm::ArrayRef<StaticStep> steps);
+
+  std::vector<TypedSlots> variables;
+  std::vector<Slot> slots;
+  std::vector<StepSymmetry::SortedSet> flatSets; ///< Those of the variables that do not nest them.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_DECLAREDDATA_H

@@ -1,0 +1,360 @@
+//===- ExchangeProof.cpp - Proving an exchange of threads on circuits -----===//
+
+#include "ExchangeProof.h"
+
+#include "tenon/Core/Program/OrderMarks.h"
+#include "llvm/ADT/Sequence.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Components without any mark may have had them written out.
+static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data) {
+  if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&TypedSlots::nestsSets)))
+    return true;
+  auto needsOrder = [](Term term) { return hasMark(term, OrderMark::NeedsOrder); };
+  bool isMarked = false;
+  for (const StaticStep &one : steps) {
+    if (needsOrder(one.step.guard))
+      return true;
+    for (auto [variable, value] : one.step.updates) {
+      if (needsOrder(value))
+        return true;
+      isMarked = isMarked || hasMark(value, OrderMark::Sorts);
+    }
+  }
+  return !isMarked;
+}
+
+ExchangeProof::ExchangeProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers,
+                             ArrayRef<StaticStep> steps, const DeclaredData &declared, const SymmetryProof &prover,
+                             Circuit &owner)
+    : system(source), plan(given), slots(numbers), data(declared), places(prover), circuit(owner),
+      sorts(needsSortedSets(steps, declared)),
+      own(owner, numbers, anyState(), sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Worst),
+      wellFormed(isWellFormed(own.state)) {
+  std::map<std::pair<Movement, const char *>, size_t> known;
+  for (const StaticStep &step : steps) {
+    Movement movement;
+    for (auto [component, from, to] : step.parts)
+      if (from != to || component == system.components.size() || system.components[component].locations.size() > 1 ||
+          !system.components[component].isShared)
+        movement.push_back({component, from, to});
+    llvm::sort(movement);
+    SMRange statement = transitionAt(system, step.step.movers.front()).range;
+    auto [entry, isNew] = known.try_emplace({movement, statement.Start.getPointer()}, groups.size());
+    if (isNew) {
+      const ProgramTransition &last = transitionAt(system, step.step.movers.back());
+      byMovement[movement].push_back(groups.size());
+      groups.push_back({std::move(movement), last.breach ? last.range : statement});
+    }
+    groups[entry->second].steps.push_back(&step);
+  }
+}
+
+//===----------------------------------------------------------------------===//
+// States
+//===----------------------------------------------------------------------===//
+
+/// Sorting needs the order of numbers, so those in a sorted set may have more values before they are opaque.
+CircuitState ExchangeProof::anyState() {
+  constexpr uint64_t MaxValues = 64, MaxSortedValues = 1024;
+  CircuitState state(slots.size());
+  for (const TypedSlots &variable : data.variables)
+    for (unsigned number : seq(variable.begin, variable.end)) {
+      const DeclaredData::Slot &slot = data.slots[number];
+      bool isSmall = slot.domain.size() <= (variable.sets.empty() || !sorts ? MaxValues : MaxSortedValues);
+      state[number] = slot.fixed ? circuit.constant(*slot.fixed)
+                      : isSmall  ? circuit.input(slot.domain)
+                                 : circuit.opaqueInput();
+    }
+  return state;
+}
+
+/// Operators that do not sort a set do not read its free places either. So these can be renamed like the others.
+Circuit::Wire ExchangeProof::isUnused(const CircuitState &state, unsigned slot) {
+  SmallVector<Wire, 8> ways;
+  for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
+    if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet)
+      for (unsigned variant : exemption.values.set_bits())
+        ways.push_back(circuit.equal(state[exemption.slot], circuit.constant(variant)));
+  return circuit.any(ways);
+}
+
+Circuit::Wire ExchangeProof::isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item,
+                                      size_t other) {
+  Wire result = 0;
+  for (size_t scalar = set.width; scalar-- > 0;) {
+    Circuit::Number a = state[set.items[item * set.width + scalar]], b = state[set.items[other * set.width + scalar]];
+    result = circuit.any({circuit.less(a, b), circuit.all({circuit.equal(a, b), result})});
+  }
+  return result;
+}
+
+Circuit::Wire ExchangeProof::isWellFormed(const CircuitState &state) {
+  std::vector<Wire> parts;
+  for (auto [number, slot] : enumerate(data.slots))
+    if (slot.padding && !slot.unused.empty())
+      parts.push_back(circuit.any(
+          {Circuit::negated(isUnused(state, number)), circuit.equal(state[number], circuit.constant(*slot.padding))}));
+  for (const TypedSlots &variable : data.variables)
+    for (const StepSymmetry::SortedSet &set : variable.sets)
+      for (int64_t item = 1; sorts && item < set.capacity(); ++item)
+        parts.push_back(circuit.any(
+            {circuit.less(state[set.length], circuit.constant(item + 1)), isBefore(state, set, item - 1, item)}));
+  return circuit.all(parts);
+}
+
+static void swapNumbersIf(Circuit &circuit, Circuit::Wire condition, Circuit::Number &a, Circuit::Number &b) {
+  Circuit::Number first = circuit.choose(condition, b, a);
+  b = circuit.choose(condition, a, b);
+  a = first;
+}
+
+void ExchangeProof::exchange(CircuitState &state, const SiteExchange &site, Wire condition) {
+  for (auto [a, b] : site.swapped)
+    swapNumbersIf(circuit, condition, state[a], state[b]);
+  for (unsigned slot : site.renamed) {
+    std::optional<int64_t> padding = data.slots[slot].padding;
+    bool keepsPadding = padding && padding != site.value && padding != site.value + 1;
+    Wire renames = keepsPadding ? condition : circuit.all({condition, Circuit::negated(isUnused(state, slot))});
+    state[slot] = circuit.choose(renames, circuit.exchanged(state[slot], site.value), state[slot]);
+  }
+}
+
+void ExchangeProof::sortSet(CircuitState &state, const StepSymmetry::SortedSet &set) {
+  for (int64_t last = 1; last < set.capacity() && !circuit.hasGivenUp(); ++last)
+    for (int64_t item = last; item > 0; --item) {
+      Wire swaps =
+          circuit.all({circuit.less(circuit.constant(last), state[set.length]), isBefore(state, set, item, item - 1)});
+      for (size_t scalar : seq(item * set.width, (item + 1) * set.width))
+        swapNumbersIf(circuit, swaps, state[set.items[scalar]], state[set.items[scalar - set.width]]);
+    }
+}
+
+CircuitState ExchangeProof::imageOf(CircuitState state, const Mapped &mapped) {
+  CircuitState image = mapped.image ? mapped.image->state : state;
+  for (auto [variable, target, sites] : zip(data.variables, mapped.map.targets, mapped.map.sites)) {
+    ArrayRef<Circuit::Number> values = ArrayRef(state).slice(variable.begin, variable.slots.size());
+    if (data.slots[variable.begin].fixed ||
+        (mapped.image && values == ArrayRef(mapped.source.state).slice(variable.begin, values.size())))
+      continue;
+    bool isChanged = false;
+    for (const DataExchange::Site &site : sites)
+      if (mapped.wires[site.unknown] != 0) {
+        exchange(state, site.exchange, mapped.wires[site.unknown]);
+        isChanged = true;
+      }
+    if (isChanged && variable.nestsSets)
+      for (const StepSymmetry::SortedSet &set : variable.sets)
+        sortSet(state, set);
+    llvm::copy(values, image.begin() + data.variables[target].begin);
+  }
+  return image;
+}
+
+Circuit::Wire ExchangeProof::isSubset(const CircuitState &a, const CircuitState &b,
+                                      const StepSymmetry::SortedSet &set) {
+  SmallVector<Wire, 8> members;
+  for (int64_t item : seq(set.capacity())) {
+    SmallVector<Wire, 8> ways{Circuit::negated(circuit.less(circuit.constant(item), a[set.length]))};
+    for (int64_t other : seq(set.capacity())) {
+      SmallVector<Wire, 8> parts{circuit.less(circuit.constant(other), b[set.length])};
+      for (unsigned i : seq(set.width))
+        parts.push_back(circuit.equal(a[set.items[item * set.width + i]], b[set.items[other * set.width + i]]));
+      ways.push_back(circuit.all(parts));
+    }
+    members.push_back(circuit.any(ways));
+  }
+  return circuit.all(members);
+}
+
+Circuit::Wire ExchangeProof::hasSamePlaces(const CircuitState &a, const CircuitState &b,
+                                           const StepSymmetry::SortedSet &set) {
+  SmallVector<Wire, 16> parts;
+  for (auto [position, slot] : enumerate(set.items))
+    if (a[slot] != b[slot])
+      parts.push_back(circuit.any({circuit.less(a[set.length], circuit.constant(int64_t(position / set.width) + 1)),
+                                   circuit.equal(a[slot], b[slot])}));
+  return circuit.all(parts);
+}
+
+/// A set that has only moved is sorted already.
+void ExchangeProof::addImage(Mapped &mapped) {
+  const CircuitState &state = mapped.source.state;
+  CircuitState image = imageOf(state, mapped);
+  auto isSame = [&](unsigned slot, unsigned source) { return image[slot] == state[source]; };
+  for (const StepSymmetry::SortedSet &set : data.flatSets)
+    if (sorts && none_of(data.flatSets, [&](const StepSymmetry::SortedSet &source) {
+          return set.width == source.width && isSame(set.length, source.length) &&
+                 llvm::equal(set.items, source.items, isSame);
+        }))
+      sortSet(image, set);
+  mapped.image.emplace(circuit, slots, std::move(image),
+                       sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Any);
+}
+
+//===----------------------------------------------------------------------===//
+// Outcomes
+//===----------------------------------------------------------------------===//
+
+void ExchangeProof::addOutcomes(const Group &group, TermCircuits &terms, std::vector<Outcome> &outcomes) {
+  constexpr uint64_t MaxRows = 1 << 14, MaxInputsOfStep = 64;
+  for (const StaticStep *step : group.steps) {
+    ArrayRef<StepInput> inputs = step->step.inputs;
+    if (countValues(inputs) > MaxRows || inputs.size() > MaxInputsOfStep ||
+        any_of(inputs, [](const StepInput &input) { return input.name->sort().kind == SortKind::Array; }))
+      circuit.giveUp();
+    if (circuit.hasGivenUp())
+      return;
+    forEachValue(inputs, [&](ArrayRef<DataValue> values) {
+      terms.inputs.clear();
+      for (const DataValue &value : values)
+        terms.inputs.push_back(circuit.constant(value.scalar()));
+      if (Wire guard = terms.of(step->step.guard))
+        outcomes.push_back({step, terms.inputs, guard});
+    });
+  }
+}
+
+std::vector<ExchangeProof::Outcome> ExchangeProof::counterparts(const Group &group, Mapped &mapped,
+                                                                bool ofAllStatements) {
+  ArrayRef<StepSymmetry::Image> images = mapped.map.places;
+  Movement movement;
+  for (auto [component, from, to] : group.movement)
+    movement.push_back(
+        {images[component].slot, places.imageOf(images, component, from), places.imageOf(images, component, to)});
+  llvm::sort(movement);
+  auto startOf = [&](const Group &one) { return transitionAt(system, one.steps[0]->step.movers[0]).range.Start; };
+  std::vector<Outcome> outcomes;
+  for (size_t other : byMovement[movement])
+    if (ofAllStatements || startOf(groups[other]) == startOf(group))
+      addOutcomes(groups[other], *mapped.image, outcomes);
+  return outcomes;
+}
+
+/// It is true for a variable whose component may be anywhere.
+bool ExchangeProof::isLiveAfter(const StaticStep &step, VariableId variable) const {
+  if (step.fails)
+    return false;
+  uint32_t owner = system.variables[variable].component;
+  for (const StaticStep::Part &part : step.parts)
+    if (part.component == owner)
+      return plan.components[owner][part.to].live[variable];
+  return plan.components[owner].size() != 1 || plan.components[owner].front().live[variable];
+}
+
+const CircuitState &ExchangeProof::stateAfter(Outcome &outcome, TermCircuits &terms) {
+  if (!outcome.after.empty())
+    return outcome.after;
+  circuit.spend(slots.size() / 4);
+  outcome.after = terms.state;
+  terms.inputs = outcome.inputs;
+  for (auto [variable, value] : outcome.step->step.updates)
+    if (unsigned first = slots.slotOf(variable); isLiveAfter(*outcome.step, variable))
+      for (unsigned slot : seq(first, slots.slotOf(variable + 1)))
+        if (outcome.step->access.writes[slot])
+          outcome.after[slot] = terms.of(value, slot - first);
+  return outcome.after;
+}
+
+/// Asks about each live slot for which the two states do not have the very same number. Sets of one length are equal if
+/// one includes the other. With `byPlaces`, they also need the same order, which is easier to prove.
+bool ExchangeProof::agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
+                                 function_ref<bool(Circuit::Number, Circuit::Number)> agree) {
+  const CircuitState &after = stateAfter(outcome, terms);
+  circuit.spend(1 + after.size() / 32);
+  for (size_t slot = 0; slot < after.size(); ++slot)
+    if (after[slot] != wanted[slot] && !data.slots[slot].isInFlatSet &&
+        isLiveAfter(*outcome.step, data.slots[slot].variable) && !agree(after[slot], wanted[slot]))
+      return false;
+  return all_of(data.flatSets, [&](const StepSymmetry::SortedSet &set) {
+    return all_of(set.items, [&](unsigned item) { return after[item] == wanted[item]; }) ||
+           !isLiveAfter(*outcome.step, data.slots[set.items.front()].variable) ||
+           agree(byPlaces ? hasSamePlaces(wanted, after, set) : isSubset(wanted, after, set), 1);
+  });
+}
+
+Circuit::Wire ExchangeProof::leadsTo(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces) {
+  SmallVector<Wire, 16> parts{outcome.guard};
+  agreesOnLive(outcome, terms, wanted, byPlaces,
+               [&](Circuit::Number a, Circuit::Number b) { return parts.emplace_back(circuit.equal(a, b)) != 0; });
+  return circuit.all(parts);
+}
+
+/// It asks for a state that the counterparts so far do not cover, and adds one that covers it. If there is none, the
+/// solver is left with that state.
+bool ExchangeProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Mapped &mapped, CircuitSolver &solver) {
+  CircuitState wanted = imageOf(stateAfter(outcome, own), mapped);
+  TermCircuits &terms = *mapped.image;
+  circuit.spend(others.size() / 16);
+  for (Outcome &other : others)
+    if (other.guard == outcome.guard && agreesOnLive(other, terms, wanted, /*byPlaces=*/true, std::equal_to<>()))
+      return true;
+  auto areEqual = [&](Circuit::Number a, Circuit::Number b) { return solver.holds(circuit.equal(a, b)); };
+  solver.require(wellFormed);
+  std::vector<Wire> uncovered{outcome.guard};
+  while (solver.solve(uncovered)) {
+    bool byPlaces = !sorts;
+    auto covers = [&](Outcome &other) {
+      return solver.holds(other.guard) && agreesOnLive(other, terms, wanted, byPlaces, areEqual);
+    };
+    auto covering = find_if(others, covers);
+    if (covering == others.end() && std::exchange(byPlaces, false))
+      covering = find_if(others, covers);
+    if (covering == others.end())
+      return false;
+    uncovered.push_back(Circuit::negated(leadsTo(*covering, terms, wanted, byPlaces)));
+  }
+  return true;
+}
+
+/// The condition that an outcome of the current group has a counterpart in the state that the solver has found.
+Circuit::Wire ExchangeProof::demandOf(Outcome outcome, const DataExchange &map, ArrayRef<Wire> unknowns,
+                                      CircuitSolver &solver) {
+  SaveAndRestore<CircuitSolver *> oracle(circuit.oracle, &solver);
+  CircuitState state;
+  for (Circuit::Number number : own.state)
+    state.push_back(circuit.constant(solver.valueOf(number)));
+  TermCircuits source(circuit, slots, state, own.order);
+  Mapped mapped{map, unknowns, source};
+  addImage(mapped);
+  outcome.after.clear();
+  CircuitState wanted = imageOf(stateAfter(outcome, source), mapped);
+  SmallVector<Wire, 16> ways;
+  for (Outcome &other : counterparts(groups[current], mapped, /*ofAllStatements=*/true))
+    ways.push_back(leadsTo(other, *mapped.image, wanted, /*byPlaces=*/false));
+  return circuit.any(ways);
+}
+
+std::optional<ExchangeProof::Demand> ExchangeProof::refute(const DataExchange &map, ArrayRef<Wire> guess,
+                                                           ArrayRef<Wire> unknowns) {
+  Mapped mapped{map, guess, own};
+  addImage(mapped);
+  SmallVector<Wire, 32> asGuessed;
+  for (auto [value, unknown] : zip(guess, unknowns))
+    asGuessed.push_back(circuit.equal(value, unknown));
+  for (size_t done = 0; done < groups.size(); ++done, current = (current + 1) % groups.size()) {
+    const Group &group = groups[current];
+    bool hasAll = false; // Mostly the counterpart belongs to the same statement.
+    std::vector<Outcome> outcomes, others = counterparts(group, mapped, hasAll);
+    addOutcomes(group, own, outcomes);
+    CircuitSolver solver(circuit);
+    for (Outcome &outcome : outcomes)
+      while (!circuit.hasGivenUp() && !isMatched(outcome, others, mapped, solver)) {
+        Wire demand = demandOf(outcome, map, unknowns, solver);
+        if (!CircuitSolver(circuit).solve({circuit.all(asGuessed), demand}))
+          return Demand{group.statement, demand};
+        if (std::exchange(hasAll, true)) // Opaque numbers have led to a state that does not exist.
+          circuit.giveUp();
+        others = counterparts(group, mapped, hasAll);
+      }
+    if (circuit.hasGivenUp())
+      break;
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon

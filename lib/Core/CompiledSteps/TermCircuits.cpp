@@ -1,0 +1,195 @@
+//===- TermCircuits.cpp - The terms of steps as gates ---------------------===//
+
+#include "TermCircuits.h"
+#include "tenon/Core/Program/OrderMarks.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// It has a bit for each input.
+uint64_t TermCircuits::inputsIn(Term term) {
+  if (!term->hasVariables())
+    return 0;
+  if (term->op() == TermOp::Variable)
+    return term->variable() < FirstInput ? 0 : uint64_t(1) << (term->variable() - FirstInput);
+  if (auto found = mentioned.find(term); found != mentioned.end())
+    return found->second;
+  uint64_t bits = 0;
+  for (Term operand : term->operands())
+    bits |= inputsIn(operand);
+  return mentioned[term] = bits;
+}
+
+Circuit::Number TermCircuits::of(Term term, int64_t element) {
+  if (term->sort().kind == SortKind::Real)
+    circuit.giveUp();
+  if (circuit.hasGivenUp())
+    return 0;
+  if (term->op() == TermOp::Index)
+    return indices.at(term);
+  if (term->op() == TermOp::Variable)
+    return term->variable() < FirstInput ? state[slots.slotOf(term->variable()) + element]
+                                         : inputs[term->variable() - FirstInput];
+  circuit.spend(2);
+  uint32_t row = 0;
+  auto append = [&](Number value) { row = rows.try_emplace({row, value}, rows.size() + 1).first->second; };
+  for (uint64_t bits = inputs.empty() ? 0 : inputsIn(term); bits != 0; bits &= bits - 1)
+    append(inputs[countr_zero(bits)]);
+  for (Term index : term->freeIndices())
+    append(indices.at(index));
+  if (element != 0)
+    append(element);
+  if (auto found = known.find({term, row}); found != known.end())
+    return found->second;
+  Number result = translate(term, element);
+  return known[{term, row}] = result;
+}
+
+Circuit::Number TermCircuits::withIndex(Term index, int64_t value, function_ref<Number()> compute) {
+  Number outer = std::exchange(indices[index], circuit.constant(value)), result = compute();
+  indices[index] = outer;
+  return result;
+}
+
+Circuit::Number TermCircuits::select(Term array, Number index) {
+  auto length = static_cast<int64_t>(array->sort().length);
+  auto elementAt = [&](int64_t position) { return position < 0 || position >= length ? 0 : of(array, position); };
+  Circuit::Cases positions = circuit.casesOf(index), cases;
+  if (Circuit::isOpaque(positions.back().first)) {
+    Number result = 0;
+    for (int64_t position = 0; position < length; ++position) {
+      Number there = of(array, position);
+      result = circuit.choose(circuit.equal(index, circuit.constant(position)), there, result);
+    }
+    return result;
+  }
+  if (positions.size() == 1)
+    return elementAt(positions.front().first);
+  for (auto [position, wire] : positions)
+    circuit.addCases(cases, wire, elementAt(position));
+  return circuit.numberOf(std::move(cases));
+}
+
+Circuit::Number TermCircuits::sum(MutableArrayRef<Number> parts, const Sort &sort) {
+  llvm::sort(parts);
+  Number total = 0;
+  for (Number part : parts)
+    total = total == 0 ? part : circuit.apply(TermOp::Add, sort, total, part);
+  return total;
+}
+
+/// Any number of the offered cases may apply.
+Circuit::Number TermCircuits::extreme(Circuit::Cases offered, bool isMaximum) {
+  std::sort(offered.begin(), offered.end());
+  if (!offered.empty() && Circuit::isOpaque(offered.back().first))
+    circuit.giveUp();
+  if (isMaximum)
+    std::reverse(offered.begin(), offered.end());
+  Circuit::Cases cases;
+  Circuit::Wire isOpen = 1;
+  for (auto [value, wire] : offered) {
+    cases.emplace_back(value, circuit.all({isOpen, wire}));
+    isOpen = circuit.all({isOpen, Circuit::negated(wire)});
+  }
+  cases.emplace_back(0, isOpen);
+  return circuit.numberOf(std::move(cases));
+}
+
+Circuit::Number TermCircuits::bind(Term binder) {
+  if (isMark(binder, OrderMark::Sorts))
+    return order == Order::Sorted;
+  BinderParts parts(binder);
+  TermOp op = binder->op();
+  // A First of truth values says that a quantifier stops before it fails.
+  bool needsAll = order == Order::Worst && op == TermOp::First && binder->sort() == Sort::boolean() &&
+                  (!isConstant(parts.high) || hasMark(binder, OrderMark::Sorts));
+  Number low = of(parts.low), high = of(parts.high);
+  int64_t first = circuit.casesOf(low).front().first, last = circuit.casesOf(high).back().first;
+  if (Circuit::isOpaque(circuit.casesOf(low).back().first) || Circuit::isOpaque(last))
+    circuit.giveUp();
+  const auto &[least, most] = parts.index->range();
+  SmallVector<Number, 16> values;
+  Circuit::Cases cases;
+  Circuit::Wire isOpen = 1;
+  for (int64_t value = first; value <= last && isOpen != 0 && !circuit.hasGivenUp(); ++value) {
+    Number at = circuit.constant(value);
+    if ((least && *least > value) || (most && *most < value))
+      continue;
+    Circuit::Wire counts =
+        circuit.all({Circuit::negated(circuit.less(at, low)), Circuit::negated(circuit.less(high, at)),
+                     withIndex(parts.index, value, [&] { return of(parts.filter); })});
+    if (counts == 0)
+      continue;
+    Number body = withIndex(parts.index, value, [&] { return of(parts.body); });
+    if (op == TermOp::Exists || op == TermOp::Sum || needsAll)
+      values.push_back(circuit.choose(counts, body, needsAll));
+    else
+      circuit.addCases(cases, circuit.all({isOpen, counts}), body);
+    if (op == TermOp::Exists && values.back() == 1)
+      return 1;
+    if (op == TermOp::First)
+      isOpen = circuit.all({isOpen, Circuit::negated(counts)});
+  }
+  if (op == TermOp::Exists || op == TermOp::Sum)
+    return op == TermOp::Sum ? sum(values, binder->sort()) : circuit.any(values);
+  if (needsAll)
+    return circuit.all(values);
+  if (op != TermOp::First)
+    return extreme(std::move(cases), op == TermOp::Maximum);
+  circuit.addCases(cases, isOpen, of(parts.otherwise));
+  return circuit.numberOf(std::move(cases));
+}
+
+Circuit::Number TermCircuits::translate(Term term, int64_t element) {
+  ArrayRef<Term> parts = term->operands();
+  SmallVector<Number, 8> operands;
+  auto branch = [&](Circuit::Wire condition, Term a, int64_t elementOfA, Term b) {
+    Number first = condition == 0 ? 0 : of(a, elementOfA);
+    return circuit.choose(condition, first, condition == 1 ? 0 : of(b, element));
+  };
+  switch (TermOp op = term->op()) {
+  case TermOp::Constant:
+    return circuit.constant(term->constant());
+  case TermOp::Not:
+    return Circuit::negated(of(parts[0]));
+  case TermOp::And:
+  case TermOp::Or:
+    for (Term part : parts)
+      if (operands.emplace_back(of(part)) == Number(op == TermOp::Or))
+        break;
+    return op == TermOp::And ? circuit.all(operands) : circuit.any(operands);
+  case TermOp::Equal:
+    for (int64_t i = 0; i < std::max<int64_t>(int64_t(parts[0]->sort().length), 1); ++i) {
+      Number left = of(parts[0], i);
+      operands.push_back(circuit.equal(left, of(parts[1], i)));
+    }
+    return circuit.all(operands);
+  case TermOp::Fill:
+    return of(parts[0]);
+  case TermOp::IfThenElse:
+    return branch(of(parts[0]), parts[1], element, parts[2]);
+  case TermOp::Store: {
+    Number index = of(parts[1]);
+    return branch(circuit.equal(index, circuit.constant(element)), parts[2], 0, parts[0]);
+  }
+  case TermOp::Select:
+    return select(parts[0], of(parts[1]));
+  case TermOp::Tabulate:
+    return withIndex(parts[0], element, [&] { return of(parts[1]); });
+  default:
+    if (isBinder(op))
+      return bind(term);
+    for (Term part : parts)
+      operands.push_back(of(part));
+    if (op == TermOp::Less)
+      return circuit.less(operands[0], operands[1]);
+    if (op == TermOp::LessEqual)
+      return Circuit::negated(circuit.less(operands[1], operands[0]));
+    if (op == TermOp::Add)
+      return sum(operands, term->sort());
+    return circuit.apply(op, term->sort(), operands[0], parts.size() > 1 ? std::optional(operands[1]) : std::nullopt);
+  }
+}
+
+} // namespace tenon

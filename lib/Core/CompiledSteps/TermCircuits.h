@@ -1,0 +1,57 @@
+//===- TermCircuits.h - The terms of steps as gates -----------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_TERMCIRCUITS_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_TERMCIRCUITS_H
+
+#include "Circuit.h"
+
+#include "tenon/Core/CompiledSteps/StepAccess.h"
+
+namespace tenon {
+
+/// A number for each slot. Those of the locations mean nothing.
+using CircuitState = std::vector<Circuit::Number>;
+
+/// Evaluates terms in one state. Inputs and indices are constants, and a subterm is translated once for each
+/// combination of those that it mentions.
+class TermCircuits {
+public:
+  using Number = Circuit::Number;
+
+  /// What is known of the members of a `set<T, N>` (OrderMarks.h).
+  enum class Order {
+    Sorted,
+    Any,
+    Worst, ///< As with Any, and a quantifier fails if it would in some order.
+  };
+
+  TermCircuits(Circuit &owner, const StepSlots &numbers, CircuitState given, Order order)
+      : state(std::move(given)), order(order), circuit(owner), slots(numbers) {}
+
+  /// A scalar, or an element of an array.
+  Number of(Term term, int64_t element = 0);
+
+  const CircuitState state;
+  const Order order;
+  llvm::SmallVector<Number, 4> inputs;
+
+private:
+  uint64_t inputsIn(Term term);
+  Number translate(Term term, int64_t element);
+  Number select(Term array, Number index);
+  Number withIndex(Term index, int64_t value, llvm::function_ref<Number()> compute);
+  Number bind(Term binder);
+  Number extreme(Circuit::Cases offered, bool isMaximum);
+  Number sum(llvm::MutableArrayRef<Number> parts, const Sort &sort);
+
+  Circuit &circuit;
+  const StepSlots &slots;
+  llvm::SmallDenseMap<Term, Number, 16> indices;
+  llvm::DenseMap<Term, uint64_t> mentioned;
+  llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< It numbers the rows of values, as a tree.
+  llvm::DenseMap<std::pair<Term, uint32_t>, Number> known;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_TERMCIRCUITS_H

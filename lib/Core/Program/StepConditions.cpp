@@ -1,0 +1,121 @@
+//===- StepConditions.cpp - Conditions on whole steps ---------------------===//
+
+#include "tenon/Core/Program/StepConditions.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool watchesSteps(const ProgramSystem &system) {
+  return system.monitor &&
+         any_of(system.monitor->program.transitions, [](const ProgramTransition &t) { return t.breach != nullptr; });
+}
+
+std::vector<VariableId> observedVariables(const ProgramSystem &system) {
+  std::vector<VariableId> all = system.observed;
+  auto add = [&](Term condition) {
+    if (condition)
+      for (VariableId id : variablesOf(condition))
+        all.push_back(id % system.variables.size());
+  };
+  add(system.bound);
+  add(system.initially);
+  if (system.monitor)
+    for (const ProgramTransition &transition : system.monitor->program.transitions)
+      add(transition.breach);
+  return all;
+}
+
+std::vector<ProgramVariable> twoRowsOf(ArrayRef<ProgramVariable> variables) {
+  std::vector<ProgramVariable> all = variables;
+  append_range(all, variables);
+  return all;
+}
+
+namespace {
+
+/// Reads the elements of arrays through the stores into them, so that no engine has to build these arrays.
+struct StoreReader {
+  Term elementOf(Term array, Term index) {
+    if (Term known = done.lookup({array, index}))
+      return known;
+    Term element = terms.select(array, index);
+    if (element->op() == TermOp::Select) {
+      Term rest = element->operand(0), at = element->operand(1);
+      if (rest->op() == TermOp::Fill)
+        element = rest->operand(0);
+      else if (rest->op() == TermOp::Store)
+        element =
+            terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), elementOf(rest->operand(0), at));
+      else if (rest->op() == TermOp::IfThenElse)
+        element = terms.ifThenElse(rest->operand(0), elementOf(rest->operand(1), at), elementOf(rest->operand(2), at));
+    }
+    return done[{array, index}] = element;
+  }
+
+  Term read(Term term) {
+    if (term->operands().empty())
+      return term;
+    if (Term known = done.lookup({term, nullptr}))
+      return known;
+    SmallVector<Term, 4> operands;
+    for (Term operand : term->operands())
+      operands.push_back(read(operand));
+    return done[{term, nullptr}] = term->op() == TermOp::Select ? elementOf(operands[0], operands[1])
+                                                                : terms.make(term->op(), operands, term->sort());
+  }
+
+  TermContext &terms;
+  DenseMap<std::pair<Term, Term>, Term> done{};
+};
+
+} // namespace
+
+Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem &system) {
+  TermContext &terms = *system.terms;
+  size_t count = system.variables.size();
+  Term after = terms.substitute(condition, [&](VariableId id) -> Term {
+    if (id >= count)
+      return terms.variable(id - count, system.variables[id - count].sort);
+    for (const SystemStep::Update &update : reverse(step.updates))
+      if (update.variable == id)
+        return update.value;
+    return nullptr;
+  });
+  return after == condition ? after : simplifiedByRanges(StoreReader{terms}.read(after), system.variables, terms);
+}
+
+static void addConjunctsOf(Term condition, SmallSetVector<Term, 8> &found, TermContext &terms) {
+  bool isNor = condition->op() == TermOp::Not && condition->operand(0)->op() == TermOp::Or;
+  if (!isNor && condition->op() != TermOp::And)
+    found.insert(condition);
+  else
+    for (Term part : (isNor ? condition->operand(0) : condition)->operands())
+      addConjunctsOf(isNor ? terms.notOf(part) : part, found, terms);
+}
+
+Term unlessKnown(Term condition, Term known, TermContext &terms) {
+  SmallSetVector<Term, 8> wanted, given;
+  addConjunctsOf(condition, wanted, terms);
+  addConjunctsOf(known, given, terms);
+  wanted.remove_if([&](Term part) { return given.contains(part); });
+  return terms.andOf(wanted.getArrayRef());
+}
+
+bool meetsInitially(const ProgramSystem &system, ArrayRef<DataValue> values) {
+  return !system.initially || isTrue(evaluate(system.initially, [&](VariableId id) { return values[id]; }).scalar());
+}
+
+void setInitialRow(const ProgramSystem &system, size_t row, MutableArrayRef<DataValue> values) {
+  const int64_t *number = system.initialRows->rows[row].data();
+  for (VariableId id : system.initialRows->variables)
+    for (Rational &element : values[id].elements)
+      element = DynamicAPInt(*number++);
+}
+
+} // namespace tenon

@@ -1,0 +1,176 @@
+//===- CheckContainers.cpp - Lists, options and unions in expressions -----===//
+
+#include "ExprChecker.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/Support/NameSuggestion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+using ir::Op;
+
+std::optional<uint32_t> ExprChecker::tagOf(DataType type, const ast::Identifier &tag) const {
+  if (!type.isUnion()) {
+    diagnostics.error(tag.range, "only a union has tags, and this is of type " + type.name());
+    return std::nullopt;
+  }
+  ArrayRef<std::string> tags = type.part(0).members();
+  if (!is_contained(tags, tag.name))
+    diagnostics
+        .wrongName(tag.range, "'" + type.name() + "' has no tag '" + tag.name + "'",
+                   nearestName(diagnostics, tag.name, tags))
+        .note("its tags are " + join(tags, ", "));
+  return type.part(0).find(tag.name);
+}
+
+/// `none` has no tag, and is in no set.
+static ExprRef holdsOfSome(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> test) {
+  return ir::withValue(value, [&](const ExprRef &option) {
+    ExprRef holds = test(memberOf(option, 1));
+    return holds ? ir::binary(Op::BitAnd, hasVariant(option, 1), holds) : nullptr;
+  });
+}
+
+ExprRef ExprChecker::hasTag(const ExprRef &value, const ast::Identifier &tag) const {
+  if (value && value->type.isOption())
+    return holdsOfSome(value, [&](const ExprRef &inner) { return hasTag(inner, tag); });
+  std::optional<uint32_t> number = value ? tagOf(value->type, tag) : std::nullopt;
+  return number ? hasVariant(value, *number) : nullptr;
+}
+
+ExprRef ExprChecker::isMember(const ExprRef &value, const ExprRef &container) const {
+  if (value && value->type.isOption() && !container->type.element().isOption())
+    return holdsOfSome(value, [&](const ExprRef &inner) { return isMember(inner, container); });
+  ExprRef sought = operators().convert(value, container->type.element(),
+                                       container->type.isList() ? "an element of this list" : "a member of this set");
+  return sought ? ir::binary(Op::In, sought, container) : nullptr;
+}
+
+ExprRef ExprChecker::taggedValue(const ast::Identifier &tag, ArrayRef<const ast::Expr *> items, SMRange range,
+                                 Expected expected) {
+  std::vector<DataType> types =
+      expected && expected->isUnion() ? std::vector{*expected} : analyzer.unionsWith(tag.name);
+  if (types.empty())
+    return operators().reject(tag.range, "no union has the tag '" + tag.name + "'",
+                              "a record is written without a name, as in `{1, 2}`");
+  if (types.size() > 1)
+    return operators().reject(
+        tag.range, "'" + tag.name + "' is a tag of both '" + types[0].name() + "' and '" + types[1].name() + "'",
+        "store it in a variable of the type that is meant");
+  std::optional<uint32_t> number = tagOf(types.front(), tag);
+  std::vector<ExprRef> members;
+  if (!number || !checkParts(types.front().alternatives()[*number], items, range, members))
+    return nullptr;
+  return ir::tagged(types.front(), *number, members, range);
+}
+
+ExprRef ExprChecker::slice(const ast::ContainerExpr &e) {
+  ExprRef list = unwrapped(check(*e.operands[0]));
+  if (list && !list->type.isList())
+    return operators().reject(e.range,
+                              "only a list has parts `[a..b]`, and this is of type " + storedType(*list).name(),
+                              "a list is declared as in `list<0..3, 5> l = {};`");
+  ExprRef first = checkAs(*e.operands[1], {}, "an index"), last = checkAs(*e.operands[2], {}, "an index");
+  return list && first && last ? ir::make({Op::Slice, list->type, {list, first, last}, e.range}) : nullptr;
+}
+
+ExprRef ExprChecker::container(const ast::ContainerExpr &e, Expected expected) {
+  using Form = ast::ContainerExpr::Form;
+  ExprRef value = e.form == Form::Slice ? slice(e)
+                  : e.form == Form::Is  ? hasTag(check(*e.operands.front()), e.tag)
+                                        : taggedValue(e.tag, e.operands, e.range, expected);
+  return value ? placed(value, e.range) : nullptr;
+}
+
+ExprRef ExprChecker::partOfList(const ExprRef &list, const ast::PathStep &step) {
+  if (step.name.name == "last")
+    return lastOf(list);
+  if (!step.index)
+    return operators().reject(step.range, "a list has no member '" + step.name.name + "'",
+                              "`#l` is its length, `l[0]` its first element, and `l.last` its last one");
+  ExprRef position = checkAs(*step.index, {}, "the index of a list");
+  return position ? elementOf(list, position) : nullptr;
+}
+
+/// Several tags can have a member of one name, even with different types.
+ExprRef ExprChecker::memberOfUnion(const ExprRef &whole, const ast::PathStep &step) {
+  DataType type = whole->type;
+  auto symbol = find_if(
+      symbols, [&](const DataSymbol &one) { return whole->op == Op::Variable && one.variable == whole->variable; });
+  StringRef known = symbol == symbols.end() ? "" : symbol->tag;
+  std::vector<std::pair<uint32_t, uint32_t>> fields;
+  SetVector<StringRef> names;
+  for (auto [tag, record] : enumerate(type.alternatives())) {
+    if (!known.empty() && known != record.name())
+      continue;
+    names.insert(record.members().begin(), record.members().end());
+    if (std::optional<uint32_t> member = record.find(step.name.name))
+      fields.emplace_back(tag, type.fieldsOf(tag)[*member]);
+  }
+  if (fields.empty())
+    return operators().reject(
+        step.range, "'" + (known.empty() ? type.name() : known.str()) + "' has no member '" + step.name.name + "'",
+        (names.empty() ? "" : "its members are " + join(names, ", ") + "; ") + "`m is " +
+            type.part(0).members().front() + "` tests the tag");
+  analyzer.recorder.member(step.name, type);
+  uint32_t first = fields.front().second;
+  if (all_equal(make_second_range(fields)))
+    return known.empty() ? presentMember(whole, first) : memberOf(whole, first);
+  return ir::withValue(whole, [&](const ExprRef &kept) {
+    ExprRef value = presentMember(kept, first);
+    for (auto [tag, field] : drop_begin(fields)) {
+      if (value && !ir::commonType(storedType(*value), type.part(field)))
+        return operators().reject(step.range, "the type of '" + step.name.name + "' depends on the tag",
+                                  "name the tag in an index, as in `[" + type.part(0).members()[tag] +
+                                      " m:s]`, or rename one of the members");
+      value = operators().conditional(hasVariant(kept, tag), memberOf(kept, field), value, step.range);
+    }
+    return value;
+  });
+}
+
+bool ExprChecker::isBuiltinCall(const ast::Expr &e, StringRef name) const {
+  const auto *call = dyn_cast<ast::CallExpr>(&e);
+  return call && call->label && call->label->parts.size() == 1 && call->callee.name == name &&
+         !unit.functionOf(*call->label) && !analyzer.operations.contains(name) && !analyzer.macroNames.contains(name);
+}
+
+ExprRef ExprChecker::extremeOfTwo(const ast::CallExpr &e) {
+  StringRef word = e.callee.name;
+  if (e.arguments.size() != 2)
+    return operators().reject(e.range, "'" + word + "' takes two values",
+                              "for the members of a set, write `" + word + " [x:s] (x)`");
+  std::pair<ExprRef, ExprRef> both = checkBoth(*e.arguments[0], *e.arguments[1], std::nullopt);
+  if (!both.first || !both.second)
+    return nullptr;
+  if (both.first->type.isContainer())
+    return operators().reject(e.range,
+                              "'" + word + "' compares numbers, and these are of type " + both.first->type.name());
+  ExprRef result = ir::withValue(both.first, [&](const ExprRef &a) {
+    return ir::withValue(both.second, [&](const ExprRef &b) {
+      auto order = word == "min" ? ast::BinaryOperator::LessEqual : ast::BinaryOperator::GreaterEqual;
+      return operators().conditional(operators().binary(order, e.callee.range, a, b), a, b, e.range);
+    });
+  });
+  return result ? placed(result, e.range) : nullptr;
+}
+
+/// A name that nothing else declares can be `none`, a tag without members, or the set of all values of a type.
+std::optional<ExprRef> ExprChecker::builtinValue(const ast::NameExpr &e, Expected expected) {
+  if (Slot slot; analyzer.scope.find(e.name, slot) || analyzer.constants.contains(e.name))
+    return std::nullopt;
+  if (!analyzer.unionsWith(e.name).empty())
+    return taggedValue({e.name, e.range}, {}, e.range, expected);
+  if (e.name == "none")
+    return placed(ir::leastOf(DataType::option(expected.value_or(DataType()))), e.range);
+  std::optional<DataType> values = expected && expected->isScalar() ? std::nullopt : analyzer.valuesNamed(e);
+  if (!values || !values->isEnumerable())
+    return std::nullopt;
+  DataType set = DataType::set(*values);
+  return ir::literal(set, std::vector(set.size(), Rational(DynamicAPInt(1))), e.range);
+}
+
+} // namespace tenon

@@ -1,0 +1,160 @@
+//===- WordsOfData.cpp - The words of lists, sets, options and unions -----===//
+//
+// As with the other contextual words, each becomes a keyword only where a name or a label could not stand.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ContextualWords.h"
+#include "TokenScanner.h"
+
+#include "tenon/Front/Syntax/Parser.h"
+
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class DataWordMarker : TokenScanner {
+public:
+  explicit DataWordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
+
+  void run() {
+    for (size_t i = 0; i < tokens.last(); ++i)
+      if (is(i, {T::Lower, T::Include}))
+        noteDeclaration(i);
+    markContainerTypes();
+    for (size_t i = 1; i < tokens.last(); ++i)
+      if (type(i) == T::Question && isOptionMark(i))
+        tokens.retype(i, T::Optional);
+      else if (type(i) == T::Set && binds(i + 1) && type(i - 1) != T::Dot && beginsOperand(behindIndices(i + 1)))
+        tokens.retype(i, T::Collect);
+      else if (mayHaveTags && isName(i) && type(i - 1) != T::Dot)
+        markTag(i);
+  }
+
+private:
+  bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
+  bool beginsOperand(size_t i) const { return is(i, {T::LeftParen, T::Lower, T::Integer, T::Hash}); }
+
+  void noteDeclaration(size_t i) {
+    mayHaveTags |= type(i) == T::Include && type(i + 1) == T::String;
+    StringRef word = text(i);
+    hasVariableNamedList |= word == "list" && is(i + 1, {T::Equal, T::Colon, T::Semicolon, T::Comma, T::RightParen}) &&
+                            (isName(i - 1) || is(i - 1, {T::Integer, T::Greater, T::LeftBracket, T::RightBracket}));
+    for (size_t at = i + 1; word == "channel" && at < i + MaxNesting && !is(at, {T::Colon, T::Semicolon}); ++at)
+      channels.insert(text(at));
+    if (type(i + 2) != T::LeftBrace || !isName(i + 1) || !is_contained({"struct", "enum", "union"}, word))
+      return;
+    types.insert(text(i + 1));
+    if (word != "union")
+      return;
+    mayHaveTags = true;
+    for (size_t at = i + 3; (isName(at) || isReservedWord(type(at))) && type(at + 1) == T::LeftBrace;) {
+      tags.insert(text(at));
+      tokens.retype(at, T::Tag);
+      at = closing(at + 1);
+      at += is(at, {T::Semicolon, T::Comma});
+    }
+  }
+
+  /// In `f(list < a, b > c)`, only the declarations tell a type from two comparisons.
+  bool isListType(size_t i) const {
+    if (type(i) != T::Lower || text(i) != "list")
+      return false;
+    bool isClosed = false, hasRange = false;
+    for (size_t at = i + 2; at < i + MaxNesting && !isClosed && !closes(at) &&
+                            !is(at, {T::Semicolon, T::Equal, T::AmpAmp, T::BarBar, T::Arrow, T::Colon});
+         at = opens(at) ? closing(at) : at + 1) {
+      hasRange |= type(at) == T::DotDot;
+      isClosed = is(at, {T::Greater, T::ShiftRight});
+    }
+    return isClosed && (!hasVariableNamedList || hasRange || text(i - 1) == "shared" ||
+                        is(i - 1, {T::Semicolon, T::LeftBrace, T::RightBrace}));
+  }
+
+  /// The word of `set<T>` or `list<T, N>` and its `>` become a pair of brackets.
+  void markContainerTypes() {
+    size_t open = 0;
+    for (size_t i = 0; i < tokens.last(); ++i)
+      if (type(i + 1) == T::Less && (type(i) == T::Set || isListType(i)) &&
+          (type(i - 1) != T::Dot || !touchesPrevious(i))) {
+        tokens.retype(i, T::SetType);
+        if (type(i + 2) == T::Lower)
+          tokens.retype(i + 2, typeWord(text(i + 2)));
+        ++open;
+      } else if (open > 0 && opens(i)) {
+        i = closing(i) - 1;
+      } else if (open > 0 && type(i) == T::Greater) {
+        tokens.retype(i, T::SetEnd);
+        --open;
+      } else if (open > 1 && type(i) == T::ShiftRight) {
+        tokens.split(i++, T::SetEnd);
+        open -= 2;
+      } else if (is(i, {T::Semicolon, T::Equal})) {
+        open = 0;
+      }
+  }
+
+  /// Whether a type ends with token `i`, where the name of a channel could end too.
+  bool endsType(size_t i) const {
+    if (type(i) == T::SetEnd || (type(i - 1) != T::Dot && !channels.contains(text(i)) &&
+                                 (isUpper(i) || types.contains(text(i)) || typeWord(text(i)) != T::Lower)))
+      return true;
+    for (size_t depth = 0, at = i; at > 0 && at + MaxNesting > i; --at) {
+      if (depth == 0 && (opens(at) || is(at, {T::Semicolon, T::Equal, T::Arrow, T::Comma, T::RightBrace})))
+        return false;
+      if (depth == 0 && (type(at) == T::DotDot || (text(at) == "bits" && at < i && !channels.contains("bits"))))
+        return true;
+      depth = depth + closes(at) - opens(at);
+    }
+    return false;
+  }
+
+  /// Whether a `?` follows a type, and so neither receives nor begins the arms of a condition.
+  bool isOptionMark(size_t i) const {
+    size_t next = behindIndices(i + 1);
+    next += type(next) == T::Ampersand;
+    if (isName(next) && text(next) != "buffer")
+      next = type(next + 1) == T::LeftParen ? closing(next + 1) : behindIndices(next + 1);
+    bool endsDeclarator = is(next, {T::Equal, T::Semicolon, T::Comma, T::RightParen, T::SetEnd, T::When}) ||
+                          text(next) == "buffer" || (type(next) == T::LeftBrace && type(next - 1) == T::RightParen);
+    return endsDeclarator && !is(i - 2, {T::Equal, T::EqualEqual, T::NotEqual}) && endsType(i - 1);
+  }
+
+  /// A tag of another file is known only by its place, where no block can follow a word.
+  bool beginsTaggedValue(size_t i) const {
+    if (type(i + 1) != T::LeftBrace || is(closing(i + 1), {T::Arrow, T::Dot, T::LeftBracket}))
+      return false;
+    if (is(i - 1, {T::Equal, T::EqualEqual, T::NotEqual, T::Comma, T::Bang, T::Question, T::ColonEqual, T::LeftParen,
+                   T::AmpAmp, T::BarBar, T::Implies, T::If, T::LeftBracket}) ||
+        text(i - 1) == "return")
+      return true;
+    return is(i - 1, {T::LeftBrace, T::Colon, T::Else}) &&
+           !is_contained({"atomic", "do", "select", "synchronized", "idle", "unfair", "or", "weak", "strong"}, text(i));
+  }
+
+  void markTag(size_t i) {
+    if (beginsTaggedValue(i) || (type(i - 1) == T::LeftBracket && type(i + 1) == T::Lower && type(i + 2) == T::Colon)) {
+      tokens.retype(i, T::Tag);
+    } else if (text(i) == "is" && is(i - 1, {T::Lower, T::RightBracket, T::RightParen}) &&
+               (isName(i + 1) || tags.contains(text(i + 1))) && text(i + 1) != "in" &&
+               !is(i + 2, {T::Equal, T::LeftParen, T::LeftBrace})) {
+      tokens.retype(i, T::Is);
+      tokens.retype(i + 1, T::Lower);
+    }
+  }
+
+  StringSet<> types, tags, channels;
+  bool mayHaveTags = false, hasVariableNamedList = false;
+};
+
+} // namespace
+
+void markWordsOfData(TokenBuffer &tokens) {
+  DataWordMarker(tokens).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,116 @@
+//===- Containers.cpp - Making nodes for lists, sets, options and unions --===//
+
+#include "tenon/IR/Code/Containers.h"
+
+#include "tenon/IR/Code/Build.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+std::optional<DataType> commonType(DataType a, DataType b) {
+  if (a == b)
+    return a;
+  if (a.valueType() == DataType() && b.valueType() == DataType())
+    return a.isFinite() && b.isFinite() ? DataType::range(std::min(a.low(), b.low()), std::max(a.high(), b.high()))
+                                        : DataType();
+  if (a.isOption() || b.isOption()) {
+    std::optional<DataType> inner = commonType(a.isOption() ? a.element() : a, b.isOption() ? b.element() : b);
+    return inner ? std::optional(DataType::option(*inner)) : std::nullopt;
+  }
+  if (!a.isContainer() || !b.isContainer() || a.isList() != b.isList())
+    return std::nullopt;
+  std::optional<DataType> element = commonType(a.element(), b.element());
+  if (!element)
+    return std::nullopt;
+  uint32_t size = std::max(a.size(), b.size());
+  if (a.isList())
+    return DataType::list(*element, size);
+  return (a.isSet() || b.isSet()) && element->isEnumerable() ? DataType::set(*element)
+                                                             : DataType::sortedSet(*element, size);
+}
+
+ExprRef convertedContainer(const ExprRef &e, DataType type) {
+  DataType own = e->type;
+  if (own.isOption() && !type.isOption())
+    return converted(unwrapped(e), type);
+  if (type.isOption() && !own.isOption()) {
+    ExprRef value = converted(e, type.element());
+    return value ? make({Op::Aggregate, type, {truth(true), value}, e->range}) : nullptr;
+  }
+  if ((!type.isOption() && !type.isContainer()) || !commonType(own, type) ||
+      (own.element().isOption() && !type.element().isOption()) ||
+      (own.isSet() && !type.isSet() && own.size() > MaxElements) ||
+      !converted(temporary({}, own.element(), {}), type.element()))
+    return nullptr;
+  return make({Op::Convert, type, {e}, e->range});
+}
+
+ExprRef surely(const ExprRef &e) {
+  return e->mayFail ? make({Op::Sure, e->type, {e}, e->range}) : e;
+}
+
+ExprRef valueIfPresent(const ExprRef &extreme) {
+  return make({Op::Sure, {}, {make({Op::Present, {}, {extreme}})}, extreme->range});
+}
+
+ExprRef sizeOf(const ExprRef &container) {
+  return make({Op::Size, {}, {container}, container->range});
+}
+
+ExprRef lastOf(const ExprRef &list) {
+  Expr last = *elementOf(list, number(0));
+  last.isFromEnd = true;
+  return make(std::move(last));
+}
+
+ExprRef presentMember(const ExprRef &whole, uint32_t field) {
+  Expr member = *memberOf(whole, field);
+  member.mayBeAbsent = any_of(seq(whole->type.variantCount()),
+                              [&](uint32_t variant) { return !whole->type.hasSlot(variant, field - 1); });
+  return make(std::move(member));
+}
+
+ExprRef unwrapped(const ExprRef &e) {
+  return e && e->type.isOption() ? presentMember(e, 1) : e;
+}
+
+ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
+  ExprRef selector = memberOf(whole, 0);
+  if (whole->type.isOption())
+    return variant == 0 ? negation(selector) : selector;
+  return binary(Op::Equal, selector, literal(selector->type, {Rational(DynamicAPInt(variant))}));
+}
+
+ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
+  // The fields of the union may have another order than the one in which the members are evaluated.
+  const auto *first = find_if(members, [](const ExprRef &member) { return member->effects.accesses != 0; });
+  if (first != members.end() && !is_sorted(type.fieldsOf(tag)))
+    return withValue(*first, [&](const ExprRef &kept) {
+      std::vector<ExprRef> rest = members;
+      rest[first - members.begin()] = kept;
+      return tagged(type, tag, rest, range);
+    });
+  std::vector<ExprRef> fields;
+  append_range(fields, map_range(type.parts(), leastOf));
+  fields.front() = literal(type.part(0), {Rational(DynamicAPInt(tag))});
+  for (auto [field, member] : zip_equal(type.fieldsOf(tag), members))
+    fields[field] = member;
+  return make({Op::Aggregate, type, std::move(fields), range});
+}
+
+ExprRef withValue(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> use) {
+  if (value->op == Op::Constant)
+    return use(value);
+  VariableRef kept = newVariable("kept", storedType(*value), Storage::Bound);
+  ExprRef result = use(ir::use(kept, value->range));
+  return result ? let(kept, value, result) : nullptr;
+}
+
+ExprRef unionOf(const ExprRef &a, const ExprRef &b) {
+  DataType type = a->type;
+  return make(
+      {Op::Union, type.isSet() ? type : DataType::sortedSet(type.element(), type.size() + b->type.size()), {a, b}});
+}
+
+} // namespace tenon::ir

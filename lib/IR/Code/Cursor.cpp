@@ -1,0 +1,243 @@
+//===- Cursor.cpp - Going through the values of an index ------------------===//
+
+#include "tenon/IR/Code/Cursor.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static bool isRangeOrType(const Expr &whole) {
+  return whole.op == Op::Span || whole.op == Op::Every;
+}
+
+DataType Values::type() const {
+  return form == Form::Members   ? memberType(*whole)
+         : form == Form::Subsets ? whole->type
+                                 : DataType::list(whole->type.element(), whole->type.size());
+}
+
+bool Values::areDomain() const {
+  return form == Form::Members && (isRangeOrType(*whole) || whole->type.isSet());
+}
+
+bool choosesDirectly(const Values &values) {
+  return values.areDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
+}
+
+/// The Span of the positions at which there may be a value.
+static ExprRef positionsOf(const Values &values) {
+  const ExprRef &whole = values.whole;
+  if (whole->op == Op::Span)
+    return whole;
+  if (choosesDirectly(values))
+    return binary(Op::Span, number(0), number(values.type().valueCount() - 1));
+  ExprRef size = sizeOf(whole);
+  if (values.form == Values::Form::Members)
+    return binary(Op::Span, number(0), binary(Op::Subtract, size, number(1)));
+  ExprRef last = number(0);
+  for (int64_t members = 1, count = 1; members <= whole->type.size(); ++members) {
+    count *= values.form == Values::Form::Subsets ? 2 : members;
+    last = choiceOf(binary(Op::Equal, size, number(members)), number(count - 1), last);
+  }
+  return binary(Op::Span, number(0), last);
+}
+
+std::optional<DynamicAPInt> Values::capacity() const {
+  return capacityOf(*positionsOf(*this));
+}
+
+static ExprRef valueAmong(const Values &values, const ExprRef &position) {
+  if (values.whole->op == Op::Span)
+    return position;
+  if (choosesDirectly(values))
+    return make({Op::ValueAt, values.type(), {leastOf(DataType::option(values.type())), position}});
+  if (values.form == Values::Form::Members)
+    return surely(elementOf(values.whole, position));
+  return surely(make(
+      {values.form == Values::Form::Subsets ? Op::Subset : Op::Permutation, values.type(), {values.whole, position}}));
+}
+
+/// The condition that what valueAmong() gives is one of the values, and passes a filter.
+static ExprRef countsAmong(const Values &values, const ExprRef &value, const ExprRef &filter) {
+  bool isSure = isRangeOrType(*values.whole) || !choosesDirectly(values);
+  return bothOf(isSure ? truth(true) : binary(values.areDomain() ? Op::In : Op::LessEqual, value, values.whole),
+                filter ? filter : truth(true));
+}
+
+/// The same by the position of the value. A loop that tests a flag in this way goes from one member to the next.
+static ExprRef countsAt(const Values &values, const ExprRef &position, const ExprRef &filter) {
+  if (isRangeOrType(*values.whole) || !values.areDomain())
+    return countsAmong(values, valueAmong(values, position), filter);
+  return bothOf(surely(make({Op::Element, DataType::boolean(), {values.whole, position}})),
+                filter ? filter : truth(true));
+}
+
+static std::shared_ptr<Variable> newPosition(const Expr &span) {
+  return newVariable({}, memberType(span), Storage::Bound);
+}
+
+static VariableRef anyPosition(const Expr &span) {
+  std::shared_ptr<Variable> position = newPosition(span);
+  position->isAnyPosition = true;
+  return position;
+}
+
+ExprRef filtered(Op binder, const ExprRef &filter, const ExprRef &body) {
+  if (!filter)
+    return body;
+  if (binder > Op::Exists)
+    return make(Expr{.op = Op::Conditional,
+                     .type = body->type,
+                     .operands = {filter, body, neutralOf(binder, body->type)},
+                     .range = body->range,
+                     .isLazy = true});
+  return make(Expr{.op = binder == Op::Forall ? Op::Or : Op::And,
+                   .type = body->type,
+                   .operands = {binder == Op::Forall ? negation(filter) : filter, body},
+                   .range = body->range,
+                   .isLazy = true});
+}
+
+static ExprRef binderOver(Op binder, const ExprRef &domain, const VariableRef &variable, const ExprRef &body,
+                          SMRange range) {
+  DataType type = body->type;
+  if (type.isSortedSet())
+    type = DataType::sortedSet(
+        type.element(), type.size() * std::max<int64_t>(1, int64_t(capacityOf(*domain).value_or(DynamicAPInt(1)))));
+  return make({binder, type, {domain, body}, range, variable});
+}
+
+ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body, SMRange range) {
+  if (values.areDomain())
+    return binderOver(binder, values.whole, variable, body, range);
+  return withValue(values.whole, [&](const ExprRef &whole) {
+    Values kept{whole, values.form};
+    if (choosesDirectly(kept))
+      return binderOver(binder, make({Op::Every, kept.type()}), variable,
+                        filtered(binder, countsAmong(kept, use(variable), nullptr), body), range);
+    ExprRef span = positionsOf(kept);
+    VariableRef position = anyPosition(*span);
+    return binderOver(binder, span, position, let(variable, valueAmong(kept, use(position)), body), range);
+  });
+}
+
+ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
+                function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
+  auto among = [&](const ExprRef &whole) {
+    Values kept{whole, values.form};
+    ExprRef span = positionsOf(kept);
+    VariableRef position = newPosition(*span);
+    ExprRef counts = let(variable, valueAmong(kept, use(position)), countsAt(kept, use(position), filter));
+    return withValue(make({Op::First, {}, {span, counts}, {}, position}), [&](const ExprRef &least) {
+      return finish(make({Op::HasValue, DataType::boolean(), {least}}), valueAmong(kept, valueIfPresent(least)));
+    });
+  };
+  return isRangeOrType(*values.whole) ? among(values.whole) : withValue(values.whole, among);
+}
+
+StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool isWithinStep) {
+  const Values &values = index.values;
+  ExprRef chosen = use(index.variable, index.variable->range), domain = values.whole, filter = index.filter;
+  StmtRef stores;
+  if (!choosesDirectly(values)) {
+    domain = positionsOf(values);
+    ExprRef variable = std::exchange(chosen, use(anyPosition(*domain)));
+    stores = simple(Stmt::Kind::Store, range, variable, valueAmong(values, chosen));
+  } else if (!values.areDomain()) {
+    domain = make({Op::Every, values.type()});
+    filter = countsAmong(values, chosen, filter);
+  }
+  StmtRef head = block(range, {stores, filter ? assume(filter) : nullptr});
+  return make({Stmt::Kind::Choose,
+               range,
+               {head->children.empty() ? body : withHead(range, head, body, isWithinStep)},
+               {domain},
+               chosen});
+}
+
+namespace {
+
+/// Makes the loops of one `for`. Their own variables are declared in front of the outermost.
+struct LoopBuilder {
+  ExprRef newCursor(DataType type) {
+    std::shared_ptr<Variable> variable = newVariable("_cursor", type, Storage::Local, range);
+    variable->initial = leastOf(type)->constant;
+    variable->isAssigned = variable->isCursor = true;
+    return declared(variable);
+  }
+
+  ExprRef declared(const VariableRef &variable) {
+    return declarations.emplace_back(simple(Stmt::Kind::Declare, range, use(variable, range)))->target;
+  }
+
+  StmtRef jumpIf(const ExprRef &condition, StmtRef before, Stmt::Kind jump) const {
+    return ifElse(range, condition, block(range, {std::move(before), compound(jump, range)}), block(range));
+  }
+
+  /// What a set lacks takes no step. Within one, it is better that each round has a constant position.
+  StmtRef skipToMember(const Values &values, const ExprRef &next, const ExprRef &last) const {
+    if (traits.isWithinStep || isRangeOrType(*values.whole) || !choosesDirectly(values))
+      return nullptr;
+    ExprRef rest = binary(Op::Span, next, last);
+    VariableRef position = newPosition(*rest);
+    return simple(Stmt::Kind::Store, range, next,
+                  firstOf({rest}, position, countsAt(values, use(position), nullptr),
+                          [&](const ExprRef &exists, const ExprRef &found) {
+                            return choiceOf(exists, found, binary(Op::Add, last, number(1)));
+                          }));
+  }
+
+  StmtRef loopOver(const Loop &index, const StmtRef &body, bool isInnermost) {
+    std::vector<StmtRef> start;
+    auto keep = [&](const ExprRef &value, DataType type) {
+      return start.emplace_back(assign(newCursor(type), value, range))->target;
+    };
+    Values values = index.values;
+    if (!isRangeOrType(*values.whole) && !values.whole->constant)
+      values.whole = keep(values.whole, values.whole->type);
+    ExprRef span = positionsOf(values), last = span->operands[1];
+    DataType positions =
+        commonType(storedType(span->operand(0)), storedType(*binary(Op::Add, last, number(1)))).value_or(DataType());
+    ExprRef next = keep(span->operands[0], positions), variable = declared(index.variable);
+    if (span == values.whole && !last->constant)
+      last = keep(last, storedType(*last));
+
+    // An inner loop that has not come to its end has been left by a `break`.
+    auto noteOpen = [&](bool value) { return isOpen ? assign(isOpen, truth(value), range) : nullptr; };
+    start.push_back(noteOpen(isInnermost));
+    StmtRef round =
+        atomic(range, {isOpen && !isInnermost ? jumpIf(isOpen, nullptr, Stmt::Kind::Break) : nullptr,
+                       skipToMember(values, next, last),
+                       jumpIf(binary(Op::Greater, next, last), noteOpen(false), Stmt::Kind::Break),
+                       simple(Stmt::Kind::Store, range, variable, valueAmong(values, next)),
+                       simple(Stmt::Kind::Store, range, next, binary(Op::Add, next, number(1))),
+                       jumpIf(negation(countsAmong(values, variable, index.filter)), nullptr, Stmt::Kind::Continue)});
+    return block(range, {atomic(range, start), compound(Stmt::Kind::While, range,
+                                                        {simple(Stmt::Kind::Test, range, nullptr, truth(true)),
+                                                         block(range, {round, body}), block(range)})});
+  }
+
+  SMRange range;
+  LoopTraits traits;
+  std::vector<StmtRef> declarations = {};
+  ExprRef isOpen = {};
+};
+
+} // namespace
+
+StmtRef forEach(ArrayRef<Loop> indices, const StmtRef &body, SMRange range, LoopTraits traits) {
+  LoopBuilder builder{range, traits};
+  if (traits.hasBreak && indices.size() > 1)
+    builder.isOpen = builder.newCursor(DataType::boolean());
+  StmtRef loop = body;
+  for (const Loop &index : reverse(indices))
+    loop = builder.loopOver(index, loop, &index == &indices.back());
+  builder.declarations.push_back(loop);
+  return block(range, builder.declarations);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,177 @@
+//===- Expansions.cpp - What the operators of containers amount to --------===//
+
+#include "Sequences.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Cursor.h"
+#include "tenon/IR/Code/Positions.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+bool needsExpansion(const Expr &e) {
+  switch (e.op) {
+  case Op::Member:
+    return e.mayBeAbsent;
+  case Op::Element:
+  case Op::Size:
+  case Op::Less:
+  case Op::LessEqual:
+  case Op::Greater:
+  case Op::GreaterEqual:
+    return e.operand(0).type.hasVariants();
+  case Op::In:
+    return e.operand(1).type.isSequence();
+  case Op::SetOf:
+  case Op::Union:
+  case Op::Intersection:
+  case Op::Difference:
+  case Op::Collect:
+    return e.type.isSequence();
+  default:
+    return e.op >= Op::Concat && e.op <= Op::ValueAt;
+  }
+}
+
+static ExprRef isSlotPresent(const ExprRef &whole, uint32_t slot) {
+  if (whole->type.isSequence())
+    return isFilled(whole, slot);
+  ExprRef any = truth(false);
+  for (uint32_t variant : seq(whole->type.variantCount()))
+    if (whole->type.hasSlot(variant, slot))
+      any = eitherOf(any, hasVariant(whole, variant));
+  return any;
+}
+
+ExprRef isWellFormed(const ExprRef &value) {
+  DataType type = value->type;
+  std::vector<ExprRef> tests{truth(true)};
+  if (type.isPadded() && !type.hasVariants())
+    for (uint32_t part : seq(type.partCount()))
+      tests.push_back(isWellFormed(partOf(value, part)));
+  for (uint32_t slot : seq(type.slotCount())) {
+    ExprRef part = type.isSequence() ? itemOf(value, slot) : memberOf(value, slot + 1);
+    ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemOf(value, slot - 1), part) : truth(true);
+    tests.push_back(choiceOf(isSlotPresent(value, slot), bothOf(ascends, isWellFormed(part)),
+                             binary(Op::Equal, part, leastOf(type.slot(slot)))));
+  }
+  return joinAll(tests, bothOf);
+}
+
+static ExprRef fitsInto(const ExprRef &value, DataType type) {
+  if (type.isScalar() || staysWithin(*value, type))
+    return isWithin(value, type);
+  std::vector<ExprRef> tests(type.partCount());
+  for (auto [part, test] : enumerate(tests))
+    test = fitsInto(partOf(value, part), type.part(part));
+  return joinAll(tests, bothOf);
+}
+
+static Expansion expandLiteral(const Expr &e, const ExprRef &sorts) {
+  ExprRef fits = truth(true);
+  for (const ExprRef &member : e.operands)
+    fits = bothOf(fits, fitsInto(member, e.type.element()));
+  if (!e.type.isList())
+    return {sortedResult(e, sorts), fits, "a value does not fit into its set"};
+  auto itemAt = [&](uint32_t place) {
+    return place < e.operands.size() ? e.operands[place] : leastOf(e.type.element());
+  };
+  return {sequenceOf(e.type, number(std::ssize(e.operands)), itemAt), fits, "a value does not fit into its list"};
+}
+
+static Expansion expandAsFlags(const ExprRef &set, DataType type) {
+  auto over = [&](Op binder, function_ref<ExprRef(const ExprRef &)> body) {
+    VariableRef member = newVariable("member", set->type.element(), Storage::Bound);
+    return bindOver(binder, {set}, member, body(converted(use(member), type.element())));
+  };
+  auto fits = [&](const ExprRef &member) { return fitsInto(member, type.element()); };
+  return {over(Op::Collect,
+               [&](const ExprRef &member) {
+                 return make({Op::SetOf, type, {member}});
+               }),
+          commonType(set->type, type) == type ? nullptr : over(Op::Forall, fits), "a value does not fit into its set"};
+}
+
+static Expansion expandConversion(const Expr &e, const ExprRef &sorts) {
+  const ExprRef &from = e.operands.front();
+  if (e.type.isSet())
+    return expandAsFlags(from, e.type);
+  if (from->type.isSet())
+    return {sortedResult(e, sorts)};
+  DataType element = e.type.element();
+  auto slotAt = [&](uint32_t slot) {
+    ExprRef old = e.type.isOption() ? memberOf(from, 1) : itemOf(from, slot), fresh = converted(old, element);
+    bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
+    return hasSamePadding ? old : choiceOf(isSlotPresent(from, slot), fresh, leastOf(element));
+  };
+  return {e.type.isOption() ? make({Op::Aggregate, e.type, {memberOf(from, 0), slotAt(0)}})
+                            : sequenceOf(e.type, lengthOf(from), slotAt)};
+}
+
+/// `a < b` or `a <= b`
+static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
+  if (a->type.isOption())
+    return isStrict ? isBefore(a, b) : negation(isBefore(b, a));
+  return bothOf(
+      binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)), forAllPlaces(a, [&](uint32_t place) {
+        return a->type.isList() ? binary(Op::Equal, itemOf(a, place), itemOf(b, place)) : hasItem(b, itemOf(a, place));
+      }));
+}
+
+static ExprRef areIndicesOf(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
+  return bothOf(binary(Op::LessEqual, number(0), first), binary(Op::Less, last, lengthOf(list)));
+}
+
+Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
+  assert(needsExpansion(e));
+  if (e.op == Op::SetOf)
+    return expandLiteral(e, sorts);
+  const ExprRef &a = e.operands.front(), &b = e.operands.back();
+  switch (e.op) {
+  case Op::Member:
+    return {memberOf(a, e.field), isSlotPresent(a, e.field - 1),
+            a->type.isOption() ? "`none` is used as a value" : "a member of another tag is used"};
+  case Op::Element:
+    if (e.isFromEnd)
+      return {elementOf(memberOf(a, 1), binary(Op::Subtract, lengthOf(a), number(1))), isFilled(a, 0),
+              "an empty list has no last element"};
+    return {elementOf(memberOf(a, 1), b), areIndicesOf(a, b, b), "an index is outside of its list"};
+  case Op::Size:
+    return {lengthOf(a)};
+  case Op::In:
+    return {hasItem(b, a)};
+  case Op::Less:
+  case Op::LessEqual:
+    return {expandOrder(a, b, e.op == Op::Less)};
+  case Op::Greater:
+  case Op::GreaterEqual:
+    return {expandOrder(b, a, e.op == Op::Greater)};
+  case Op::Concat:
+    return {concatenated(e.type, a, b)};
+  case Op::Slice:
+    return {sliced(a, e.operands[1], b),
+            eitherOf(binary(Op::Less, b, e.operands[1]), areIndicesOf(a, e.operands[1], b)),
+            "an index is outside of its list"};
+  case Op::Convert:
+    return expandConversion(e, sorts);
+  case Op::Permutation:
+    return {permuted(e.type, a->type.isSet() ? converted(a, DataType::sortedSet(a->type.element(), a->type.size())) : a,
+                     b)};
+  case Op::ValueAt:
+    return {valueAtPosition(a->type.element(), b)};
+  default:
+    return {sortedResult(e, sorts)};
+  }
+}
+
+ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts) {
+  ExprRef changed = !adds
+                        ? withoutFirst(sequence, member,
+                                       sequence->type.isSortedSet() && sequence->type.size() > 1 ? sorts : truth(true))
+                    : sequence->type.isList() ? appended(sequence, member)
+                                              : inserted(sequence, member, sorts);
+  return after(member, surely(changed));
+}
+
+} // namespace tenon::ir

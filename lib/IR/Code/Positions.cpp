@@ -1,0 +1,94 @@
+//===- Positions.cpp - Numbering the values of a type ---------------------===//
+
+#include "tenon/IR/Code/Positions.h"
+
+#include "Sequences.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+ExprRef flatPosition(const DynamicAPInt &length, const ExprRef &row, const ExprRef &offset) {
+  ExprRef start = length == 1 ? row : folded(binary(Op::Multiply, number(length), row));
+  return start->isSurely(false) ? offset : offset->isSurely(false) ? start : folded(binary(Op::Add, start, offset));
+}
+
+ExprRef digitOf(const ExprRef &position, const DynamicAPInt &stride, const DynamicAPInt &count) {
+  if (count == 1)
+    return number(0);
+  ExprRef rest = stride == 1 ? position : binary(Op::Divide, position, number(stride));
+  return folded(rest->bounds && rest->bounds->high < count ? rest : binary(Op::Remainder, rest, number(count)));
+}
+
+static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride);
+
+/// The position counts from the first value of the variant.
+static ExprRef decodedVariant(DataType type, uint32_t variant, const ExprRef &position) {
+  DynamicAPInt stride(1);
+  std::vector<ExprRef> parts(type.slotCount() + 1, literal(type.part(0), {Rational(DynamicAPInt(variant))}));
+  for (uint32_t slot = type.slotCount(); slot-- > 0;)
+    parts[slot + 1] =
+        type.hasSlot(variant, slot) ? decoded(type.slot(slot), position, stride) : leastOf(type.slot(slot));
+  if (type.isSequence())
+    return sequenceOf(type, parts.front(), [&](uint32_t place) { return parts[place + 1]; });
+  return make({Op::Aggregate, type, std::move(parts)});
+}
+
+/// The value of a finite type whose position among them is a digit of `position`. It moves `stride` past that digit.
+static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &stride) {
+  if (!type.isScalar() && !type.hasVariants()) {
+    std::vector<ExprRef> parts(type.partCount());
+    for (uint32_t part = type.partCount(); part-- > 0;)
+      parts[part] = decoded(type.part(part), position, stride);
+    return make({Op::Aggregate, type, std::move(parts)});
+  }
+  ExprRef digit = digitOf(position, std::exchange(stride, stride * type.valueCount()), type.valueCount());
+  if (type.hasVariants()) {
+    ExprRef value = decodedVariant(type, 0, digit);
+    for (uint32_t variant : seq(1U, type.variantCount())) {
+      // A whole number of rounds is added, so that the bounds show that no digit is negative.
+      DynamicAPInt first = type.firstOfVariant(variant), count = type.firstOfVariant(variant + 1) - first;
+      ExprRef within = flatPosition(DynamicAPInt(1), digit, number(mod(-first, count)));
+      if (digit->bounds && digit->bounds->low >= first)
+        value = decodedVariant(type, variant, folded(binary(Op::Subtract, digit, number(first))));
+      else if (!digit->bounds || digit->bounds->high >= first)
+        value = choiceOf(binary(Op::Less, digit, number(first)), value, decodedVariant(type, variant, within));
+    }
+    return value;
+  }
+  if (type.is(DataType::Kind::Range))
+    return flatPosition(DynamicAPInt(1), number(type.low()), digit);
+  return type == DataType::boolean() ? binary(Op::Equal, digit, number(1))
+                                     : make({type.isEnum() ? Op::ToEnum : Op::ToBits, type, {digit}});
+}
+
+ExprRef valueAtPosition(DataType type, const ExprRef &position) {
+  DynamicAPInt stride(1);
+  return decoded(type, position, stride);
+}
+
+/// Appends the digits of a value to a position.
+static ExprRef encoded(DataType type, ArrayRef<ExprRef> scalars, ExprRef position) {
+  if (!type.isScalar() && !type.hasVariants()) {
+    for (uint32_t part : seq(type.partCount()))
+      position = encoded(type.part(part), scalars.drop_front(type.offsetOf(part)), position);
+    return position;
+  }
+  ExprRef first = ordinalOf(scalars.front());
+  ExprRef digit = type.low() == 0 ? first : binary(Op::Subtract, first, number(type.low()));
+  for (uint32_t variant : seq(type.variantCount())) {
+    ExprRef own = number(0);
+    for (uint32_t slot : seq(type.slotCount()))
+      if (type.hasSlot(variant, slot))
+        own = encoded(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot)), own);
+    own = flatPosition(DynamicAPInt(1), own, number(type.firstOfVariant(variant)));
+    digit = variant == 0 ? own : choiceOf(binary(Op::Equal, first, number(variant)), own, digit);
+  }
+  return flatPosition(type.valueCount(), position, folded(digit));
+}
+
+ExprRef positionOfScalars(DataType type, ArrayRef<ExprRef> scalars) {
+  return encoded(type, scalars, number(0));
+}
+
+} // namespace tenon::ir

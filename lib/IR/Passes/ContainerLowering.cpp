@@ -1,0 +1,159 @@
+//===- ContainerLowering.cpp - Containers as records and arrays -----------===//
+//
+// Each operator on lists, sorted sets, options and unions is replaced by its expansion. What can fail is tested once in
+// front of it, and not in each of its places.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+bool hasMembersInOrder(DataType type) {
+  return type.sortedCapacity() > 1;
+}
+
+/// The same value, with the mark that the order within its sets matters.
+ExprRef inOrder(const ExprRef &value) {
+  return hasMembersInOrder(value->type) && !value->constant
+             ? placed(choiceOf(make({Op::NeedsOrder, DataType::boolean()}), value, leastOf(value->type)), value->range)
+             : value;
+}
+
+/// Marks the sets of which a certain position is read, as `first` and `for` do, and those that become a part of a
+/// label.
+class OrderMarking final : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (e->constant)
+      return e;
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second.second;
+    ExprRef result = rewriteParts(e);
+    if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
+        !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
+      result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
+    done[e.get()] = {e, result};
+    return result;
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (!s->meetsPartner() && s->kind != Kind::Reply)
+      return rewriteParts(s);
+    Stmt marked = *rewriteParts(s);
+    for (ExprRef &operand : marked.operands)
+      operand = inOrder(operand);
+    return make(std::move(marked));
+  }
+
+private:
+  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done;
+};
+
+class ContainerLowering final : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (e->constant || (e->operands.empty() && !e->body))
+      return folded(e);
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second.second;
+    ExprRef result = placed(lower(e), e->range);
+    done[e.get()] = {e, result};
+    return result;
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (!s->target || s->kind == Kind::Declare)
+      return rewriteParts(s);
+    Stmt own = *s;
+    ExprRef exists = truth(true), isValue = truth(true);
+    own.target = plainPlace(s->target, exists);
+    if ((s->kind == Kind::Insert || s->kind == Kind::Remove) && s->target->type.isSequence())
+      own = *assign(own.target, withMember(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
+    // The environment could send any row of scalars.
+    if (s->kind == Kind::Receive)
+      for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
+        isValue = bothOf(isValue, isWellFormed(part));
+    StmtRef result = rewriteParts(make(std::move(own)));
+    if (exists->constant && isValue->constant)
+      return result;
+    return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range,
+                    {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
+                     isValue->constant ? nullptr : assume(expression(surely(isValue)))});
+  }
+
+private:
+  static ExprRef testOf(const Expansion &expansion) {
+    return expansion.requirement
+               ? choiceOf(surely(expansion.requirement), truth(true), failure(DataType::boolean(), expansion.problem))
+               : truth(true);
+  }
+
+  static ExprRef plainPlace(const ExprRef &place, ExprRef &exists) {
+    if (place->op != Op::Element && place->op != Op::Member)
+      return place;
+    Expr part = *place;
+    part.operands.front() = plainPlace(part.operands.front(), exists);
+    if (!needsExpansion(part))
+      return withOperands(place, part.operands);
+    Expansion expansion = expansionOf(part);
+    exists = after(exists, testOf(expansion));
+    return placed(expansion.value, place->range);
+  }
+
+  /// Values are equal if they are so place by place, provided that their sets are sorted.
+  ExprRef lowerEquality(const ExprRef &e) {
+    const ExprRef &a = e->operands[0], &b = e->operands[1];
+    ExprRef byPlaces = rewriteParts(e);
+    if (!a->type.isSortedSet())
+      return binary(e->op, inOrder(byPlaces->operands[0]), inOrder(byPlaces->operands[1]));
+    ExprRef byMembers = bothOf(binary(Op::LessEqual, b, a), binary(Op::Equal, sizeOf(a), sizeOf(b)));
+    return choiceOf(sorts, byPlaces, expression(e->op == Op::Equal ? byMembers : negation(byMembers)));
+  }
+
+  ExprRef lower(const ExprRef &e) {
+    if ((e->op == Op::Equal || e->op == Op::NotEqual) && hasMembersInOrder(e->operand(0).type))
+      return lowerEquality(e);
+    if (e->op == Op::Let) // An expansion has made it.
+      return expression(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}));
+    if (!needsExpansion(*e) && e->op != Op::Collect)
+      return rewriteParts(e);
+    Expansion expansion = needsExpansion(*e) ? expansionOf(*e, sorts) : Expansion();
+    ExprRef test = testOf(expansion);
+    if (e->op == Op::Collect && e->mayFail)
+      test = make({Op::Sum, {}, {e->operands[0], after(e->operands[1], number(0))}, {}, e->variable});
+    else
+      for (const ExprRef &operand : reverse(e->operands))
+        test = operand->mayFail ? after(operand, test) : test;
+    ExprRef value = surely(expansion.value ? expression(expansion.value) : rewriteParts(e));
+    return test->mayFail ? after(expression(test), value) : value;
+  }
+
+  ExprRef sorts = make({Op::Sorts, DataType::boolean()});
+  /// It keeps its keys alive.
+  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done;
+};
+
+} // namespace
+
+bool lowerContainers(Unit &unit, const PassContext &) {
+  bool hasAny = false;
+  walk(unit,
+       {.expression = [&](const Expr &e) { hasAny |= e.type.isPadded() || e.op == Op::Collect || needsExpansion(e); }});
+  if (hasAny) {
+    OrderMarking().run(unit);
+    ContainerLowering().run(unit);
+  }
+  return true;
+}
+
+} // namespace tenon::ir

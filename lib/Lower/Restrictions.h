@@ -1,0 +1,19 @@
+//===- Restrictions.h - `initially`, `bound` and `old` as terms -----------===//
+
+#ifndef TENON_LIB_LOWER_RESTRICTIONS_H
+#define TENON_LIB_LOWER_RESTRICTIONS_H
+
+#include "tenon/Lower/ProgramLowering.h"
+
+namespace tenon {
+
+/// Gives programs whose variables have been gathered the restrictions of their system. It is an error if these leave no
+/// initial state.
+LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering);
+
+/// The ProgramTransition::breach for the negation of an invariant with `old`. It also holds where that is undefined.
+Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_RESTRICTIONS_H

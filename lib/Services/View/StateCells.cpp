@@ -1,0 +1,116 @@
+//===- StateCells.cpp - The states of a run, for tables -------------------===//
+
+#include "StateCells.h"
+
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Support/Numbers.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The values that the cells of one variable take.
+class CellHistories {
+public:
+  CellHistories(const DeclaredVariable &variable, const ProgramSystem &system, ArrayRef<DataValue> state)
+      : variable(variable), system(system), initial(variable.valueIn(state)), now(initial) {
+    constexpr size_t FewCells = 256;
+    std::vector<VariableCell> all = variable.cells();
+    isPartial = all.size() > FewCells;
+    for (size_t i = 0; !isPartial && i < all.size(); ++i)
+      entryOf(all[i]);
+  }
+
+  void follow(size_t position, ArrayRef<DataValue> state) {
+    std::vector<Rational> before = std::exchange(now, variable.valueIn(state));
+    for (uint64_t scalar = 0; scalar < now.size(); ++scalar)
+      if (now[scalar] != before[scalar]) {
+        VariableCell cell = variable.cellAt(scalar);
+        entryOf(cell).getArray("values")->push_back(json::Array{position, textIn(cell, now)});
+        scalar = cell.offset + cell.type.scalarCount() - 1;
+      }
+  }
+
+  json::Object &entryOf(const VariableCell &cell);
+
+  std::map<uint64_t, json::Object> entries; ///< By the offsets of their cells.
+
+private:
+  json::Value textIn(const VariableCell &cell, ArrayRef<Rational> value) const {
+    if (system.variables[variable.columns.front()].written->isMutex)
+      return isTrue(value[cell.offset]) ? "held" : "free";
+    if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(value)))
+      return json::Array(map_range(namedTextsOf(cell.type, *members), utf8));
+    return utf8(namedTextOf(cell.type, cell.in(value)));
+  }
+
+  const DeclaredVariable &variable;
+  const ProgramSystem &system;
+  std::vector<Rational> initial, now;
+  bool isPartial = false;
+};
+
+} // namespace
+
+json::Object &CellHistories::entryOf(const VariableCell &cell) {
+  json::Object &entry = entries[cell.offset];
+  if (!entry.empty())
+    return entry;
+  auto own = find_if(variable.positions, [&](ArrayRef<uint32_t> column) { return binary_search(column, cell.offset); });
+  const ProgramVariable &column = system.variables[variable.columns[own - variable.positions.begin()]];
+  json::Array values;
+  values.push_back(json::Array{0, textIn(cell, initial)});
+  entry = json::Object{{"lane", column.component},
+                       {"variable", utf8(column.name)},
+                       {"root", utf8(variable.root)},
+                       {"path", utf8(cell.path)},
+                       {"values", std::move(values)}};
+  if (variable.type.isArray() && !isPartial) {
+    entry["index"] = cell.offset / variable.type.element().scalarCount();
+    entry["size"] = variable.type.size();
+  }
+  if (std::optional<ContainerMembers> members = membersOfValue(cell.type, cell.in(initial));
+      members && members->isOrdered)
+    entry["ordered"] = true;
+  return entry;
+}
+
+json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared) {
+  std::vector<DataValue> state;
+  StringMap<VariableId> ids;
+  for (const Valuation &value : run.initialValues) {
+    ids[value.variable] = state.size();
+    state.push_back(value.value);
+  }
+  std::map<const DeclaredVariable *, CellHistories> histories;
+  for (const DeclaredVariable &variable : declared.all())
+    if (!run.initialValues[variable.columns.front()].isInner)
+      histories.try_emplace(&variable, variable, *run.programs, state);
+  size_t position = 0;
+  for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {
+    ++position;
+    for (const Valuation &value : step.values)
+      state[ids.at(value.variable)] = value.value;
+    for (const Valuation &value : step.values)
+      if (auto history = histories.find(declared.find(ids.at(value.variable))); history != histories.end())
+        history->second.follow(position, state);
+  }
+  for (VariableElement element : run.condition ? ArrayRef(run.condition->readElements) : ArrayRef<VariableElement>())
+    if (auto history = histories.find(declared.find(element.first)); history != histories.end()) {
+      json::Object &entry = history->second.entryOf(declared.cellOf(element));
+      if (!entry.try_emplace("decides", true).second)
+        continue;
+      if (std::vector<std::string> some = declared.membersRead(element, run.condition->readElements, state);
+          !some.empty())
+        entry["deciding_members"] = json::Array(map_range(some, utf8));
+    }
+  json::Array cells;
+  for (auto &[variable, history] : histories)
+    for (auto &[offset, entry] : history.entries)
+      cells.push_back(std::move(entry));
+  return cells;
+}
+
+} // namespace tenon
