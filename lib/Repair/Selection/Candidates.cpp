@@ -1,0 +1,128 @@
+//===- Candidates.cpp - The edits that are worth a look -------------------===//
+
+#include "Candidates.h"
+
+#include "Neighbors.h"
+#include "QuestionNames.h"
+#include "RepairLog.h"
+
+#include "tenon/Repair/Edits/Synchronization.h"
+#include "tenon/Repair/Selection/ConditionGame.h"
+#include "tenon/Repair/TraceRemoval/TraceRemoval.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr uint64_t GameWork = 8'000'000; ///< For computing the conditions of the faulty model.
+
+/// Whether an edit only puts one variable of a component in the place of another.
+static bool swapsVariables(const ModelEdit &edit, LoadedModel &loaded) {
+  const ComponentModel *component = loaded.theModel().findComponent(edit.definition);
+  if (!component || edit.kind != EditKind::Operand)
+    return false;
+  auto names = map_range(component->variables, std::mem_fn(&VariableModel::name));
+  const SourceEdit &change = edit.changes.front();
+  return is_contained(names, change.text) && is_contained(names, loaded.text().substr(change.offset, change.length));
+}
+
+/// Where the game is solved, no condition has to be guessed.
+void Candidates::addComputed(EditWords &words) {
+  std::vector<RepairQuestion> questions;
+  for (const Aim &aim : faulty.aims)
+    if (aim.before != Verdict::Unknown)
+      questions.push_back(aim.question);
+  ComputedConditions computed = computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget,
+                                                  base == &faulty.original ? GameWork : GameWork / 4);
+  faulty.work += computed.work;
+  // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
+  words.guessesConditions = !computed.isComplete || options.allows || faulty.mayNeedSolver(faulty.question.system);
+  for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
+    for (ModelEdit &edit : *edits) {
+      edit.familiarity = edits == &computed.beaten ? -1 : 0;
+      words.computed.emplace_back(std::move(edit)).isComputed = true;
+    }
+}
+
+std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known) {
+  base = &loaded;
+  mentions = &known;
+  isOffTheRun.clear();
+  std::vector<RepairQuestion> questions;
+  for (const Aim &aim : faulty.aims) {
+    questions.push_back(aim.question);
+    if (faulty.isTraceAim(aim.question)) // What is lowered here, the versions take over.
+      faulty.regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
+  }
+  std::optional<EditWords> words =
+      expectedToStdOptional(wordsFor(loaded, known, faulty.question, questions, faulty.settings.sema));
+  if (!words)
+    return {};
+  words->nameOfLine = [&](size_t line) { return faulty.settings.nameOfLine(line, loaded.text()); };
+  failure.reset();
+  if (BadRun run; faulty.isTraceAim(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
+    failure = std::move(run);
+  if (&loaded == &faulty.original || failure)
+    addComputed(*words);
+  if (&loaded == &faulty.original && words->guessesConditions && faulty.isTraceAim(faulty.question) &&
+      !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
+    for (const ast::Definition *definition : words->editable)
+      if (StringRef name = definition->name.name; faulty.original.theModel().findComponent(name))
+        abduced[name] = abducedConditions(
+            faulty.original,
+            {faulty.question.system, name.str(), faulty.question.property, faulty.settings.check.meaning.reading},
+            Allowance(faulty.budget, 3 * ProofSeconds, /*isTimed=*/true));
+  words->conditions = abduced;
+  std::vector<ModelEdit> edits = editsOf(*words);
+  addSynchronizations(edits, *words);
+  ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
+  facts.areValuesWatched = faulty.looksAtValues();
+  for (LabelId step : failure ? ArrayRef(failure->steps) : ArrayRef<LabelId>())
+    facts.failing.insert(lastWordOf(faulty.settings.sema.labels->path(step)));
+  assignClaims(edits, *words, facts, faulty.question.system, loaded.lowering());
+  weighByNeighbors(edits, participantsOf(faulty.question.system, loaded.lowering()), facts,
+                   *faulty.settings.sema.labels);
+  filterEdits(edits, words->text, "it would switch a test off",
+              [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
+  if (faulty.isOnlyVacuous() && faulty.failsByStep(faulty.question) &&
+      !expectsVacuous(faulty.original.theModel(), faulty.question.system, faulty.question.property))
+    filterEdits(edits, words->text, "to take runs away makes nothing happen",
+                [&] { erase_if(edits, [](const ModelEdit &edit) { return restricts(edit.kind); }); });
+  filterEdits(edits, words->text, "the question or the options do not allow it", [&] {
+    erase_if(edits, [&](const ModelEdit &edit) {
+      return (edit.kind == EditKind::Recast && faulty.question.component.empty()) ||
+             (options.allows && !options.allows(edit));
+    });
+  });
+  // A component by itself has no race and no partner to be out of step with, so it rather computes with a wrong name.
+  for (ModelEdit &edit : edits)
+    edit.familiarity += int(!faulty.settings.sema.isolated.empty() && swapsVariables(edit, loaded));
+  // A goal that looks at values is there to judge them, so that changing them is the last resort.
+  for (ModelEdit &edit : edits)
+    if (edit.changesValues && faulty.looksAtValues())
+      edit.ownWeight = weightOf(EditKind::Recast);
+  return edits;
+}
+
+/// An edit at a place that the counterexample does not reach leaves it as it is. A probe that is hidden shows
+/// nothing.
+bool Candidates::canHelp(const ModelEdit &edit) {
+  if (!failure || !edit.probe)
+    return true;
+  auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text}, false);
+  if (!isNew)
+    return !entry->second;
+  ModelVersion version(*base, *mentions, *edit.probe, faulty.settings, faulty.budget, ShortWork);
+  if (auto space = version.lowering()
+                       ? faulty.regret.spaceFor(faulty.question.system, faulty.question.property, *version.lowering())
+                       : nullptr) {
+    auto isProbe = [&](const auto &action) {
+      return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
+    };
+    entry->second = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
+    faulty.work += version.work + space->work;
+  }
+  return !entry->second;
+}
+
+} // namespace tenon

@@ -1,0 +1,220 @@
+//===- FaultyModel.cpp - The model that is repaired, and its goals --------===//
+
+#include "FaultyModel.h"
+
+#include "QuestionNames.h"
+#include "RepairAnswers.h"
+#include "RepairLog.h"
+
+#include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/UnboundedData.h"
+#include "tenon/Repair/Edits/Synchronization.h"
+#include "tenon/Repair/Selection/ForbiddenTargets.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+FaultyModel::FaultyModel(StringRef text, StringRef file, const RepairQuestion &goal, RepairSettings given,
+                         const Budget &budget, uint64_t &work, bool editsOtherSide)
+    : file(file), goal(goal), question(goal), settings(std::move(given)), budget(budget), work(work),
+      original(load(text)) {
+  if (editsOtherSide)
+    std::swap(question.system, question.property);
+  else
+    question = withNamedSideFirst(goal, original);
+}
+
+Error FaultyModel::prepare(const Answer *known) {
+  if (!original.isGood())
+    return original.failure();
+  settings.sema.labels = original.theModel().labels;
+  alone = settings;
+  alone.check.jobs = 1;
+  std::vector<RepairQuestion> all{goal};
+  append_range(all, questionsOf(original.lowering(), settings));
+  for (const RepairQuestion &one : all) {
+    if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
+      continue;
+    std::optional<Answer> answer = known && aims.empty() ? *known : answerOf(one, original.lowering(), settings);
+    if (!answer)
+      return original.failure();
+    if (mustAvoidTarget(goal, one, original.theModel())) {
+      if (answer->verdict == Verdict::Violated)
+        unreached.push_back(one);
+      continue;
+    }
+    if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
+      continue; // What stops is judged by the comparison, which knows what may.
+    if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
+      continue; // Nobody has said that this has to hold.
+    aims.push_back({one, answer->verdict, answer->vacuous, {}, {}});
+    if (aims.size() > 1)
+      continue;
+    asWritten = *answer;
+    if (answer->verdict != Verdict::Violated)
+      return Error::success();
+  }
+  numbers = numbersOf(question.system, original.lowering(),
+                      isTraceAim(question) && !regret.processOf(question.property) ? question.property : "");
+  learn(aims.front(), asWritten, /*takesValues=*/true);
+  for (const Aim &aim : aims)
+    if (aim.before == Verdict::Violated)
+      regret.allowFor(aim.question);
+  if (failsByStep(question))
+    regret.findRace(question);
+  if (std::optional<EditWords> words =
+          expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
+    regret.lockWords = lockWordsOf(*words).all;
+    regret.receiving = receivingVariablesOf(*words);
+  }
+  return Error::success();
+}
+
+bool FaultyModel::isTraceAim(const RepairQuestion &asked) const {
+  const Model &model = original.theModel();
+  return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
+         (asked.kind == Goal::Kind::Satisfies &&
+          (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property) ||
+           regret.processOf(asked.property)));
+}
+
+bool FaultyModel::failsByStep(const RepairQuestion &asked) const {
+  return isTraceAim(asked) && asked.kind != Goal::Kind::DeadlockFree;
+}
+
+bool FaultyModel::isOnlyVacuous() const {
+  return asWritten.vacuous && !asWritten.counterexample;
+}
+
+bool FaultyModel::looksAtValues() const {
+  const Model &model = original.theModel();
+  const AssertionModel *assertion = model.findAssertion(question.property);
+  return model.findObserver(question.property) ||
+         (assertion && assertion->formula && any_of(fluentsOf(*assertion->formula), [&](uint32_t number) {
+            return model.fluents[number].condition != nullptr;
+          }));
+}
+
+bool FaultyModel::isUnbounded(StringRef system) {
+  const SystemModel *data = original.theModel().findSystem(system);
+  return data && !whyUnbounded(*data, original.lowering()).empty();
+}
+
+bool FaultyModel::mayNeedSolver(StringRef system) const {
+  const SystemModel *data = original.theModel().findSystem(system);
+  return data && !whyInfinite(*data).empty();
+}
+
+BadRun FaultyModel::badRunOf(const Run &run, const RepairQuestion &asked) const {
+  BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
+  for (const Run::Step &step : run.trace) {
+    LabelId label = step.name;
+    if (!run.network && !run.programs) // A mere word has only the texts of its labels.
+      settings.sema.labels->lookup(step.action, label);
+    if (label != LabelTable::Tau)
+      bad.steps.push_back(label);
+  }
+  return bad;
+}
+
+std::vector<uint64_t> FaultyModel::turnsOf(const Run &run, const std::string &system) {
+  if (!original.theModel().findSystem(system))
+    return {};
+  std::unique_ptr<StateSpace> space = regret.spaceFor(system, "", original.lowering());
+  std::vector<uint64_t> turns;
+  for (const Run::Step &step : space ? ArrayRef(run.trace) : ArrayRef<Run::Step>()) {
+    uint64_t movers = 0;
+    for (auto [number, thread] : enumerate(space->threads))
+      movers |= uint64_t(is_contained(step.movers, thread)) << number;
+    if (movers != 0)
+      turns.push_back(movers);
+  }
+  return turns;
+}
+
+std::string FaultyModel::describeSteps(const Run &run) const {
+  BadRun actions = badRunOf(run, question);
+  return actions.steps.empty() && !run.trace.empty()
+             ? std::to_string(run.trace.size()) + (run.trace.size() == 1 ? " step" : " steps")
+             : describeRun(actions, *settings.sema.labels);
+}
+
+void FaultyModel::learn(Aim &aim, const Answer &answer, bool takesValues) {
+  constexpr size_t MaxNumbers = 12, MaxKnown = 8;
+  if (!answer.counterexample || !isTraceAim(aim.question))
+    return;
+  aim.known.resize(std::min(aim.known.size(), MaxKnown));
+  aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
+  aim.known.front().turns = turnsOf(*answer.counterexample, aim.question.system);
+  // Transition systems have tried all values already.
+  for (const Run::Step &step :
+       takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace) : ArrayRef<Run::Step>())
+    for (const DataValue &value : step.inPrograms.inputs)
+      if (numbers.size() < MaxNumbers && !is_contained(numbers, value.scalar()))
+        numbers.push_back(value.scalar());
+}
+
+static Refutation refutationOf(size_t depth, function_ref<std::string()> describe) {
+  return {depth, isRepairLogged() ? describe() : ""};
+}
+
+std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadRun *found, const BadRun *same) {
+  if (!isTraceAim(aim.question)) {
+    // To find out that the components are small by themselves takes longer than to search their system.
+    lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
+    std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
+    lowering.setMaxStates(DefaultMaxStates);
+    work += ShortWork / 10 + (answer ? answer->statistics.transitions : 0);
+    if (!answer)
+      return refutationOf(0, [] { return "it does not compile"; });
+    if (answer->verdict != Verdict::Violated)
+      return std::nullopt;
+    return refutationOf(answer->counterexample ? answer->counterexample->trace.size() : 0,
+                        [&] { return describeFailure(aim.question, *answer); });
+  }
+  std::unique_ptr<StateSpace> space = regret.spaceFor(aim.question.system, aim.question.property, lowering);
+  if (!space && lowering.theDiagnostics().hasErrors())
+    return refutationOf(0, [] { return "it does not compile"; });
+  if (!space)
+    return std::nullopt;
+  bool isSame = same && goesAsBadly(*space, *same);
+  std::optional<BadRun> run;
+  for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
+    if (!isSame && !run && goesAsBadly(*space, known, ShortWork))
+      run = known;
+  // Neighboring edits fail alike.
+  if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, ShortWork)))
+    aim.recent.insert(aim.recent.begin(), *run);
+  work += space->work;
+  if (found && run)
+    *found = *run;
+  if (!isSame && !run)
+    return std::nullopt;
+  return refutationOf(isSame ? 0 : run->steps.size(), [&] {
+    return formatv("'{0}' is {1}violated within {2}", aim.question.statement(), isSame ? "still " : "",
+                   describeRun(isSame ? *same : *run, *settings.sema.labels))
+        .str();
+  });
+}
+
+bool FaultyModel::checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how) {
+  bool isDecided = true;
+  for (const RepairQuestion &target : unreached) {
+    if (!revision.changed.empty() && !revision.changed.contains(target.system))
+      continue;
+    std::optional<Answer> answer = worstResultOf(target, lowering, how, false, false);
+    work += ShortWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);
+    isDecided &= answer && answer->verdict != Verdict::Unknown;
+    if (answer && answer->verdict == Verdict::Holds) {
+      revision.harms = true;
+      revision.repair.costs.push_back("now " + target.statement() + ", which a goal forbids");
+    }
+  }
+  return isDecided;
+}
+
+} // namespace tenon

@@ -1,0 +1,30 @@
+//===- GivenRepair.cpp - Judging a text without a search ------------------===//
+
+#include "RepairLog.h"
+#include "TextProver.h"
+#include "Vouching.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef after, StringRef file,
+                                                 const RepairQuestion &question, const RepairSettings &settings,
+                                                 const Budget &budget) {
+  uint64_t work = 0;
+  FaultyModel faulty(before, file, question, settings, budget, work);
+  if (Error error = faulty.prepare())
+    return error;
+  TextProver prover(faulty);
+  Revision revision;
+  revision.repair.text = after;
+  prover.proveWithin(revision, budget);
+  logRepair([&] { return "checked in full: " + describeRevision(revision); });
+  revision.repair.counts = revision.counts();
+  if (revision.outcome != Assessment::Outcome::Proved)
+    return std::nullopt;
+  Vouching(faulty).explain(revision.repair);
+  return prover.certify(revision.repair) ? std::optional(revision.repair) : std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,152 @@
+//===- TextProver.cpp - Whether a whole text meets the goals --------------===//
+
+#include "TextProver.h"
+
+#include "RepairAnswers.h"
+#include "RepairLog.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void noteBroken(Revision &revision, StringRef statement) {
+  if (std::string cost = join_items("", "it held that ", statement, ", and it does not any more");
+      !is_contained(revision.repair.costs, cost))
+    revision.repair.costs.push_back(cost);
+}
+
+void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
+  FoundRepair &repair = revision.repair;
+  LoadedModel loaded(repair.text, faulty.file, faulty.settings.sema, allowance);
+  // An earlier proof may have found a counterexample since.
+  revision.outcome = Outcome::Fails;
+  revision.notes.clear();
+  if (!loaded.isGood())
+    return noteForLog(revision, [] { return "it does not compile"; });
+  if (std::optional<Refutation> refuted =
+          faulty.isTraceAim(faulty.question) ? faulty.refute(faulty.aims.front(), loaded.lowering()) : std::nullopt)
+    return noteForLog(revision, [&] { return refuted->forLog; });
+  repair.costs.clear();
+  repair.isCompared = true;
+  revision.loses = revision.harms = revision.needsClaim = false;
+  revision.unmended = 0;
+  auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
+  std::vector<SourceEdit> expectations;
+  SetVector<StringRef> systems;
+  for (Aim &aim : faulty.aims) {
+    bool isAsked = &aim == &faulty.aims.front();
+    if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
+      revision.unmended += aim.before == Verdict::Violated;
+      if (aim.before == Verdict::Violated)
+        noteForLog(revision, [&] { return aim.describeUntouched(); });
+      continue;
+    }
+    std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
+                                                 /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
+    if (!answer)
+      return noteForLog(revision, [] { return "it does not compile"; });
+    if (answer->verdict != Verdict::Holds)
+      noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
+    // A decision diagram counts transitions that it has never taken.
+    faulty.work += ShortWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
+    faulty.learn(aim, *answer, /*takesValues=*/false);
+    if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
+      revision.outcome = Outcome::Undecided;
+    if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
+      return;
+    systems.insert(isAsked ? faulty.question.system : aim.question.system);
+    revision.unmended += answer->verdict == Verdict::Violated;
+    if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
+      revision.loses = true;
+      bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
+      repair.costs.push_back(
+          join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
+    } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
+      revision.harms = true;
+      noteBroken(revision, aim.question.statement());
+    } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Unknown) {
+      repair.costs.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
+    } else if (answer->verdict == Verdict::Holds) {
+      expectToHold(aim.question, loaded, expectations);
+    }
+  }
+  if (!faulty.checkTargets(revision, loaded.lowering(), faulty.settings)) {
+    revision.outcome = Outcome::Undecided;
+    return;
+  }
+  for (const CompositeModel &composite : faulty.original.theModel().composites)
+    if (!composite.modifiers.property && composite.control == ControlKind::None && composite.deferredErrors.empty() &&
+        isChanged(composite.name.text))
+      systems.insert(composite.name.text);
+  for (StringRef system : systems)
+    if (system == faulty.question.system || revision.counts())
+      compareSystem(revision, system.str());
+  // A comparison that the budget has cut short proves nothing.
+  revision.outcome = faulty.budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
+  repair.editedText = repair.text;
+  repair.text = withLineEndsOf(faulty.original.text(), applyEdits(repair.text, expectations));
+}
+
+/// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.
+/// Nobody has asked for these, so they get little work.
+void TextProver::compareSystem(Revision &revision, const std::string &system) {
+  bool isAsked = system == faulty.question.system, isSampled = faulty.isUnbounded(system);
+  Allowance allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
+  LoadedModel loaded(revision.repair.text, faulty.file, faulty.settings.sema, allowance);
+  uint64_t effort = isSampled || !isAsked ? 8 * ShortWork : ProofWork;
+  std::optional<Behavior> behavior =
+      faulty.regret.weigh(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
+  if (!behavior) {
+    revision.repair.isCompared = false;
+    return;
+  }
+
+  const Model &model = loaded.theModel();
+  auto isUnasked = [&](const ObserverModel &observer) {
+    return observer.isInvariant && none_of(faulty.aims, [&](const Aim &aim) {
+             return aim.question.asksTheSame({system, "", observer.name});
+           });
+  };
+  bool hasMore = !model.progressTests.empty() || !model.assertions.empty() || any_of(model.observers, isUnasked);
+  if (isSampled || !revision.counts() || (behavior->isComplete && !hasMore))
+    return;
+  auto verdictsIn = [&](StringRef text) {
+    Allowance brief(faulty.budget, ProofSeconds / 4, /*isTimed=*/false);
+    LoadedModel version(text, faulty.file, faulty.settings.sema, brief);
+    // Searching the system is quicker than finding out whether its components are small by themselves.
+    version.lowering().setMaxStates(1);
+    faulty.work += ShortWork;
+    return defaultVerdictsOf(system, version.lowering(), faulty.settings);
+  };
+  for (const auto &[statement, verdict] : verdictsIn(revision.repair.text)) {
+    if (verdict != Verdict::Violated)
+      continue;
+    auto [before, isNew] = defaults.try_emplace(system);
+    if (isNew)
+      before->second = verdictsIn(faulty.original.text());
+    if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds) {
+      revision.harms |= !faulty.regret.uncovers(system, *behavior, effort);
+      noteBroken(revision, statement);
+    }
+  }
+}
+
+bool TextProver::certify(FoundRepair &repair) {
+  LoadedModel loaded = faulty.load(repair.text);
+  std::optional<Answer> answer =
+      loaded.isGood() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
+                      : std::nullopt;
+  repair.certified = answer ? answer->certified : false;
+  repair.isAfterTranslation = answer && answer->isAfterTranslation;
+  if (repair.certified == false)
+    logRepair([&] {
+      auto descriptions = map_range(repair.changes, std::mem_fn(&FoundRepair::Change::description));
+      return "dropped, since its certificate fails: " + join(descriptions, " + ");
+    });
+  return repair.certified.value_or(true);
+}
+
+} // namespace tenon

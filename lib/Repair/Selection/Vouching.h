@@ -1,0 +1,31 @@
+//===- Vouching.h - The claims and doubts of a repair ---------------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_VOUCHING_H
+#define TENON_LIB_REPAIR_SELECTION_VOUCHING_H
+
+#include "Claims.h"
+#include "FaultyModel.h"
+
+namespace tenon {
+
+/// Says of edited texts what can be claimed for them. The faulty model is explored when that is first needed.
+class Vouching {
+public:
+  explicit Vouching(FaultyModel &faulty) : faulty(faulty) {}
+
+  /// These two are those of an EditJudge.
+  bool canVouch();
+  void vouch(Revision &revision);
+  /// Gives a guess its grounds. What gives up too much is a guess, whatever it keeps.
+  void explain(FoundRepair &repair);
+
+private:
+  ClaimProver &claims();
+
+  FaultyModel &faulty;
+  std::optional<ClaimProver> prover;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_VOUCHING_H
