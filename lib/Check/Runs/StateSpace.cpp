@@ -112,10 +112,14 @@ std::vector<Term> atomsOfGuards(ArrayRef<ProgramTransition> transitions) {
 /// State 0 chooses the initial values.
 class DataSpace final : public StateSpace {
 public:
-  DataSpace(ProgramSystem source, const SpaceOptions &options)
-      : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores) {
+  DataSpace(ProgramSystem source, ArrayRef<SystemLeaf> leaves, const SpaceOptions &options)
+      : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores),
+        observer(options.observer) {
     labels = system.labels;
     findRoles();
+    findCrashes(leaves);
+    if (observer)
+      observer->begin(system);
     for (bool isAllowed : {false, true})
       for (const ProgramTransition &t :
            system.monitor ? ArrayRef(system.monitor->program.transitions) : ArrayRef<ProgramTransition>())
@@ -134,7 +138,8 @@ public:
         isClosed &= countValues(t.action.inputs) <= FewValues || count_if(system.components, [&](const Program &p) {
                                                                    return binary_search(p.channels, t.action.label);
                                                                  }) > 1;
-    if (isClosed && packed.emplace(system).initialCount() <= FewValues * FewValues)
+    if (isClosed &&
+        packed.emplace(system, observer && observer->needsAllValues()).initialCount() <= FewValues * FewValues)
       return;
     packed.reset();
     concrete.emplace(system, ValueSampler(options.numbers, FewValues), /*first=*/1);
@@ -261,6 +266,21 @@ private:
     }
   }
 
+  void findCrashes(ArrayRef<SystemLeaf> leaves) {
+    for (auto [leaf, component] : zip(leaves, system.components))
+      for (const ProgramTransition &t : component.transitions)
+        if (leaf.component && leaf.component->crash && t.range.Start == leaf.component->crash->range.Start)
+          crashes.insert(t.action.label);
+  }
+
+  /// Where several threads use a channel, only the step tells which of them take part.
+  void observe(const SystemStep &step, StepObserver::Evaluator valueOf, Edge &edge) {
+    edge.movers = 0;
+    for (uint32_t component : make_first_range(step.movers))
+      edge.movers |= component < bitOf.size() ? bitOf[component] : 0;
+    observer->see(step, valueOf, edge);
+  }
+
   bool isQuiet(const ProgramAction &action) const {
     return action.label == LabelTable::Tau || accesses.contains(&action) || action.isOperation();
   }
@@ -335,6 +355,7 @@ private:
   Edge edgeOf(const ProgramAction &action, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
     Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
+    edge.isCrash = crashes.contains(action.label);
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
       edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
     if (accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
@@ -384,6 +405,9 @@ private:
       Edge &edge = found.emplace_back(edgeOf(next.action, message, numbered(next.state)));
       if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(&next.action))
         edge.label = edge.action = storesOf(edge, row);
+      if (observer)
+        observe(
+            next.step, [&](Term term) { return packed->evaluator().evaluate(term, row); }, edge);
     });
     return packed->hasOverflowed() ? Extent::Sampled : Extent::Whole;
   }
@@ -397,10 +421,14 @@ private:
             isViolation(system, first.place) ? ErrorState : concrete->numberOf(std::move(first));
       return tried;
     }
-    for (const ConcreteStates::Choice &choice : concrete->choicesAt(state))
+    for (const ConcreteStates::Choice &choice : concrete->choicesAt(state)) {
       found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action,
                              messageOf((*concrete)[state], *choice.step, choice.inputs),
                              concrete->follow(state, choice)));
+      auto valueOf = [&](Term term) { return valueIn((*concrete)[state], choice.inputs, term); };
+      if (observer)
+        observe(*choice.step, valueOf, found.back());
+    }
     return concrete->extent(state);
   }
 
@@ -421,6 +449,8 @@ private:
   PlacesOfRest rest{system};
   RowLayout layout{system.variables};
   bool showsHidden, showsStores;
+  std::shared_ptr<StepObserver> observer;
+  DenseSet<LabelId> crashes;
 
   std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
@@ -457,7 +487,7 @@ std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const 
       followValues(programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program,
                    *data, lowering.theModel(), *programs->terms);
     programs->reading = options.reading;
-    return std::make_unique<DataSpace>(std::move(*programs), options);
+    return std::make_unique<DataSpace>(std::move(*programs), data->leaves, options);
   }
   std::optional<Network> network = lowering.networkNamed(system);
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);

@@ -14,8 +14,9 @@ using namespace llvm;
 
 namespace tenon {
 
-FiniteStates::FiniteStates(const ProgramSystem &source)
-    : system(source), table(std::make_unique<StepTable>(source, planSteps(source, {}), /*stopsAtViolation=*/false)),
+FiniteStates::FiniteStates(const ProgramSystem &source, bool keepsAll)
+    : system(source), table(std::make_unique<StepTable>(source, planSteps(source, {.resetDead = !keepsAll}),
+                                                        /*stopsAtViolation=*/false)),
       runner(std::make_unique<StepRunner>(*table, /*records=*/false)), terms(source.variables),
       present(table->layout.words() + divideCeil(source.components.size(), 64)), next(present) {}
 FiniteStates::~FiniteStates() = default;
@@ -201,7 +202,8 @@ bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<v
         inputs = all = offer.withChosen(inputs);
       terms.setInputs(inputs);
       if (take(step, inputs))
-        visit({*offer.action, offer.position, inputs, step.source.message, step.source.delivery, numberOfNext()});
+        visit({*offer.action, offer.position, inputs, step.source.message, step.source.delivery, numberOfNext(),
+               step.source});
     });
   }
   return true;

@@ -128,7 +128,7 @@ private:
       for (const SeenState *state : *component)
         for (auto [edge, next] : zip(state->edges, state->next)) {
           isTerminal &= next->component == number && edge.target != ErrorState;
-          if (counts(edge) && next->component == number)
+          if (counts(edge) && next->component == number && !edge.isCrash)
             (edge.isQuiet ? quiet : acting) |= edge.movers;
           if (counts(edge) && edge.action != LabelTable::Tau)
             ++(next->component == number ? inside[edge.action] : result.possible[edge.action]);

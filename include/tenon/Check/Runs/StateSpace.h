@@ -1,7 +1,7 @@
 //===- tenon/Check/Runs/StateSpace.h - The states of any system, on demand -===//
 //
 // Processes, components with finite data and components with unbounded data look alike here, so that versions of a
-// system are compared, and counterexamples replayed, by one piece of code. Nothing is proved on these spaces.
+// system are compared, and counterexamples replayed, by one piece of code. No goal is decided on these spaces.
 //
 //===----------------------------------------------------------------------===//
 
@@ -9,6 +9,7 @@
 #define TENON_CHECK_RUNS_STATESPACE_H
 
 #include "tenon/Check/Runs/LazyGraph.h"
+#include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Lower/Lower.h"
 
 namespace tenon {
@@ -19,6 +20,23 @@ struct SpaceEdge {
   StateId target = 0;
   bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
   uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
+  bool isCrash = false; ///< It is a crash or a restart.
+  uint32_t note = 0;    ///< A StepObserver gives it its meaning.
+};
+
+/// Sees the steps of a system with data while a space makes its edges of them.
+class StepObserver {
+public:
+  /// It gives the value of a term before a step, with the inputs of that step.
+  using Evaluator = llvm::function_ref<DataValue(Term)>;
+
+  virtual ~StepObserver() = default;
+  /// It is called first. The system lives as long as the space.
+  virtual void begin(const ProgramSystem &system) = 0;
+  /// It may change the labels and the note of the edge.
+  virtual void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) = 0;
+  /// Whether it reads values that the system itself will not. This makes more states.
+  virtual bool needsAllValues() const { return false; }
 };
 
 /// A system as those see it who watch its actions. One unit of its work takes about as long as one edge between
@@ -62,6 +80,7 @@ struct SpaceOptions {
   llvm::ArrayRef<Rational> numbers = {};
   LtsRef formula = {};      ///< This is the property process of `property`, if that is a formula.
   bool showsStores = false; ///< A step that changes shared variables is named after that, and is not silent.
+  std::shared_ptr<StepObserver> observer = {};
 };
 
 /// The space of a definition, or of DEFAULT. Returns null after an error or at a limit, which `lowering` tells.

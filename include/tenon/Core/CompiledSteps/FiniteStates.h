@@ -24,8 +24,8 @@ class StepTable;
 /// writes it does not distinguish states, unless the monitor reads it; its number in the row is then the least.
 class FiniteStates {
 public:
-  /// canEnumerate() must hold.
-  explicit FiniteStates(const ProgramSystem &system);
+  /// canEnumerate() must hold. With `keepsAll`, every variable distinguishes states.
+  explicit FiniteStates(const ProgramSystem &system, bool keepsAll = false);
   ~FiniteStates();
 
   /// Whether every variable has a domainOf(), and an initial value that depends on no other.
@@ -56,6 +56,7 @@ public:
     llvm::ArrayRef<Term> message;     ///< As in SystemStep, for evaluator().
     Delivery delivery;
     uint32_t state;
+    const SystemStep &step; ///< Its target is right only for its movers.
   };
   /// Finds the successors of a state, by step and then by input. It subtracts the steps that it uses from `maxSteps`,
   /// and returns false if they run out. `visit` must not ask for successors.
