@@ -1,5 +1,6 @@
 # Finds everything that Tenon is built from, and names all that is missing in one message. It defines the targets
-# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc and tenon::libz, and the command TENON_ANTLR.
+# tenon::llvm, tenon::antlr4, tenon::z3, tenon::minisat, tenon::utf8proc, tenon::dtl and tenon::libz, and the command
+# TENON_ANTLR.
 
 # Notes that `what` is missing, with its packages in Debian and in conda-forge.
 macro(tenon_lacks what debian conda)
@@ -134,6 +135,11 @@ endif()
 tenon_find_library(utf8proc utf8proc.h utf8proc STATIC)
 if(NOT TARGET tenon::utf8proc)
   tenon_lacks("utf8proc (UTF8PROC_INCLUDE_DIR, UTF8PROC_LIBRARY)" libutf8proc-dev libutf8proc)
+endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/Dtl.cmake)
+if(NOT TARGET tenon::dtl)
+  tenon_lacks("dtl, which conda-forge does not have (DTL_INCLUDE_DIR)" libdtl-dev "")
 endif()
 
 # Tenon also works without tenon::asmjit. AsmJit has no stable interface, so only a version with these names is taken.

@@ -116,6 +116,12 @@ tenon_unpack(utf8proc u/utf8proc/utf8proc_2.8.0.orig.tar.gz
              a0a60a79fe6f6d54e7d411facbfcc867a6e198608f2cd992490e46f04b1bcecc)
 tenon_add_dependency(utf8proc SOURCES ${root}/utf8proc.c HEADERS ${root})
 
+include(${CMAKE_CURRENT_LIST_DIR}/Dtl.cmake)
+if(NOT TARGET tenon::dtl)
+  file(WRITE ${PROJECT_BINARY_DIR}/missing-packages.txt "libdtl-dev\n") # `./dev` installs what this file lists.
+  message(FATAL_ERROR "Tenon needs the headers of dtl (DTL_INCLUDE_DIR). On Debian:\n  apt-get install libdtl-dev")
+endif()
+
 # Only the full host links these, and it is not built here.
 add_library(tenon::z3 INTERFACE IMPORTED)
 add_library(Threads::Threads INTERFACE IMPORTED)

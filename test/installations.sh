@@ -6,7 +6,7 @@
 #   cmake      plain CMake
 #   debian13   both commands of the README in a fresh Debian 13
 #   conda      plain CMake with the toolchain of conda-forge, and the verdicts of all examples; it needs micromamba, and
-#              MiniSat from the system
+#              MiniSat and dtl from the system
 #   archive    the archive in bare Debian 12 and 13, for a user who is not root
 #   package    the Debian package in a bare Debian 12
 #   container  the Dockerfile

@@ -2,6 +2,8 @@
 
 #include "tenon/Repair/Edits/SourceEdit.h"
 
+#include "tenon/Repair/Edits/Differences.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/raw_ostream.h"
@@ -62,51 +64,28 @@ static std::vector<StringRef> linesOf(StringRef text) {
   return lines;
 }
 
-/// By the longest common subsequence of what is between the common start and the common end. That takes time and
-/// memory in the product of those lines, so above `maxProduct` none of them is kept.
-static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<StringRef> after,
-                                          size_t maxProduct = SIZE_MAX) {
+static std::vector<DiffLine> compareLines(ArrayRef<StringRef> before, ArrayRef<StringRef> after) {
   std::vector<DiffLine> result;
-  while (!before.empty() && !after.empty() && before.front() == after.front()) {
-    result.push_back({' ', before.front()});
-    before = before.drop_front();
-    after = after.drop_front();
+  auto add = [&](char kind, ArrayRef<StringRef> lines) {
+    for (StringRef line : lines)
+      result.push_back({kind, line});
+  };
+  size_t done = 0;
+  for (const ListDifference &difference : differencesOf(before, after)) {
+    add(' ', before.slice(done, difference.oldPosition - done));
+    add('-', before.slice(difference.oldPosition, difference.removed));
+    add('+', after.slice(difference.newPosition, difference.added));
+    done = difference.oldPosition + difference.removed;
   }
-  std::vector<StringRef> tail;
-  while (!before.empty() && !after.empty() && before.back() == after.back()) {
-    tail.push_back(before.back());
-    before = before.drop_back();
-    after = after.drop_back();
-  }
-  if ((before.size() + 1) * (after.size() + 1) > maxProduct)
-    for (StringRef line : std::exchange(before, {}))
-      result.push_back({'-', line});
-  size_t rows = before.size(), columns = after.size();
-  std::vector<std::vector<uint32_t>> common(rows + 1, std::vector<uint32_t>(columns + 1));
-  for (size_t i = rows; i-- > 0;)
-    for (size_t j = columns; j-- > 0;)
-      common[i][j] = before[i] == after[j] ? common[i + 1][j + 1] + 1 : std::max(common[i + 1][j], common[i][j + 1]);
-  for (size_t i = 0, j = 0; i < rows || j < columns;) {
-    if (i < rows && j < columns && before[i] == after[j]) {
-      result.push_back({' ', before[i++]});
-      ++j;
-    } else if (i < rows && (j == columns || common[i + 1][j] >= common[i][j + 1])) {
-      result.push_back({'-', before[i++]});
-    } else {
-      result.push_back({'+', after[j++]});
-    }
-  }
-  for (StringRef line : reverse(tail))
-    result.push_back({' ', line});
+  add(' ', before.drop_front(done));
   return result;
 }
 
 std::vector<SourceEdit> lineEdits(StringRef before, StringRef after) {
-  constexpr size_t MaxProduct = 4'000'000;
   std::vector<SourceEdit> edits;
   size_t offset = 0;
   char previous = ' ';
-  for (const DiffLine &line : compareLines(linesOf(before), linesOf(after), MaxProduct)) {
+  for (const DiffLine &line : compareLines(linesOf(before), linesOf(after))) {
     if (previous == ' ' && line.kind != ' ')
       edits.push_back({offset, 0, ""});
     if (line.kind == '-')

@@ -24,8 +24,7 @@ std::string applyEdits(llvm::StringRef source, std::vector<SourceEdit> edits);
 /// O(lines × different lines).
 std::string unifiedDiff(llvm::StringRef before, llvm::StringRef after, llvm::StringRef file);
 
-/// Edits of whole lines that make `before` into `after`, in the order of the text. Where thousands of lines lie between
-/// the first and the last difference, one edit replaces them all.
+/// Edits of whole lines that make `before` into `after`, in the order of the text.
 std::vector<SourceEdit> lineEdits(llvm::StringRef before, llvm::StringRef after);
 
 /// The text with line ends as the original has them: CR and LF, if all of its lines end so.

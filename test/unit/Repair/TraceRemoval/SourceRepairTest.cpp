@@ -144,3 +144,17 @@ TEST(SourceRepair, DiffsHaveHunksAndContext) {
   EXPECT_EQ(unifiedDiff(before, after, "f"), "--- f\n+++ f\n@@ -1,6 +1,6 @@\n 0\n 1\n-2\n+x\n 3\n 4\n 5\n"
                                              "@@ -10,7 +10,7 @@\n 9\n 10\n 11\n-12\n+x\n 13\n 14\n 15\n");
 }
+
+TEST(Differences, LongTexts) {
+  constexpr unsigned Lines = 100'000, Reversed = 4000;
+  std::string middle, forth, back;
+  for (unsigned line = 0; line < Lines; ++line)
+    middle += std::to_string(line) + "\n";
+  EXPECT_EQ(lineEdits("a\n" + middle + "b\n", "b\n" + middle + "a\n").size(), 2U);
+  for (unsigned line = 0; line < Reversed; ++line) {
+    forth += std::to_string(line) + "\n";
+    back += std::to_string(Reversed - line) + "\n";
+  }
+  EXPECT_EQ(applyEdits(forth, lineEdits(forth, back + back)), back + back);
+  EXPECT_EQ(applyEdits(forth, lineEdits(forth, back)), back);
+}
