@@ -59,6 +59,36 @@ static MutantRules rulesOf(const Program &program, const MutationRepairOptions &
   return rules;
 }
 
+static Program withPatch(Program program, ArrayRef<Mutation> mutations, const ProgramRepair &repair) {
+  std::vector<Expr> written(program.exprs.begin(), program.exprs.end());
+  for (auto [site, replacement] : substitutionOf(mutations, repair.patch))
+    if (Expr &node = program.exprs[site] = written[replacement]; node.op == Op::Unknown) {
+      node.op = Op::Constant;
+      node.constant = static_cast<int64_t>(repair.constants[static_cast<size_t>(node.constant)]);
+    }
+  return program;
+}
+
+/// An assertion that does not, such as `assert(0)`, only marks a place where no execution should be.
+static bool testsValues(const Program &program, ExprId condition) {
+  const Expr &node = program.expr(condition);
+  return is_contained({Op::Variable, Op::Element, Op::Input, Op::Call, Op::Load}, node.op) ||
+         any_of(node.operands, [&](ExprId operand) { return testsValues(program, operand); });
+}
+
+/// The program in which the only error is to get to one assertion.
+static Program failingAt(StmtId assertion, const Program &program) {
+  Program probe = withoutAssertions(program);
+  Expr never = program.expr(program.stmts[assertion].expr);
+  never.op = Op::Constant;
+  never.constant = 0;
+  never.operands.clear();
+  probe.stmts[assertion].kind = StmtKind::Assert;
+  probe.stmts[assertion].expr = static_cast<ExprId>(probe.exprs.size());
+  probe.exprs.push_back(never);
+  return probe;
+}
+
 namespace {
 
 class Search {
@@ -81,6 +111,8 @@ private:
   uint64_t usualEffort() const { return options.effort ? options.effort : DefaultSmtEffort; }
   bool settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort);
   void settlePostponed();
+  SmtAnswer reaches(const Program &version, StmtId assertion) const;
+  bool cutsAssertionOff(const ProgramRepair &repair);
   void addRepair(ArrayRef<Choice> choices, ProgramRepair repair);
   void refute(ArrayRef<Choice> choices);
   void block(ArrayRef<Choice> choices, ArrayRef<size_t> samples);
@@ -99,6 +131,7 @@ private:
   Stopwatch watch;
   const std::function<void(const ProgramRepair &)> *report = nullptr;
   std::vector<std::pair<std::vector<Choice>, ProgramRepair>> postponed;
+  std::optional<std::vector<StmtId>> reached; ///< The faulty program gets to these assertions, which test values.
   bool isExhausted = false;
 };
 
@@ -192,13 +225,7 @@ ProgramRepair Search::candidateOf(ArrayRef<Choice> choices) const {
 
 /// Decides a candidate by a formula of its own. False if it stays undecided.
 bool Search::settle(ArrayRef<Choice> choices, const ProgramRepair &candidate, uint64_t effort) {
-  Program changed = program;
-  for (auto [site, replacement] : substitutionOf(result.mutations, candidate.patch))
-    if (Expr &node = changed.exprs[site] = program.expr(replacement); node.op == Op::Unknown) {
-      node.op = Op::Constant;
-      node.constant = static_cast<int64_t>(candidate.constants[static_cast<size_t>(node.constant)]);
-    }
-  SmtAnswer answer = canBreak(changed, mutants.rules, effort, budget);
+  SmtAnswer answer = canBreak(withPatch(program, result.mutations, candidate), mutants.rules, effort, budget);
   if (answer == SmtAnswer::Unsatisfiable)
     addRepair(choices, candidate);
   return answer == SmtAnswer::Unsatisfiable || (answer == SmtAnswer::Satisfiable && candidate.constants.empty());
@@ -210,6 +237,27 @@ void Search::settlePostponed() {
   for (const auto &[choices, candidate] : std::exchange(postponed, {}))
     if (!isEnough() && budget.exceeded() == Budget::Limit::None && settle(choices, candidate, Patience * usualEffort()))
       --result.statistics.undecided;
+}
+
+SmtAnswer Search::reaches(const Program &version, StmtId assertion) const {
+  Program probe = failingAt(assertion, version);
+  MutantRules rules{mutants.rules.run};
+  rules.run.checkBounds = rules.run.checkUndefined = false;
+  if (Interpreter(probe).run(result.counterexample, rules.run).kind == Outcome::Kind::AssertionFailed)
+    return SmtAnswer::Satisfiable;
+  return canBreak(probe, rules, usualEffort(), budget);
+}
+
+bool Search::cutsAssertionOff(const ProgramRepair &repair) {
+  if (!reached) {
+    reached.emplace();
+    for (auto [id, statement] : enumerate(program.stmts))
+      if (statement.kind == StmtKind::Assert && testsValues(program, statement.expr) &&
+          reaches(program, id) == SmtAnswer::Satisfiable)
+        reached->push_back(id);
+  }
+  Program changed = withPatch(program, result.mutations, repair);
+  return any_of(*reached, [&](StmtId assertion) { return reaches(changed, assertion) == SmtAnswer::Unsatisfiable; });
 }
 
 void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
@@ -224,6 +272,10 @@ void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
   repair.mayBeCut = result.hasCuts && !mutants.rules.mustEnd;
   if (repair.mayBeCut && !behavior.holdsBeyondBound(substitutionOf(result.mutations, repair.patch), repair.constants)) {
     ++result.statistics.artefacts;
+    return;
+  }
+  if (cutsAssertionOff(repair)) {
+    ++result.statistics.evasions;
     return;
   }
   if (options.write) {
@@ -322,7 +374,7 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
     result.finishedSize = size;
   }
   bool isDecided = result.statistics.undecided == 0 && result.statistics.unwritten == 0;
-  result.isComplete = isExhausted && isDecided && result.statistics.artefacts == 0;
+  result.isComplete = isExhausted && isDecided && result.statistics.artefacts == 0 && result.statistics.evasions == 0;
   bool isFinished = isExhausted || result.finishedSize == options.maxSize;
   if (!result.repairs.empty())
     result.verdict = Verdict::Repaired;

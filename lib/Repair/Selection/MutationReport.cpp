@@ -39,6 +39,8 @@ std::string othersOf(const MutationReport &report, const MutationSearchOptions &
     text += "; " + countOf(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
   if (report.statistics.artefacts)
     text += "; " + countOf(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
+  if (report.statistics.evasions)
+    text += "; " + countOf(report.statistics.evasions, "candidate") + " would make an assertion unreachable";
   if (report.trivial && isNone)
     text += "; " + countOf(report.trivial, "candidate") + " would cost too much" +
             optionAdvice(" (--allow-trivial takes the best)");

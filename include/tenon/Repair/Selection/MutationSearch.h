@@ -34,6 +34,7 @@ struct MutationStatistics {
   size_t undecided = 0;     ///< Candidates about which Z3 does not know.
   size_t unwritten = 0;     ///< Repairs that cannot be written.
   size_t artefacts = 0;     ///< Candidates that are right up to the bound, and fail or do not end beyond it.
+  size_t evasions = 0;      ///< Candidates after which no execution gets to some assertion.
   double secondsToFirst = 0, seconds = 0;
 };
 
