@@ -1,7 +1,7 @@
 //===- Endings.cpp - Why a run goes no further ----------------------------===//
 
-#include "QueueTexts.h"
 #include "Recorder.h"
+#include "tenon/Check/Runs/QueueTexts.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"

@@ -1,8 +1,8 @@
 //===- HeldValues.cpp - Locks that are values of a variable ---------------===//
 
-#include "QueueTexts.h"
 #include "Recorder.h"
 #include "Waits.h"
+#include "tenon/Check/Runs/QueueTexts.h"
 
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"

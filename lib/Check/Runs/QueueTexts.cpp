@@ -1,6 +1,6 @@
 //===- QueueTexts.cpp - Shared channels as people see them ----------------===//
 
-#include "QueueTexts.h"
+#include "tenon/Check/Runs/QueueTexts.h"
 
 #include "tenon/Support/Numbers.h"
 
@@ -27,17 +27,23 @@ std::string queueName(const ProgramVariable &first, size_t position) {
   return first.written->root + indices;
 }
 
-/// The texts of all queues of a channel whose variables come first among `values`.
-static std::vector<std::string> queueTexts(DataType type, ArrayRef<DataValue> values) {
+std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<DataValue> values) {
   std::vector<Rational> scalars(type.scalarCount());
   for (auto [positions, column] : zip(scalarsByColumn(type), values))
     for (auto [position, element] : zip_equal(positions, column.elements))
       scalars[position] = element;
   DataType queue = type.innermost();
-  std::vector<std::string> texts;
-  for (ArrayRef rest(scalars); !rest.empty(); rest = rest.drop_front(queue.scalarCount()))
-    texts.push_back(textOf(queue, rest.take_front(queue.scalarCount())));
-  return texts;
+  std::vector<std::vector<std::string>> queues;
+  for (ArrayRef rest(scalars); !rest.empty(); rest = rest.drop_front(queue.scalarCount())) {
+    std::vector<std::string> &texts = queues.emplace_back();
+    size_t width = queue.element().scalarCount();
+    for (uint32_t i = 0; rest.front().numerator > int64_t(i); ++i) {
+      bool isDoubled = queue.traits().duplicates && isTrue(rest[queue.offsetOf(2) + i]);
+      texts.insert(texts.end(), isDoubled ? 2 : 1,
+                   textOf(queue.element(), rest.slice(queue.offsetOf(1) + i * width, width)));
+    }
+  }
+  return queues;
 }
 
 void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> variables, ArrayRef<DataValue> values,
@@ -45,12 +51,13 @@ void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> 
   for (auto [id, first] : enumerate(variables)) {
     if (!first.queues)
       continue;
-    std::vector<std::string> texts, now = queueTexts(*first.queues, values.drop_front(id)), earlier;
+    std::vector<std::string> texts;
+    std::vector<std::vector<std::string>> now = queuedMessages(*first.queues, values.drop_front(id)), earlier;
     if (!before.empty())
-      earlier = queueTexts(*first.queues, before.drop_front(id));
+      earlier = queuedMessages(*first.queues, before.drop_front(id));
     for (auto [position, length] : enumerate(values[id].elements))
       if (before.empty() ? length != Rational() : now[position] != earlier[position])
-        texts.push_back(queueName(first, position) + " = " + now[position]);
+        texts.push_back(queueName(first, position) + " = [" + join(now[position], ", ") + "]");
     ArrayRef<ProgramVariable> columns = variables.slice(id, first.queues->columns().size());
     for (Valuation &value : shown)
       if (any_of(columns, [&](const ProgramVariable &column) { return column.name == value.variable; }))

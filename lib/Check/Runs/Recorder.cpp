@@ -2,7 +2,7 @@
 
 #include "Recorder.h"
 
-#include "QueueTexts.h"
+#include "tenon/Check/Runs/QueueTexts.h"
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Expansion.h"

@@ -186,7 +186,6 @@ void LockRoles::addProvider(const ast::ComponentDefinition &provider, const Effe
     if (any_of(make_pointee_range(one.stores), directionOfStore))
       counting.insert(one.operation);
     written[one.operation] = one.writes;
-    read[one.operation] = one.reads;
     CallRole &role = roles[one.operation];
     if (one.waits())
       role = CallRole::Wait;
@@ -219,31 +218,6 @@ CallRole LockRoles::of(const OperationCall &call) const {
   if (counts(call) && !bracketed.contains(providerKeyOf(call)))
     return role == CallRole::Take ? CallRole::Wait : role == CallRole::Release ? CallRole::Wake : role;
   return role;
-}
-
-static bool mayBeOnePrefix(StringRef one, StringRef other) {
-  while (one.contains('[') && one.split('[').first == other.split('[').first) {
-    auto [index, rest] = one.split('[').second.split(']');
-    auto [otherIndex, otherRest] = other.split('[').second.split(']');
-    int number = 0, otherNumber = 0;
-    if (!to_integer(index, number) || !to_integer(otherIndex, otherNumber))
-      return true;
-    if (number != otherNumber)
-      return false;
-    one = rest;
-    other = otherRest;
-  }
-  return one == other;
-}
-
-bool LockRoles::affects(const OperationCall &call, const OperationCall &later) const {
-  if (!call.operation || !later.operation || call.provider != later.provider ||
-      !mayBeOnePrefix(call.prefix, later.prefix))
-    return false;
-  if (of(call) == CallRole::Write && of(later) == CallRole::Write)
-    return true;
-  return of(later) != CallRole::Take && later.operation->result.kind != ast::TypeName::Kind::Void &&
-         !set_intersection(written.at(call.operation), read.at(later.operation)).empty();
 }
 
 OperationCall LockRoles::releaseOf(const OperationCall &take) const {

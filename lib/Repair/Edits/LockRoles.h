@@ -38,9 +38,6 @@ public:
   bool changesTheSame(const OperationCall &one, const OperationCall &other) const {
     return one.isOfCond || written.at(one.operation) == written.at(other.operation);
   }
-  /// Whether a call may change what a `later` one returns or leaves behind, apart from who waits. Prefixes that differ
-  /// in a computed index may name one provider.
-  bool affects(const OperationCall &call, const OperationCall &later) const;
   /// The calls in a component or function.
   llvm::ArrayRef<OperationCall> callsIn(const ast::Definition &definition) const { return calls.at(&definition); }
 
@@ -49,7 +46,7 @@ private:
 
   std::map<const ast::FunctionStatement *, CallRole> roles;
   std::map<const ast::FunctionStatement *, const ast::FunctionStatement *> releases;
-  std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> written, read;
+  std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> written;
   std::set<const ast::FunctionStatement *> counting;
   std::map<const ast::Definition *, std::vector<OperationCall>> calls;
   llvm::StringSet<> bracketed; ///< One definition both takes and releases each of these providers.

@@ -104,8 +104,6 @@ private:
         bool isOfLock = providerKeyOf(call) == providerKeyOf(take);
         if (isOfLock && is_contained({CallRole::Take, CallRole::Release}, code.roles.of(call)))
           return false;
-        if (code.roles.affects(take, call))
-          return false;
         waitsOnLock |= isOfLock && code.roles.of(call) == CallRole::Wait;
       }
       if (code.waits(effects) && !waitsOnLock)

@@ -22,12 +22,14 @@ public:
       for (size_t other = at; other-- > 0 && mayChangePlaces(block.effects[other], moved);)
         if (other + 1 < at && isNoticed(moved, block.effects[other]))
           addMove(at, other);
-      size_t other = at + 1;
-      for (; other < block.size() && mayChangePlaces(moved, block.effects[other]); ++other)
+      for (size_t other = at + 1; other < block.size() && mayChangePlaces(moved, block.effects[other]); ++other)
         if (isNoticed(moved, block.effects[other]))
           addMove(at, other + 1);
-      if (other < block.size())
-        addMovesWithCopy(at, other);
+      auto obstacle = find_if(drop_begin(block.effects, at + 1), [&](const Effects &later) {
+        return !mayChangePlaces(moved, later) || !set_intersection(moved.reads, later.writes).empty();
+      });
+      if (obstacle != block.effects.end())
+        addMovesWithCopy(at, obstacle - block.effects.begin());
     }
   }
 
@@ -35,27 +37,6 @@ private:
   /// Whether another thread can tell in which order two statements run.
   static bool isNoticed(const Effects &one, const Effects &other) {
     return (one.isShared() && (other.isShared() || other.isVisible())) || (one.isVisible() && other.isShared());
-  }
-
-  /// Whether a thread that runs alone computes the same in both orders.
-  bool areIndependent(const Effects &one, const Effects &other) const {
-    if (!set_intersection(one.writes, other.writes).empty() || !set_intersection(one.writes, other.reads).empty() ||
-        !set_intersection(one.reads, other.writes).empty() || (one.isVisible() && other.isVisible()))
-      return false;
-    for (const OperationCall &first : one.calls)
-      for (const OperationCall &second : other.calls) {
-        std::array roles{code.roles.of(first), code.roles.of(second)};
-        auto countOf = [&](ArrayRef<CallRole> some) {
-          return count_if(roles, [&](CallRole role) { return is_contained(some, role); });
-        };
-        // To call a provider under its own lock, or not, changes only who waits.
-        bool commute = countOf(CallRole::Read) == 2 || countOf({CallRole::Take, CallRole::Release}) == 1 ||
-                       (countOf(CallRole::Read) == 1 && countOf(CallRole::Enlist) == 1);
-        if ((providerKeyOf(first) == providerKeyOf(second) && !commute) || code.roles.affects(first, second) ||
-            code.roles.affects(second, first))
-          return false;
-      }
-    return true;
   }
 
   /// A lock protects what is done under it, and no goal need say so. What can block while the lock is held may leave.
@@ -73,7 +54,7 @@ private:
   }
 
   bool mayChangePlaces(const Effects &earlier, const Effects &later) const {
-    if (!areIndependent(earlier, later) || earlier.isEndless || later.isEndless)
+    if ((earlier.isVisible() && later.isVisible()) || earlier.isEndless || later.isEndless)
       return false;
     for (auto [one, other] : {std::pair(&earlier, &later), {&later, &earlier}}) {
       // What passes a way out runs more or less often.

@@ -1,15 +1,10 @@
 //===- SyncRetests.cpp - Tests that are repeated after a wait -------------===//
 //
-// What a thread has found out may no longer hold when it has waited, or has got a lock. A thread that runs alone gets
-// the same answer twice, as long as it changes nothing that the test reads.
+// What a thread has found out may no longer hold when it has waited, or has got a lock.
 //
 //===----------------------------------------------------------------------===//
 
 #include "SyncCode.h"
-
-#include "Contents.h"
-
-#include "llvm/ADT/SetOperations.h"
 
 using namespace llvm;
 
@@ -37,32 +32,9 @@ public:
   }
 
 private:
-  bool changesAnswer(const Effects &effects) const {
-    for (const OperationCall &call : effects.calls)
-      for (const OperationCall &asked : test.calls)
-        if (code.roles.affects(call, asked) ||
-            (providerKeyOf(call) == providerKeyOf(asked) &&
-             !is_contained({CallRole::Read, CallRole::Take, CallRole::Release, CallRole::Wait}, code.roles.of(call))))
-          return true;
-    return !set_intersection(effects.writes, test.reads).empty();
-  }
-
-  /// Whether a second round of the body would leave other values than the first. `waiting++` and `waiting--` cancel.
-  bool countsRounds() const {
-    StringMap<int> balances;
-    for (const ast::SimpleStatement *store : body.stores) {
-      StringRef target = store->target->parts.front().name;
-      if (!store->value)
-        balances[target] += store->op == ast::BinaryOperator::Add ? 1 : -1;
-      else if (store->op || is_contained(Contents(store->value).freeNames(), target))
-        return true;
-    }
-    return any_of(balances, [](const auto &balance) { return balance.second != 0; });
-  }
-
   /// `if (empty) wait();` becomes a loop.
   void loopAroundWait() {
-    if (!code.waits(body) || body.jumps || body.isVisible() || changesAnswer(body) || countsRounds())
+    if (!code.waits(body) || body.jumps || body.isVisible())
       return;
     StringRef text = block.text(at), keyword = text.take_front(strlen("if"));
     code.add(EditKind::Sibling, block, at, {code.edit(keyword, "while")},
@@ -76,7 +48,7 @@ private:
     if (!body.jumps || !isa<ast::ReturnStatement, ast::JumpStatement>(last))
       return;
     std::vector<std::string> releases;
-    for (size_t next = at + 1; next < block.size() && !changesAnswer(block.effects[next]); ++next) {
+    for (size_t next = at + 1; next < block.size(); ++next) {
       for (const OperationCall &call : block.effects[next].calls)
         if (code.roles.of(call) == CallRole::Take)
           releases.push_back(textOfCall(code.roles.releaseOf(call)));
@@ -99,7 +71,7 @@ private:
 
   /// In `if (!ready) { lock(); prepare; unlock(); }`, the test is repeated around what is done under the lock.
   void repeatUnderLock(const SyncCode::Block &inner) {
-    for (size_t take = 0; take < inner.size() && !changesAnswer(inner.effects[take]); ++take) {
+    for (size_t take = 0; take < inner.size(); ++take) {
       if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&inner.statement(take))) {
         ArrayRef<const ast::Statement *> held = statementsUnder(*locked);
         if (!held.empty())

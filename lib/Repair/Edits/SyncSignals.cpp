@@ -15,7 +15,7 @@ public:
   void addEditsWith(const OperationCall &call) {
     std::string text = textOfCall(call);
     for (size_t at = 0; at <= block.size(); ++at) {
-      if (isWantedAt(call, at) && !changesLaterResult(call, at))
+      if (isWantedAt(call, at))
         code.add(EditKind::Insert, block, at, {code.insertion(*block.row, at, text)},
                  cat(quote(text), " is put in", placeIn(*block.row, at)))
             .extent = isEndOfSection(at) ? 0 : 1;
@@ -58,15 +58,6 @@ private:
     };
     return code.callsProvider(*block.owner, wake, CallRole::Wait) &&
            none_of(ArrayRef(block.effects).take_front(at), hasNews);
-  }
-
-  /// Whether the rest of the block asks the provider for something that a new call would change.
-  bool changesLaterResult(const OperationCall &call, size_t at) const {
-    return any_of(drop_begin(block.effects, at), [&](const Effects &effects) {
-      return !code.waits(effects) && any_of(effects.calls, [&](const OperationCall &later) {
-        return code.roles.of(later) == CallRole::Read && code.roles.affects(call, later);
-      });
-    });
   }
 
   bool isWantedAt(const OperationCall &call, size_t at) const {

@@ -356,10 +356,14 @@ BehaviorChange compare(const Behavior &before, const Behavior &after) {
 }
 
 std::string describeRun(const BadRun &run, const LabelTable &labels) {
-  constexpr ptrdiff_t AtEachEnd = 6;
   std::vector<StringRef> steps;
   for (LabelId label : run.steps)
     steps.push_back(labels.plainText(label));
+  return describeSteps(std::move(steps));
+}
+
+std::string describeSteps(std::vector<StringRef> steps) {
+  constexpr ptrdiff_t AtEachEnd = 6;
   if (std::ssize(steps) > 2 * AtEachEnd + 1)
     *steps.erase(steps.begin() + AtEachEnd, steps.end() - AtEachEnd - 1) = "...";
   return steps.empty() ? "no action" : join(steps, ", ");

@@ -2,7 +2,12 @@
 
 #include "Claims.h"
 
+#include "RepairLog.h"
+
+#include "tenon/Core/Lts/Minimize.h"
+
 #include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -11,32 +16,31 @@ namespace tenon {
 /// All claims about one goal get the work of so many whole systems.
 static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
 
-std::optional<ClaimProver::Explored> ClaimProver::explore(StringRef property, Lowering &lowering) {
-  std::unique_ptr<StateSpace> space = regret.spaceFor(terms.system, property, lowering, /*showsStores=*/true);
-  if (!space)
-    return std::nullopt;
-  std::optional<StateId> count = exploreWhole(*space, WholeSystemWork);
-  // To read a text again takes about as long as this part of a whole system.
-  work += space->work + WholeSystemWork / 100;
-  if (!count)
-    return std::nullopt;
-  return Explored{std::move(space), BitVector(*count, true), {}};
+std::optional<EventGraph> ClaimProver::explore(StringRef property, Lowering &lowering) {
+  return EventGraph::explore(terms.system, lowering, regret.optionsFor(property), events, work);
 }
 
 bool ClaimProver::isExplored() {
-  if (watched)
-    return !watched->empty();
-  watched.emplace();
+  if (!events.isOfFaulty)
+    return !watched.empty();
   for (const std::string &property : terms.properties) {
-    std::optional<Explored> one = explore(property, faulty.lowering());
+    std::optional<EventGraph> one = explore(property, faulty.lowering());
     if (!one) {
-      watched->clear();
-      return false;
+      watched.clear();
+      break;
     }
-    one->good = goodStatesOf(*one->space, one->all.size(), terms.ending);
-    watched->push_back(std::move(*one));
+    watched.emplace_back(std::move(*one)).findGoodStates(terms.ending);
   }
-  return true;
+  events.isOfFaulty = false;
+  return !watched.empty();
+}
+
+const EventGraph &ClaimProver::wholeFaulty() {
+  if (!unwatched) {
+    SaveAndRestore recording(events.isOfFaulty, true);
+    unwatched.emplace(terms.properties.front().empty() ? std::nullopt : explore("", faulty.lowering()));
+  }
+  return *unwatched ? **unwatched : watched.front();
 }
 
 bool ClaimProver::canProve() {
@@ -44,86 +48,175 @@ bool ClaimProver::canProve() {
 }
 
 bool ClaimProver::hasGoodRuns() const {
-  return !terms.isVacuous && all_of(*watched, [](const Explored &one) { return one.good.any(); });
+  return !terms.isVacuous && all_of(watched, std::mem_fn(&EventGraph::hasGoodRuns));
 }
 
-RunInclusion ClaimProver::compare(const Explored &repaired, Demand demand) {
-  LabelTable &labels = *repaired.space->labels;
-  // Each rule of synchronization has its own label, whose number an edit may change.
-  DenseSet<LabelId> known;
-  for (LabelId action : make_first_range(watched->front().space->partners))
-    known.insert(labels.plain(action));
-  DenseMap<LabelId, LabelId> seenAs;
-  auto view = [&](const StateSpace::Edge &edge) {
-    if (edge.label == LabelTable::Tau || (demand.isAboutWaiting && edge.isQuiet))
-      return LabelTable::Tau;
-    auto [entry, isNew] = seenAs.try_emplace(edge.label, LabelTable::Tau);
-    // Stores are no actions of the faulty model, and neither is taking a message out of a new buffer.
-    if (isNew && !is_contained(demand.exempt, lastWordOf(labels.path(edge.action))) &&
-        (!(demand.isAboutWaiting || demand.ignoresStores) || known.contains(labels.plain(edge.action))))
-      entry->second = labels.plain(labels.scope(edge.action) != 0 ? edge.action : edge.label);
-    return entry->second;
-  };
+//===----------------------------------------------------------------------===//
+// Comparisons
+//===----------------------------------------------------------------------===//
+
+RunInclusion ClaimProver::follow(ArrayRef<Lts> leaders, const Lts &follower, Leeway leeway) {
+  work += (leaders.size() * leaders.front().transitionCount() + follower.transitionCount()) / 2;
+  RunInclusion result = findLostRun(leaders, follower, events, leeway, work, work + WholeSystemWork);
+  if (!result.holds())
+    logRepair([&] {
+      return result.lost ? "only one version has " + events.describe(*result.lost) : "the runs are too many to compare";
+    });
+  return result;
+}
+
+RunInclusion ClaimProver::keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway) {
   std::vector<Lts> before;
-  for (const Explored &one : *watched) {
-    before.push_back(runsOf(*one.space, demand.hasBadRuns ? one.all : one.good, view, demand.isAboutWaiting));
-    work += before.back().transitionCount();
-  }
-  Lts after = runsOf(*repaired.space, repaired.all, view, /*uninterrupted=*/false);
-  return findLostRun(before, after, work, work + WholeSystemWork);
+  for (const EventGraph &one : watched)
+    before.push_back(one.runs(view, choice));
+  return follow(before, repaired.runs(view), leeway);
 }
 
-std::string ClaimProver::proveClaim(const Revision &revision, const Explored &repaired) {
-  switch (revision.repair.kind) {
-  case RepairKind::Synchronization:
-    if (!compare(repaired, {revision.exempt, /*isAboutWaiting=*/true}).holds())
-      return "";
-    return "each thread computes what it did, and the good runs in which none is interrupted are kept";
-  case RepairKind::Condition:
-    // To keep all good runs says nothing if they are not known, if there are none, or if the edit only lets a step go
-    // without waiting.
-    if (!terms.hasAskedGoal || !hasGoodRuns() || !compare(repaired, {}).holds() ||
-        (!terms.failsByStep && !compare(repaired, {.hasBadRuns = true}).lost))
-      return "";
-    return "all good runs are kept";
-  case RepairKind::Slip: {
-    auto isKeptWithout = [&](ArrayRef<std::string> words) { return compare(repaired, {words}).holds(); };
-    // Of two steps that change places, one was misplaced.
-    if (revision.has(EditKind::Exchange) ? none_of(revision.exempt, isKeptWithout) : !isKeptWithout(revision.exempt))
-      return "";
-    return revision.evidence + ", and the good runs are kept apart from this";
-  }
-  case RepairKind::Hole:
-  case RepairKind::Guess:
+bool ClaimProver::isAbout(EventId event, ArrayRef<std::string> words) const {
+  return events[event].kind <= RunEvent::Kind::Receipt &&
+         is_contained(words, lastWordOf(faulty.theModel().labels->path(events[event].action)));
+}
+
+EventId ClaimProver::inFull(EventId event, ArrayRef<std::string> exempt) {
+  using enum RunEvent::Kind;
+  RunEvent::Kind kind = events[event].kind;
+  if (kind == ThreadEnd || kind == Failure || (kind == Store && events[event].isNew) || isAbout(event, exempt))
+    return LabelTable::Tau;
+  return kind <= Call ? events.byAnyone(event) : event;
+}
+
+/// A thread whose code is as it was computes what it did. An edit of anything else may concern them all.
+uint64_t ClaimProver::editedThreads(const Revision &revision, const EventGraph &repaired) const {
+  EventRecorder &before = *watched.front().recorder;
+  uint64_t all = before.allThreads() | repaired.recorder->allThreads(), edited = 0;
+  const SystemModel *system = faulty.theModel().findSystem(terms.system);
+  for (auto [position, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
+    if (revision.changed.contains(leaf.component ? leaf.component->declaredName : StringRef(leaf.definition)))
+      edited |= before.threadAt(position) != 0 ? before.threadAt(position) : all;
+  return edited != 0 ? edited : all;
+}
+
+//===----------------------------------------------------------------------===//
+// Claims
+//===----------------------------------------------------------------------===//
+
+std::string ClaimProver::proveSynchronization(const Revision &revision, const EventGraph &repaired) {
+  using enum RunEvent::Kind;
+  bool moves = revision.has({EditKind::Exchange, EditKind::Move, EditKind::Mirror}), hasHalted = false;
+  auto isWork = [&](EventId id) {
+    const RunEvent &event = events[id];
+    return !event.isMeans && !(event.kind == Store && event.isNew) && !isAbout(id, revision.exempt);
+  };
+  auto ofAll = [&](EventId id) { return isWork(id) && inFull(id) != LabelTable::Tau ? id : LabelTable::Tau; };
+  if (!events.tellsThreadsApart() ||
+      !keeps(repaired, ofAll, {.onlyGood = true, .onlyUninterrupted = true}, {moves}).holds())
     return "";
+  for (uint64_t rest = editedThreads(revision, repaired); rest != 0; rest &= rest - 1) {
+    uint64_t thread = uint64_t(1) << countr_zero(rest);
+    auto partOf = [&](const EventGraph &graph, RunChoice choice, bool showsFailure) {
+      auto view = [&](EventId id) {
+        bool counts = isWork(id) && (events[id].threads & thread) && (showsFailure || events[id].kind != Failure);
+        return counts ? id : LabelTable::Tau;
+      };
+      // Most steps of the others make no difference to one thread.
+      Lts part = graph.runs(view, choice);
+      work += part.transitionCount();
+      return cantFail(minimized(part, Equivalence::Branching, Budget()));
+    };
+    // The thread does nothing new. A missing release or wakeup may have kept it from some of its code in all runs.
+    Lts after = partOf(repaired, {}, /*showsFailure=*/false);
+    RunInclusion old = follow(after, partOf(wholeFaulty(), {}, /*showsFailure=*/true), {moves, /*excusesHalt=*/!moves});
+    if (!old.holds())
+      return "";
+    hasHalted |= old.hasHalted;
+    // A statement that moves must not lead the thread another way, even if the old way was a wrong one.
+    if (moves &&
+        !follow(partOf(wholeFaulty(), {.onlyUninterrupted = true}, /*showsFailure=*/false), after, {moves}).holds())
+      return "";
   }
-  llvm_unreachable("all kinds are listed");
+  return formatv("each thread computes what it did{0}, and the good runs in which none is interrupted are kept",
+                 hasHalted ? " as far as it came" : "");
+}
+
+std::string ClaimProver::proveCondition(const EventGraph &repaired) {
+  auto view = [&](EventId event) { return inFull(event); };
+  // To keep all good runs says nothing if they are not known, if there are none, or if the edit only lets a step go
+  // without waiting.
+  if (!terms.hasAskedGoal || !hasGoodRuns() || !keeps(repaired, view, {.onlyGood = true}).holds() ||
+      (!terms.failsByStep && !keeps(repaired, view, {}).lost))
+    return "";
+  // A new way could skip the very stores that the goal judges.
+  auto withoutEnd = [&](EventId id) { return events[id].kind == RunEvent::Kind::End ? LabelTable::Tau : inFull(id); };
+  if (terms.looksAtValues && !follow(repaired.runs(withoutEnd), wholeFaulty().runs(withoutEnd)).holds())
+    return "";
+  return "all good runs are kept";
+}
+
+std::string ClaimProver::proveSlip(const Revision &revision, const EventGraph &repaired) {
+  auto isKeptWithout = [&](ArrayRef<std::string> words) {
+    return keeps(repaired, [&](EventId event) { return inFull(event, words); }, {.onlyGood = true}).holds();
+  };
+  // Of two steps that change places, one was misplaced.
+  if (revision.has(EditKind::Exchange) ? none_of(revision.exempt, isKeptWithout) : !isKeptWithout(revision.exempt))
+    return "";
+  return revision.evidence + ", and the good runs are kept apart from this";
 }
 
 void ClaimProver::vouch(Revision &revision, Lowering &version) {
-  std::optional<Explored> repaired = canProve() ? explore("", version) : std::nullopt;
-  std::string claim = repaired ? proveClaim(revision, *repaired) : "";
+  std::optional<EventGraph> repaired = canProve() ? explore("", version) : std::nullopt;
+  RepairKind &kind = revision.repair.kind;
+  std::string claim;
+  if (repaired && kind == RepairKind::Synchronization)
+    claim = proveSynchronization(revision, *repaired);
+  else if (repaired && kind == RepairKind::Condition)
+    claim = proveCondition(*repaired);
+  else if (repaired && kind == RepairKind::Slip)
+    claim = proveSlip(revision, *repaired);
   if (claim.empty())
-    revision.repair.kind = RepairKind::Guess;
+    kind = RepairKind::Guess;
   else
     revision.repair.grounds = {claim};
 }
 
+//===----------------------------------------------------------------------===//
+// Doubts
+//===----------------------------------------------------------------------===//
+
+namespace {
+/// A lost run is shown with as little as it takes.
+enum class RunDetail { OldActions, ActionsAndCalls, Stores };
+} // namespace
+
+static bool isShownWith(const RunEvent &event, RunDetail detail) {
+  using enum RunEvent::Kind;
+  if (event.text.empty() || event.kind == Lock || (event.kind == Store && event.isMeans))
+    return false;
+  if (event.kind == Store || event.kind == Link)
+    return detail == RunDetail::Stores;
+  return detail != RunDetail::OldActions || (event.kind != Call && !event.isNew);
+}
+
 std::string ClaimProver::describeDoubt(Lowering &version) {
-  std::optional<Explored> repaired = isExplored() ? explore("", version) : std::nullopt;
-  if (repaired && !hasGoodRuns())
+  constexpr const char *TooLarge = "there are too many states or values to show that it keeps the good runs";
+  std::optional<EventGraph> repaired = isExplored() ? explore("", version) : std::nullopt;
+  if (!repaired)
+    return TooLarge;
+  if (!hasGoodRuns())
     return "no run of the faulty model is good, so none shows what was meant";
-  RunInclusion kept{/*isDecided=*/false, std::nullopt};
-  for (bool ignoresStores : {true, false}) {
-    if (repaired)
-      kept = compare(*repaired, {.ignoresStores = ignoresStores});
-    if (kept.lost)
-      return formatv("it {0} the {1}run {2}",
-                     ignoresStores || repaired->space->sharedProviders == 0 ? "loses" : "stores something else in",
-                     terms.hasAllGoals ? "good " : "", describeRun({false, *kept.lost}, *repaired->space->labels));
+  // A run that can go on to meet each of two properties may not be able to meet both.
+  const char *good = terms.hasAllGoals && watched.size() == 1 ? "good " : "";
+  RunInclusion kept;
+  for (RunDetail detail : {RunDetail::OldActions, RunDetail::ActionsAndCalls, RunDetail::Stores}) {
+    auto view = [&](EventId event) { return isShownWith(events[event], detail) ? inFull(event) : LabelTable::Tau; };
+    kept = keeps(*repaired, view, {.onlyGood = true});
+    if (!kept.lost)
+      continue;
+    const char *counted = detail == RunDetail::Stores            ? "if stores count, "
+                          : detail == RunDetail::ActionsAndCalls ? "if calls and new actions count, "
+                                                                 : "";
+    return formatv("{0}it loses the {1}run {2}", counted, good, events.describe(*kept.lost));
   }
-  return kept.isDecided ? "it keeps the good runs, but nothing shows that it is the change that was meant"
-                        : "there are too many states or values to show that it keeps the good runs";
+  return kept.isDecided ? "it keeps the good runs, but nothing shows that it is the change that was meant" : TooLarge;
 }
 
 std::vector<std::string> ClaimProver::doubtsAbout(const FoundRepair &guess, Lowering &version,

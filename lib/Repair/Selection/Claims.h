@@ -1,6 +1,6 @@
 //===- Claims.h - What Tenon can prove about a repair ---------------------===//
 //
-// A repair is vouched for if its form allows a claim, and if it keeps the good runs that this claim speaks of.
+// The form of an edit proposes a claim, and the runs of the two versions decide whether it is true.
 // docs/repair.md has the claims.
 //
 //===----------------------------------------------------------------------===//
@@ -8,8 +8,9 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 #define TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 
-#include "GoodRuns.h"
+#include "EventGraph.h"
 #include "Regret.h"
+#include "RunInclusion.h"
 
 namespace tenon {
 
@@ -23,8 +24,9 @@ struct GoodRunTerms {
   bool failsByStep =
       false;              ///< The goal that is repaired is violated by a step that happens, and not by one that lacks.
   bool isVacuous = false; ///< No run meets that goal.
-  bool hasAskedGoal = true; ///< That goal was not left out.
-  bool hasAllGoals = true;  ///< No goal was left out.
+  bool hasAskedGoal = true;   ///< That goal was not left out.
+  bool hasAllGoals = true;    ///< No goal was left out.
+  bool looksAtValues = false; ///< The goal that is repaired tests variables.
 };
 
 /// Compares versions of a model with the good runs of the faulty one, which it explores once.
@@ -42,30 +44,31 @@ public:
   std::vector<std::string> doubtsAbout(const FoundRepair &guess, Lowering &version, const RepairSettings &settings);
 
 private:
-  struct Explored {
-    std::unique_ptr<StateSpace> space;
-    llvm::BitVector all, good;
-  };
-  /// Says which runs have to be kept, and what of them.
-  struct Demand {
-    llvm::ArrayRef<std::string> exempt = {}; ///< Actions with these words do not count.
-    bool isAboutWaiting = false;             ///< Only the visible actions of uninterrupted runs count.
-    bool hasBadRuns = false;
-    bool ignoresStores = false;
-  };
-
-  std::optional<Explored> explore(llvm::StringRef property, Lowering &lowering);
+  std::optional<EventGraph> explore(llvm::StringRef property, Lowering &lowering);
   bool isExplored();
+  /// The faulty model, whose runs go on behind a violation unless that makes it too large.
+  const EventGraph &wholeFaulty();
   bool hasGoodRuns() const;
-  RunInclusion compare(const Explored &repaired, Demand demand);
-  /// Returns the sentence that has been proved, or nothing.
-  std::string proveClaim(const Revision &revision, const Explored &repaired);
+  RunInclusion follow(llvm::ArrayRef<Lts> leaders, const Lts &follower, Leeway leeway = {});
+  /// Whether a version has some runs of the faulty model.
+  RunInclusion keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway = {});
+  bool isAbout(EventId event, llvm::ArrayRef<std::string> words) const;
+  /// The view of all that a run of the whole system does, apart from the actions with some words.
+  EventId inFull(EventId event, llvm::ArrayRef<std::string> exempt = {});
+  uint64_t editedThreads(const Revision &revision, const EventGraph &repaired) const;
+
+  // These return the sentence that has been proved, or nothing.
+  std::string proveSynchronization(const Revision &revision, const EventGraph &repaired);
+  std::string proveCondition(const EventGraph &repaired);
+  std::string proveSlip(const Revision &revision, const EventGraph &repaired);
   std::string describeDoubt(Lowering &version);
 
   LoadedModel &faulty;
   const Regret &regret;
   GoodRunTerms terms;
-  std::optional<std::vector<Explored>> watched; ///< It has one for each property, or none if one is too large.
+  RunEvents events;
+  std::vector<EventGraph> watched; ///< It has one for each property, or none if one is too large.
+  std::optional<std::optional<EventGraph>> unwatched;
   uint64_t work = 0;
 };
 

@@ -42,10 +42,8 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWor
   if (edit.claim == RepairKind::Synchronization)
     return;
   if (!edit.condition.empty()) {
-    // A branch may skip the stores that a goal looks at, and the runs do not show a thread's own variables.
-    bool mayForge = facts.areValuesWatched && !restricts(edit.kind) && !edit.isInGuard;
     bool holdsUpOthers = edit.kind == EditKind::Turns;
-    edit.claim = facts.isRace || mayForge || holdsUpOthers ? RepairKind::Guess : RepairKind::Condition;
+    edit.claim = facts.isRace || holdsUpOthers ? RepairKind::Guess : RepairKind::Condition;
     return;
   }
   bool exchanges = edit.kind == EditKind::Exchange || edit.kind == EditKind::Mirror;
@@ -59,7 +57,7 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWor
     edit.claim = RepairKind::Slip;
     edit.evidence = formatv("a partner has been doing `{0}` alone", edit.actions.front());
   }
-  // A call or a store does work that the runs need not show.
+  // A slip is about an action, and not about a call or a store.
   auto doesWork = [&](const std::string &action) { return action.empty() || facts.calls.contains(action); };
   if (facts.isRace || any_of(edit.actions, doesWork))
     edit.claim = RepairKind::Guess;

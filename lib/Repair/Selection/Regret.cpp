@@ -68,9 +68,11 @@ LtsRef Regret::processOf(StringRef formula) const {
 
 std::unique_ptr<StateSpace> Regret::spaceFor(StringRef system, StringRef property, Lowering &lowering,
                                              bool showsStores) const {
-  return spaceOf(
-      system, lowering,
-      {property, /*showsHidden=*/true, settings.check.meaning.reading, numbers, processOf(property), showsStores});
+  return spaceOf(system, lowering, optionsFor(property, showsStores));
+}
+
+SpaceOptions Regret::optionsFor(StringRef property, bool showsStores) const {
+  return {property, /*showsHidden=*/true, settings.check.meaning.reading, numbers, processOf(property), showsStores};
 }
 
 void Regret::allowFor(const RepairQuestion &violated) {

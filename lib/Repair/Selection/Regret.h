@@ -42,6 +42,7 @@ public:
 
   /// The property process of a safety formula over actions, or null if the name is none of these.
   LtsRef processOf(llvm::StringRef formula) const;
+  SpaceOptions optionsFor(llvm::StringRef property, bool showsStores = false) const;
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 

@@ -15,7 +15,8 @@ ClaimProver &Vouching::claims() {
                      faulty.failsByStep(faulty.question),
                      faulty.isOnlyVacuous(),
                      faulty.isTraceAim(faulty.question),
-                     faulty.isTraceAim(faulty.question)};
+                     faulty.isTraceAim(faulty.question),
+                     faulty.looksAtValues()};
   for (const Aim &aim : faulty.aims) {
     const RepairQuestion &asked = aim.question;
     if (asked.system != faulty.question.system || aim.before == Verdict::Holds)

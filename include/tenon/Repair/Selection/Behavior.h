@@ -87,6 +87,7 @@ BehaviorChange compare(const Behavior &before, const Behavior &after);
 
 /// Prints a run as `a, b, c`, leaving out the middle of a long one.
 std::string describeRun(const BadRun &run, const LabelTable &labels);
+std::string describeSteps(std::vector<llvm::StringRef> steps);
 
 } // namespace tenon
 

@@ -1,7 +1,7 @@
-//===- QueueTexts.h - Shared channels as people see them ------------------===//
+//===- tenon/Check/Runs/QueueTexts.h - Shared channels as people see them -===//
 
-#ifndef TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
-#define TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
+#ifndef TENON_CHECK_RUNS_QUEUETEXTS_H
+#define TENON_CHECK_RUNS_QUEUETEXTS_H
 
 #include "tenon/Check/Runs/Run.h"
 
@@ -13,6 +13,9 @@ bool belongsToQueue(VariableId id, llvm::ArrayRef<ProgramVariable> variables);
 /// The name of a queue, such as `net[1][0]`, given the first variable of its channel and its position among all queues.
 std::string queueName(const ProgramVariable &first, size_t position);
 
+/// The messages in each queue of a channel whose variables come first among `values`. A doubled one is listed twice.
+std::vector<std::vector<std::string>> queuedMessages(DataType type, llvm::ArrayRef<DataValue> values);
+
 /// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from what they were `before`.
 /// Without such values, it takes those that are not empty.
 void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,
@@ -20,4 +23,4 @@ void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<Progr
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_RUNS_QUEUETEXTS_H
+#endif // TENON_CHECK_RUNS_QUEUETEXTS_H

@@ -1,0 +1,99 @@
+//===- EventGraph.cpp - All runs of a system, as events -------------------===//
+
+#include "EventGraph.h"
+
+#include "tenon/Repair/Selection/Behavior.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<EventGraph> EventGraph::explore(StringRef system, Lowering &lowering, SpaceOptions options,
+                                              RunEvents &events, uint64_t &work) {
+  EventGraph graph;
+  graph.events = &events;
+  graph.recorder = std::make_shared<EventRecorder>(events, *lowering.theModel().labels);
+  options.observer = graph.recorder;
+  graph.space = spaceOf(system, lowering, options);
+  if (!graph.space)
+    return std::nullopt;
+  for (LabelId action : make_first_range(graph.space->partners))
+    events.isNew(RunEvent::Kind::Action, graph.space->labels->plainText(action));
+  std::optional<StateId> count = exploreWhole(*graph.space, WholeSystemWork);
+  // To read a text again takes about as long as this part of a whole system.
+  work += graph.space->work + WholeSystemWork / 100;
+  if (!count)
+    return std::nullopt;
+  graph.count = *count;
+  return graph;
+}
+
+namespace {
+
+/// Writes steps into a transition system as a view sees them.
+class ChainBuilder : public LtsBuilder {
+public:
+  ChainBuilder(const RunEvents &events, EventView view) : LtsBuilder(events.labels), view(view) {}
+
+  /// Without a target, the run stops behind the step.
+  void addStep(StateId from, ArrayRef<EventId> events, std::optional<StateId> to) {
+    EventId last = LabelTable::Tau;
+    for (EventId event : events) {
+      auto [entry, isNew] = seenAs.try_emplace(event);
+      if (isNew)
+        entry->second = view(event);
+      if (entry->second == LabelTable::Tau)
+        continue;
+      if (last != LabelTable::Tau) {
+        StateId middle = addState();
+        add(std::exchange(from, middle), last, middle);
+      }
+      last = entry->second;
+    }
+    if (to || last != LabelTable::Tau)
+      add(from, last, to ? *to : addState());
+  }
+
+private:
+  EventView view;
+  DenseMap<EventId, EventId> seenAs;
+};
+
+} // namespace
+
+Lts EventGraph::runs(EventView view, RunChoice choice) const {
+  using Turn = std::pair<StateId, uint64_t>; // It has a state, and the threads that are in the middle of their work.
+  EventId end = events->add({RunEvent::Kind::End, "", 0, "(end)"});
+  ChainBuilder builder(*events, view);
+  std::vector<Turn> turns{{0, 0}};
+  DenseMap<Turn, StateId> numbers{{turns.front(), builder.addState()}};
+  for (size_t done = 0; done < turns.size(); ++done) {
+    Turn turn = turns[done];
+    StateId from = numbers[turn];
+    ArrayRef<SpaceEdge> edges = space->edges(turn.first);
+    if (edges.empty() && space->mayRest(turn.first))
+      builder.addStep(from, end, std::nullopt);
+    bool goesOn = any_of(edges, [&](const SpaceEdge &edge) { return (edge.movers & turn.second) && !edge.isCrash; });
+    for (const SpaceEdge &edge : edges) {
+      if ((choice.onlyGood && (edge.target == ErrorState || !good[edge.target])) ||
+          (goesOn && edge.movers && !(edge.movers & turn.second)))
+        continue;
+      if (edge.target == ErrorState) {
+        builder.addStep(from, recorder->eventsOf(edge), std::nullopt);
+        continue;
+      }
+      Turn next{edge.target, 0};
+      if (choice.onlyUninterrupted && !space->isQuiescent(edge.target))
+        next.second = (edge.movers ? edge.movers : turn.second) & ~space->resting(edge.target);
+      auto [entry, isNew] = numbers.try_emplace(next);
+      if (isNew) {
+        turns.push_back(next);
+        entry->second = builder.addState();
+      }
+      builder.addStep(from, recorder->eventsOf(edge), entry->second);
+    }
+  }
+  return builder.build("");
+}
+
+} // namespace tenon

@@ -1,0 +1,151 @@
+//===- RunInclusion.cpp - Whether one system can follow the runs of another -===//
+
+#include "RunInclusion.h"
+
+#include "tenon/Core/Lts/Subsets.h"
+#include "tenon/Support/SearchTree.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// A transition system that is made deterministic on demand.
+class EventSubsets {
+public:
+  EventSubsets(const Lts &lts, uint64_t &work) : lts(lts), sets(lts, Subsets::OnError::Drop), work(work) {
+    sets.initial();
+  }
+
+  /// The events that are possible in a set. The initial one has the number 0.
+  const std::vector<EventId> &eventsIn(Subsets::Id set) {
+    auto [entry, isNew] = possible.try_emplace(set);
+    for (const Subsets::Move &move : isNew ? sets.movesOf(set) : ArrayRef<Subsets::Move>())
+      entry->second.push_back(lts.alphabet().label(move.action));
+    return entry->second;
+  }
+
+  std::optional<Subsets::Id> after(Subsets::Id set, EventId event) {
+    ++work;
+    auto [entry, isNew] = targets.try_emplace({set, event});
+    if (std::optional<Action> action = isNew ? lts.alphabet().find(event) : std::nullopt) {
+      if (Subsets::Id reached = sets.after(set, *action); !sets[reached].empty())
+        entry->second = reached;
+      // A member of a set costs much less than an edge of a space, which is the unit.
+      work += (sets[set].size() + sets.lastEffort().silentSteps) / 8;
+    }
+    return entry->second;
+  }
+
+private:
+  const Lts &lts;
+  Subsets sets;
+  uint64_t &work;
+  std::map<Subsets::Id, std::vector<EventId>> possible;
+  DenseMap<std::pair<Subsets::Id, EventId>, std::optional<Subsets::Id>> targets;
+};
+
+/// One way to have followed a run.
+struct Following {
+  struct Early {
+    EventId event;
+    unsigned passed = 0; ///< It has been done ahead of so many events of its thread.
+    auto operator<=>(const Early &) const = default;
+  };
+  Subsets::Id set = 0;
+  std::vector<Early> early = {}; ///< The follower has done these, and the run has yet to.
+
+  auto operator<=>(const Following &) const = default;
+};
+
+class RunFollower {
+public:
+  RunFollower(const Lts &lts, const RunEvents &events, bool reorders, uint64_t &work, uint64_t maxWork)
+      : sets(lts, work), events(events), maxDistance(reorders ? 8 : 0), work(work), maxWork(maxWork) {}
+
+  std::set<Following> after(const std::set<Following> &ways, EventId event) {
+    std::set<Following> next;
+    for (const Following &way : ways)
+      follow(way, event, next);
+    return next;
+  }
+
+  bool hasHalted(const std::set<Following> &ways) {
+    return all_of(ways, [&](const Following &way) { return sets.eventsIn(way.set).empty(); });
+  }
+
+private:
+  bool shareThread(EventId one, EventId other) const { return (events[one].threads & events[other].threads) != 0; }
+
+  void follow(Following way, EventId event, std::set<Following> &next) {
+    for (auto early = way.early.begin(); early != way.early.end(); ++early) {
+      if (early->event == event) {
+        way.early.erase(early);
+        next.insert(std::move(way));
+        return;
+      }
+      early->passed += shareThread(early->event, event);
+      if (early->passed > maxDistance || !events.commute(early->event, event))
+        return;
+    }
+    runAheadTo(event, way, next);
+  }
+
+  void runAheadTo(EventId event, const Following &way, std::set<Following> &next) {
+    if (std::optional<Subsets::Id> reached = sets.after(way.set, event))
+      next.insert({*reached, way.early});
+    if (way.early.size() >= maxDistance || work > maxWork)
+      return;
+    for (EventId other : sets.eventsIn(way.set))
+      if (shareThread(other, event) && events.commute(other, event)) {
+        Following further{*sets.after(way.set, other), way.early};
+        further.early.push_back({other});
+        runAheadTo(event, further, next);
+      }
+  }
+
+  EventSubsets sets;
+  const RunEvents &events;
+  unsigned maxDistance;
+  uint64_t &work, maxWork;
+};
+
+} // namespace
+
+RunInclusion findLostRun(ArrayRef<Lts> leaders, const Lts &follower, const RunEvents &events, Leeway leeway,
+                         uint64_t &work, uint64_t maxWork) {
+  std::deque<EventSubsets> leading;
+  for (const Lts &lts : leaders)
+    leading.emplace_back(lts, work);
+  RunFollower following(follower, events, leeway.reorders, work, maxWork);
+  using Position = std::pair<std::vector<Subsets::Id>, std::set<Following>>;
+  SearchTree<Position, EventId, std::set<Position>> tree({std::vector<Subsets::Id>(leaders.size()), {Following()}});
+  RunInclusion result;
+  for (size_t node = 0; node < tree.size(); ++node) {
+    auto [sets, ways] = tree[node];
+    for (EventId event : leading.front().eventsIn(sets.front())) {
+      std::vector<Subsets::Id> reached;
+      for (auto [leader, set] : zip(leading, sets))
+        if (std::optional<Subsets::Id> next = leader.after(set, event))
+          reached.push_back(*next);
+      if (reached.size() < leaders.size())
+        continue;
+      std::set<Following> followed = following.after(ways, event);
+      work += followed.size();
+      if (work > maxWork)
+        return {/*isDecided=*/false};
+      if (!followed.empty())
+        tree.add({std::move(reached), std::move(followed)}, node, event);
+      else if (leeway.excusesHalt && following.hasHalted(ways))
+        result.hasHalted = true;
+      else
+        return {/*isDecided=*/true, tree.pathTo(node, {event})};
+    }
+  }
+  return result;
+}
+
+} // namespace tenon

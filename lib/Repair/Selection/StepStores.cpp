@@ -1,0 +1,125 @@
+//===- StepStores.cpp - What a step stores --------------------------------===//
+
+#include "StepStores.h"
+
+#include "tenon/Check/Runs/QueueTexts.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+StepStores::StepStores(const ProgramSystem &system, bool onlyChanges) : system(system), onlyChanges(onlyChanges) {
+  for (auto [id, variable] : enumerate(system.variables)) {
+    variables.push_back(system.terms->variable(id, variable.sort));
+    for (size_t column = 0; variable.queues && column < variable.queues->columns().size(); ++column)
+      channelOf[id + column] = id;
+  }
+}
+
+/// A store in a branch of an atomic step is a choice between the new value and the old one.
+static Term takenBranchOf(Term term, StepObserver::Evaluator valueOf) {
+  while (term->op() == TermOp::IfThenElse)
+    term = term->operand(isTrue(valueOf(term->operand(0)).scalar()) ? 1 : 2);
+  return term;
+}
+
+bool StepStores::mentions(Term term, VariableId id) {
+  auto [entry, isNew] = mentioned.try_emplace({term, id}, false);
+  if (isNew)
+    entry->second = is_contained(variablesOf(term), id);
+  return entry->second;
+}
+
+void StepStores::addElements(VariableId id, const DataValue &value, size_t first, size_t count) {
+  auto [entry, isNew] = known.try_emplace({id, first, to_vector<1>(ArrayRef(value.elements).slice(first, count))});
+  found.push_back(&entry->second);
+  if (!isNew)
+    return;
+  Valuation valuation = valuationOf(system, id, value);
+  entry->second = {id, valuation.shownName(first), valuation.describeElements(first).front()};
+  if (valuation.item.isSet() && count == 1) {
+    DataValue other = value;
+    other.elements[first] = truth(!isTrue(value.elements[first]));
+    valuation.compareWith(other);
+    entry->second.text = valuation.changes().front();
+  }
+}
+
+void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evaluator valueOf) {
+  VariableId id = update.variable;
+  SmallSetVector<size_t, 4> elements;
+  Term rest = takenBranchOf(update.value, valueOf);
+  for (; rest->op() == TermOp::Store; rest = takenBranchOf(rest->operand(0), valueOf)) {
+    Term stored = takenBranchOf(rest->operand(2), valueOf);
+    if (stored->op() != TermOp::Select || stored->operands() != rest->operands().take_front(2))
+      elements.insert(static_cast<int64_t>(valueOf(rest->operand(1)).scalar().numerator));
+  }
+  if (rest == variables[id] && elements.empty())
+    return;
+  DataValue value = valueOf(update.value);
+  // An array that a loop computes from itself does not tell which of its elements are only handed on.
+  bool isComputed = rest != variables[id] && value.sort.kind == SortKind::Array && mentions(rest, id);
+  if (onlyChanges || isComputed) {
+    DataValue old = valueOf(variables[id]);
+    if (onlyChanges)
+      elements.clear();
+    for (size_t element = 0; element < old.elements.size(); ++element)
+      if (old.elements[element] != value.elements[element])
+        elements.insert(element);
+  } else if (rest != variables[id]) {
+    DataType item = system.variables[id].item;
+    size_t width = item.isSet() ? item.size() : 1;
+    for (size_t first = 0; first < value.elements.size(); first += width)
+      addElements(id, value, first, width);
+    return;
+  }
+  for (size_t element : elements)
+    if (element < value.elements.size()) // To remove a number that a set cannot have does nothing.
+      addElements(id, value, element, 1);
+}
+
+void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserver::Evaluator valueOf) {
+  DataType type = *system.variables[first].queues;
+  std::vector<DataValue> before;
+  for (Term column : ArrayRef(variables).slice(first, type.columns().size()))
+    before.push_back(valueOf(column));
+  std::vector<DataValue> after = before;
+  for (const SystemStep::Update &update : step.updates)
+    if (update.variable >= first && update.variable < first + after.size())
+      after[update.variable - first] = valueOf(update.value);
+  for (auto [position, old, now] : enumerate(queuedMessages(type, before), queuedMessages(type, after))) {
+    std::string name = queueName(system.variables[first], position);
+    auto add = [&](const std::string &text) {
+      found.push_back(&messages.try_emplace(text, SeenStore{first, name, text}).first->second);
+    };
+    for (const std::string &message : old)
+      if (auto kept = find(now, message); kept != now.end())
+        now.erase(kept);
+      else
+        add(name + "?" + message);
+    for (const std::string &message : now)
+      add(name + "!" + message);
+  }
+}
+
+ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver::Evaluator valueOf) {
+  found.clear();
+  SmallSetVector<VariableId, 2> channels;
+  for (const SystemStep::Update &update : step.updates) {
+    const ProgramVariable &variable = system.variables[update.variable];
+    if (auto channel = channelOf.find(update.variable); channel != channelOf.end())
+      channels.insert(channel->second);
+    else if (variable.written && !variable.isScratch && !system.components[variable.component].isBuffer)
+      addUpdate(update, valueOf);
+  }
+  for (VariableId first : channels)
+    addQueues(first, step, valueOf);
+  if (found.size() > 1)
+    std::ranges::stable_sort(found, {}, &SeenStore::place);
+  return found;
+}
+
+} // namespace tenon
