@@ -157,9 +157,8 @@ void Fillings::addValues(unsigned size) {
       if (sort.isEnum() && expression.role == HoleTerm::Role::Constant &&
           hole.around.end()[-2].is<ast::PathExpr, ast::PartExpr>())
         continue;
-      bool isDecided = hole.role != Hole::Role::Value && expression.role == HoleTerm::Role::Literal;
-      texts[size].push_back({expression.within(hole.tightness),
-                             isDecided && (hole.role == Hole::Role::Branch || expression.values.front() == 0)});
+      texts[size].push_back({.text = expression.within(hole.tightness),
+                             .isIdle = hole.role != Hole::Role::Value && expression.role >= HoleTerm::Role::Constant});
     }
 }
 
@@ -221,7 +220,7 @@ ArrayRef<Fillings::Text> Fillings::ofSize(unsigned size) {
     addAssignments(size);
     addSteps(size);
   } else if (hole.role == Hole::Role::Statement) {
-    entry->second.emplace_back(); // The goals may need no statement here.
+    entry->second.push_back({.text = "", .isIdle = true});
   }
   return entry->second;
 }

@@ -101,12 +101,14 @@ bool FillingJudge::missesOtherGoal(Lowering &version) {
   return false;
 }
 
+SpaceOptions FillingJudge::optionsFor(const std::string &system, bool showsStores) const {
+  return {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr, showsStores};
+}
+
 std::vector<std::unique_ptr<StateSpace>> FillingJudge::spacesOf(Lowering &version, bool showsStores) const {
   std::vector<std::unique_ptr<StateSpace>> spaces(systems.size());
   for (auto [system, space] : zip(systems, spaces))
-    space = spaceOf(
-        system, version,
-        {"", /*showsHidden=*/true, settings.check.meaning.reading, numbersOfSystem.at(system), nullptr, showsStores});
+    space = spaceOf(system, version, optionsFor(system, showsStores));
   return spaces;
 }
 

@@ -29,6 +29,7 @@ public:
   bool hasBadRun(Lowering &version);
   /// Whether the checker refutes one of the other goals within the limits of the version.
   bool missesOtherGoal(Lowering &version);
+  SpaceOptions optionsFor(const std::string &system, bool showsStores = false) const;
   /// Returns a space for each of the `systems`, which is null at a limit.
   std::vector<std::unique_ptr<StateSpace>> spacesOf(Lowering &version, bool showsStores = true) const;
   void addFlaws(StateSpace &space, FillingFlaws &flaws);

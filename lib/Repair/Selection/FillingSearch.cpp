@@ -2,6 +2,7 @@
 
 #include "FillingSearch.h"
 
+#include "IdleFillings.h"
 #include "RepairLog.h"
 #include "ReportedRuns.h"
 
@@ -56,7 +57,8 @@ private:
       return true;
     // If nothing compiles, the model has an error of its own.
     if (kept.empty())
-      return result.compiled == 0 && judge.work > WorkForRivals;
+      return (result.compiled == 0 && judge.work > WorkForRivals) ||
+             (!result.idle.empty() && judge.work - workAtBest > WorkForBetter);
     const Candidate &best = kept.front();
     bool mayBeBeaten = best.size == size || best.flaws.faults + best.flaws.dead > 0;
     return judge.work - workAtBest > (mayBeBeaten ? WorkForBetter : WorkForRivals);
@@ -75,7 +77,7 @@ private:
       for (const Fillings::Text &text : sketch.holes[hole].ofSize(own)) {
         if (isOver() || any_of(chosen, [&](const Fillings::Text *earlier) { return isIllFormed.lookup(earlier); }))
           return;
-        if (isIllFormed.lookup(&text))
+        if (isIllFormed.lookup(&text) || (text.isIdle && !result.idle.empty()))
           continue;
         chosen.push_back(&text);
         extend(rest - own);
@@ -162,6 +164,15 @@ private:
     return std::nullopt;
   }
 
+  bool isIdle(const Candidate &candidate) {
+    std::optional<std::string> objection = idleFillings.objectionTo(candidate.texts, *candidate.version->lowering());
+    if (objection && result.idle.empty() && kept.empty()) {
+      result.idle = *objection;
+      workAtBest = judge.work;
+    }
+    return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Text::isIdle));
+  }
+
   /// Proves and keeps a candidate if it is among the best that differ. Returns what has become of it, for the log.
   StringRef admit(Candidate candidate) {
     size_t wanted = std::max(settings.alternatives, 2U), position = kept.size();
@@ -179,6 +190,8 @@ private:
       return "it behaves like an earlier one";
     if (position == wanted)
       return "others are better";
+    if (isIdle(candidate))
+      return "it is constant, or changes nothing";
     ++result.proofs;
     Verdict verdict = judge.prove(sketch.textWith(candidate.texts), sketch.file);
     result.undecided += verdict == Verdict::Unknown;
@@ -197,6 +210,7 @@ private:
   const RepairSettings &settings;
   const Budget &budget;
   Mentions mentions;
+  IdleFillings idleFillings{sketch, judge, settings, budget};
   unsigned size = 0;
   HoleFilling chosen;
   DenseMap<const Fillings::Text *, bool> isIllFormed;

@@ -17,6 +17,7 @@ struct ProvedFilling {
 struct FillingSearchResult {
   /// They differ in behavior, and the best comes first. There is a second one even if only one was asked for.
   std::vector<ProvedFilling> fillings;
+  std::string idle; ///< This sentence is about the first text that met the goals, but was constant or changed nothing.
   uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
 };
 

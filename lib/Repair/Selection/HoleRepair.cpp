@@ -110,6 +110,8 @@ private:
       result.verdict = Verdict::Violated;
       report.outcome = RepairOutcome::Unrepairable;
       result.reason = "no filling was found that meets the goals";
+      if (!found.idle.empty())
+        report.diagnosis.push_back(found.idle);
       if (std::string goal = judge.hardestGoal(); !goal.empty())
         report.diagnosis.push_back(formatv(
             "{0} short fillings were tried, and the goal that ruled out the most is that {1}", found.tried, goal));
@@ -122,9 +124,7 @@ private:
     }
   }
 
-  static std::string worded(const Fillings::Text *filling) {
-    return filling->text.empty() ? "the empty statement" : "`" + filling->text + "`";
-  }
+  static std::string worded(const Fillings::Text *filling) { return "`" + filling->text + "`"; }
 
   RepairReport::Alternative describe(const ProvedFilling &filling) const {
     RepairReport::Alternative alternative;

@@ -23,7 +23,8 @@ public:
 
   struct Text {
     std::string text;
-    bool cutsCodeOff = false; ///< It is a jump or a constant condition, which may meet a goal by skipping code.
+    bool cutsCodeOff = false; ///< It is a jump, which may meet a goal by skipping code.
+    bool isIdle = false;      ///< It is a constant condition or the empty statement, which is never taken.
   };
 
   explicit Fillings(Hole hole);
