@@ -81,11 +81,26 @@ static bool checkProgramRepair(const Options &options) {
     return usageError(Twine(options.reference ? "--reference" : "--exact-output") + " needs --tests with a folder");
   if (options.reference && !isCFile(*options.reference))
     return usageError("--reference takes a C program, a file that ends in .c");
+  if (options.tried)
+    return usageError("--try is for models; 'tenon check' checks a new version of a C program");
   if (options.editIncludes)
     return usageError("--edit-includes is for models; the repair of a C program may always change its headers");
   if (!options.forComponents.empty())
     return usageError(options.forComponents + " is for components with goals; a C program has its assertions");
   return checkMutations(options);
+}
+
+static bool checkTrial(const Options &options) {
+  if (options.tried->empty() || isCFile(*options.tried))
+    return usageError("--try takes a file with the whole new version of the model");
+  if (*options.tried == "-" && options.arguments.front() == "-")
+    return usageError("the model and its new version cannot both come from standard input");
+  for (const char *name :
+       {"method", "component", "alternatives", "place", "learner", "edit-includes", "emit-assumption"})
+    if (options.givenNames.contains(name))
+      return usageError(Twine("--") + name + " is for a search, and --try searches nothing");
+  return options.forMutations.empty() ||
+         usageError(options.forMutations + " is for a search, and --try searches nothing");
 }
 
 static bool checkComponentRepair(const Options &options) {
@@ -95,6 +110,8 @@ static bool checkComponentRepair(const Options &options) {
     return usageError(options.forPrograms + " is for C programs, files that end in .c");
   if (options.hasNoNames)
     return usageError("--component, --system and --property take names");
+  if (options.tried)
+    return checkTrial(options);
   if (options.isMutation() && options.hasPlace)
     return usageError("--place is for constraints, not for mutations");
   if (options.repairMethod && !options.isMutation() && !options.forMutations.empty())
@@ -152,6 +169,7 @@ static bool checkOutput(const Options &options) {
   for_each(options.arguments, noteInput);
   noteInput(options.assumptionFile);
   noteInput(options.given);
+  noteInput(options.tried.value_or(""));
   noteInput(options.drive.repeat);
   noteInput(options.reference.value_or(""));
   if (options.json) // The session refuses the call instead, so that the JSON tells why.

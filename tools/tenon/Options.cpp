@@ -428,6 +428,8 @@ cl::opt<unsigned> alternatives(
         "Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 in view, no limit for "
         "repair by mutation, 5 with --tests)"),
     cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<std::string> tried("try", cl::desc("Search nothing, and judge this new version of the model as a repair"),
+                           cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch applies with -p0"),
@@ -723,6 +725,8 @@ static void readRepairOptions(Options &options) {
   options.diff = diff || editIncludes;
   options.editIncludes = editIncludes;
   options.emitSource = emitSource;
+  if (tried.getNumOccurrences())
+    options.tried = tried;
   if (options.command == Command::Repair)
     noteRepairOptions(options);
 }

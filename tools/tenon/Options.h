@@ -111,6 +111,7 @@ struct Options {
   std::optional<unsigned> alternatives;
   bool diff = false, editIncludes = false;
   std::string emitSource;
+  std::optional<std::string> tried; ///< The file of --try.
 
   unsigned hints = 1;
   bool csv = false, lenient = false, partialCredit = false, byStudent = false;

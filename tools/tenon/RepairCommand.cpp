@@ -10,6 +10,8 @@
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/RepairInTurn.h"
 #include "tenon/Services/Workspace/RepairTasks.h"
+#include "tenon/Services/Workspace/TryFix.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/PrintedDiagnostics.h"
 #include "tenon/Support/Problem.h"
@@ -98,6 +100,9 @@ static Error writeAll(const Session &session, const FileReport &report, const Re
       any_of(report.results, [](const Answer &result) { return result.repair() && !result.repair()->source.empty(); });
   bool isFine = all_of(report.results, [](const Answer &result) { return result.verdict == Verdict::Holds; });
   bool isAsked = options.diff || options.output != "-";
+  // Whoever tries a fix has its text already.
+  if (options.tried)
+    isRepaired = isFine && isAsked;
   if (isAsked || !options.emitSource.empty() || !isRepaired)
     writeText(report, style, session.seconds(), outs());
   else
@@ -148,20 +153,40 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
   return writeMutations(session, reports);
 }
 
+static RepairListener listenerOf(Session &session) {
+  return {[&](const RepairTask &task) {
+            session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
+                                  repairMethodName(*task.method));
+          },
+          [&](const Answer &result) {
+            session.outcome().keep(FileReport{session.options().arguments[0], {result}});
+          }};
+}
+
+static ExitCode runTrial(Session &session, Workspace &workspace) {
+  const Options &options = session.options();
+  ErrorOr<std::unique_ptr<MemoryBuffer>> tried = readInput(*options.tried);
+  if (!tried)
+    return session.fail(problem("cannot read '" + *options.tried + "': " + tried.getError().message()));
+  Expected<RepairedModel> judged = tryFix(workspace, {(*tried)->getBuffer(), (*tried)->getBufferIdentifier()},
+                                          {options.system, options.property, ""}, options.repair, listenerOf(session));
+  if ((!hasHoles(workspace.frontend()) && session.printDiagnostics(workspace)) || !session.checkOutputs()) {
+    consumeError(judged.takeError());
+    return ExitCode::BadInput;
+  }
+  if (!judged)
+    return session.fail(judged.takeError());
+  return writeRepairs(session, {options.arguments[0], std::move(judged->results)},
+                      {judged->text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), judged->text})});
+}
+
 static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<RepairTask> tasks) {
   const Options &options = session.options();
   std::optional<JoinedSource> joined;
   if (options.editIncludes)
     joined.emplace(workspace.frontend());
-  RepairListener listener{[&](const RepairTask &task) {
-                            session.outcome().ask(CheckKind::Repair, task.question.system, task.question.aim(),
-                                                  repairMethodName(*task.method));
-                          },
-                          [&](const Answer &result) {
-                            session.outcome().keep(FileReport{options.arguments[0], {result}});
-                          }};
   Expected<RepairedModel> repaired =
-      repairInTurn(workspace, tasks, options.repair, joined ? &*joined : nullptr, listener);
+      repairInTurn(workspace, tasks, options.repair, joined ? &*joined : nullptr, listenerOf(session));
   if (!repaired) {
     Error error = repaired.takeError();
     // A mistake in the model is shown at its place in its own file.
@@ -214,6 +239,8 @@ ExitCode runRepair(Session &session) {
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
+  if (options.tried)
+    return runTrial(session, *workspace);
   if (hasHoles(workspace->frontend()))
     return runHoles(session, *workspace);
   const Model &model = workspace->model();

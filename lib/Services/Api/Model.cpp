@@ -9,7 +9,7 @@
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Services/Workspace/RepairInTurn.h"
-#include "tenon/Services/Workspace/RepairTasks.h"
+#include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Threads.h"
@@ -42,6 +42,7 @@ public:
   api::Report check();
   api::Report checkGoalsAbout(StringRef system);
   api::Report repair();
+  api::Report tryRepair(StringRef text);
   api::Report follow(ArrayRef<api::Log> given, const api::LogOptions &how);
 
 private:
@@ -208,6 +209,17 @@ api::Report ApiCall::repair() {
   return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
 }
 
+api::Report ApiCall::tryRepair(StringRef text) {
+  if (!open())
+    return reporter.report();
+  if (!scope.component.empty())
+    return conclude(problem("the option component is for repair()")).report();
+  Expected<RepairedModel> judged = tryFix(*workspace, {withLineFeeds(text.str()), "<new text>"}, scope, {});
+  if (!judged)
+    return conclude(judged.takeError()).report();
+  return withRepair(conclude().report(std::move(judged->results)), judged->text);
+}
+
 api::Report ApiCall::follow(ArrayRef<api::Log> given, const api::LogOptions &how) {
   if (!open())
     return reporter.report();
@@ -318,6 +330,10 @@ api::Report api::Model::checkGoalsAbout(std::string_view system, const Options &
 
 api::Report api::Model::follow(const std::vector<Log> &logs, const LogOptions &how, const Options &options) const {
   return Source::answer(*this, options, [&](ApiCall &call) { return call.follow(logs, how); });
+}
+
+api::Report api::Model::tryRepair(std::string_view newText, const Options &options) const {
+  return Source::answer(*this, options, [&](ApiCall &call) { return call.tryRepair(newText); });
 }
 
 api::Report api::Model::repair(const Options &options) const {

@@ -1,5 +1,6 @@
 //===- GoalRequests.cpp - Checks and repairs on request -------------------===//
 
+#include "FileNames.h"
 #include "Session.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -71,6 +72,8 @@ void Session::executeCommand(const Params &params, const Request &request) {
   OpenDocument *open = uri ? findUri(*uri) : nullptr;
   if (!open)
     return fail(request, ErrorCode::InvalidParams, "the first argument is the URI of an open document");
+  if (command == StringRef("tenon.try"))
+    return judgeFix(*open, *arguments, request);
   std::optional<GoalNumber> goal = goalFrom(arguments->size() > 1 ? &(*arguments)[1] : nullptr);
   if (isOutdated(*arguments, open->revision))
     return fail(request, ErrorCode::RequestFailed, Outdated);
@@ -111,14 +114,13 @@ void Session::executeCommand(const Params &params, const Request &request) {
 }
 
 void Session::startAbout(const OpenDocument &open, std::optional<GoalNumber> goal, const Request &request, Job job,
-                         std::function<void(OpenDocument &, json::Object)> done) {
+                         StringRef title, std::function<void(OpenDocument &, json::Object)> done) {
   job.request = request;
   job.goal = goal;
   job.done = [this, uri = open.document->uri, done = std::move(done)](json::Value answer) {
     if (OpenDocument *document = findUri(uri))
       done(*document, std::move(*answer.getAsObject()));
   };
-  StringRef title = job.kind == JobKind::Check ? "Checking" : "Looking for a repair";
   start(std::move(job), title);
   refreshLenses();
 }
@@ -126,9 +128,10 @@ void Session::startAbout(const OpenDocument &open, std::optional<GoalNumber> goa
 void Session::check(OpenDocument &open, std::optional<GoalNumber> goal, bool withPage, const Request &request) {
   Job job =
       jobAbout(open, JobKind::Check, [=](const Snapshot &snapshot) { return checkTask(snapshot, goal, withPage); });
-  startAbout(open, goal, request, std::move(job), [this, request](OpenDocument &document, json::Object answer) {
-    takeCheck(document, std::move(answer), request);
-  });
+  startAbout(open, goal, request, std::move(job), "Checking",
+             [this, request](OpenDocument &document, json::Object answer) {
+               takeCheck(document, std::move(answer), request);
+             });
 }
 
 void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &request) {
@@ -154,6 +157,8 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
       if (const json::Value *diagnostic = result->get("diagnostic"))
         state.verdicts.push_back(*diagnostic);
     state.isViolated = worst->getString("verdict") == StringRef("violated") && !isWanted;
+    if (state.isViolated && !parsed(open).isC())
+      open.faultyText = parsed(open).text();
     isGood &= isWanted;
     StringRef system = *worst->getString("system"), property = *worst->getString("property");
     summary += (summary.empty() ? "" : "; ") +
@@ -175,13 +180,35 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
 void Session::repair(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request,
                      std::function<void(OpenDocument &, json::Object)> then) {
   Job job = jobAbout(open, JobKind::Repair, [goal](const Snapshot &snapshot) { return repairTask(snapshot, goal); });
-  startAbout(open, goal, request, std::move(job),
+  startAbout(open, goal, request, std::move(job), "Looking for a repair",
              [this, goal, then = std::move(then)](OpenDocument &document, json::Object answer) {
                GoalState &state = document.goals[goal];
                state.repairTitle = answer.getString("title")->str();
                state.fixes = *answer.getArray("fixes");
                refreshLenses();
                then(document, std::move(answer));
+             });
+}
+
+void Session::judgeFix(OpenDocument &open, const json::Array &arguments, const Request &request) {
+  if (parsed(open).isC() || parsed(open).isForeign())
+    return fail(request, ErrorCode::InvalidParams, "only the fix of a model can be judged");
+  if ((arguments.size() > 1 && !arguments[1].getAsNull()) || (arguments.size() > 2 && !arguments[2].getAsString()))
+    return fail(request, ErrorCode::InvalidParams, "the second argument is null, and the third is the faulty text");
+  std::optional<std::string> faulty = arguments.size() > 2 ? arguments[2].getAsString()->str() : open.faultyText;
+  if (!faulty)
+    faulty = savedText(open.document->path);
+  if (!faulty)
+    return fail(request, ErrorCode::RequestFailed,
+                "there is no older text; check or save the faulty model before you edit it");
+  Job job =
+      jobAbout(open, JobKind::Repair, [faulty](const Snapshot &snapshot) { return trialTask(snapshot, *faulty); });
+  startAbout(open, std::nullopt, request, std::move(job), "Judging the fix",
+             [this, request](OpenDocument &, json::Object answer) {
+               show(answer.getString("verdict") == verdictName(Verdict::Holds) ? 3 : 2,
+                    *answer.getString("title") + ": " + *answer.getString("text"));
+               reply(request, std::move(answer));
+               refreshLenses();
              });
 }
 

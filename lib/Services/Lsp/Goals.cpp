@@ -11,7 +11,7 @@
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/View/ModelPage.h"
-#include "tenon/Services/Workspace/RepairTasks.h"
+#include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Host/Worker.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -466,6 +466,57 @@ json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> numbe
                [](const Answer &one) { return one.verdict == Verdict::Violated; }))
       return repairModel(snapshot, *workspace, RepairTask::of(*part));
   return repairModel(snapshot, *workspace, RepairTask::of(*goal));
+}
+
+static json::Object unjudged(const Twine &message) {
+  return json::Object{{"title", "? the fix was not judged"},
+                      {"verdict", verdictName(Verdict::Unknown)},
+                      {"text", utf8(message.str())},
+                      {"results", json::Array()}};
+}
+
+json::Value trialTask(const Snapshot &snapshot, const std::string &faulty) {
+  Budget budget;
+  limit(budget, snapshot.options);
+  if (!snapshot.open(budget))
+    return unjudged("the text has errors or holes");
+  if (std::string path = unsavedFile(snapshot.parsed); !path.empty())
+    return unjudged("save " + path + " first, because a repair reads it from disk");
+  const std::string &file = snapshot.document.path;
+  Workspace workspace(snapshot.options.workspace, budget);
+  workspace.frontend().overlay = [&](StringRef path) { return path == file ? std::optional(faulty) : std::nullopt; };
+  if (!workspace.load(file))
+    return unjudged("the older text has errors or holes");
+  Expected<RepairedModel> judged = tryFix(workspace, {snapshot.parsed.text(), file}, {}, {});
+  if (!judged)
+    return unjudged(toString(judged.takeError()));
+  Verdict verdict = Verdict::Holds;
+  std::vector<std::string> texts;
+  json::Array results;
+  for (const Answer &result : judged->results) {
+    if (result.verdict != Verdict::Holds && verdict != Verdict::Violated)
+      verdict = result.verdict;
+    texts.push_back(reportOf(snapshot, result));
+    json::Array notes;
+    for (const std::string &note : concat<const std::string>(result.notes, result.repair()->diagnosis))
+      notes.push_back(utf8(note));
+    json::Object one{{"system", utf8(result.system)},
+                     {"property", utf8(result.property)},
+                     {"verdict", verdictName(result.verdict)},
+                     {"reason", utf8(result.reason)},
+                     {"notes", std::move(notes)}};
+    if (!result.repair()->alternatives.empty())
+      one["kind"] = repairKindName(*result.repair()->alternatives.front().kind);
+    results.push_back(std::move(one));
+  }
+  StringRef title = verdict == Verdict::Holds      ? "✓ the fix is taken"
+                    : verdict == Verdict::Violated ? "✗ the fix is not taken"
+                                                   : "? the fix is undecided";
+  return json::Object{{"title", title},
+                      {"verdict", verdictName(verdict)},
+                      {"text", utf8(join(texts, "\n"))},
+                      {"results", std::move(results)},
+                      {"diff", utf8(unifiedDiff(faulty, snapshot.parsed.text(), file))}};
 }
 
 } // namespace tenon::lsp

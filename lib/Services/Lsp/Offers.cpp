@@ -172,6 +172,14 @@ void Session::codeAction(OpenDocument &open, const Params &params, const Request
         action["diagnostics"] = diagnosticsAbout(context, offer.goal);
       (isFix ? fixes : others).push_back(takesActionLiterals ? json::Value(std::move(action)) : *action.get("command"));
     }
+  if (isInvoked && open.faultyText && *open.faultyText != text.text() && isAskedFor(context, "source.try")) {
+    constexpr StringLiteral Title = "Judge my fix";
+    json::Object command{{"title", Title}, {"command", "tenon.try"}, {"arguments", json::Array{open.document->uri}}};
+    if (takesActionLiterals)
+      others.push_back(json::Object{{"title", Title}, {"kind", "source.try"}, {"command", std::move(command)}});
+    else
+      others.push_back(std::move(command));
+  }
   for (json::Value &action : others)
     fixes.push_back(std::move(action));
   reply(request, std::move(fixes));

@@ -261,7 +261,7 @@ static json::Object capabilities(StringRef encoding) {
       {"codeActionProvider",
        json::Object{{"codeActionKinds", json::Array{"quickfix", "source"}}, {"resolveProvider", true}}},
       {"executeCommandProvider", json::Object{{"commands", json::Array{"tenon.check", "tenon.view", "tenon.repair",
-                                                                       "tenon.apply", "tenon.cancel"}}}},
+                                                                       "tenon.apply", "tenon.cancel", "tenon.try"}}}},
       {"workspace",
        json::Object{{"workspaceFolders", json::Object{{"supported", true}, {"changeNotifications", true}}}}},
   };

@@ -111,6 +111,7 @@ private:
     int64_t lastChange = 0; ///< It orders the documents by the editor's last word about their texts.
     int64_t revision = 0;   ///< It changes with the text and with what that includes, and is never used again.
     std::map<std::optional<GoalNumber>, GoalState> goals;
+    std::optional<std::string> faultyText; ///< It is the last text in which a check has found a violation.
   };
   void didOpen(const Params &params);
   void didChange(const Params &params);
@@ -171,11 +172,12 @@ private:
   std::string problemWith(OpenDocument &open, llvm::StringRef command, const llvm::json::Array &arguments);
   /// Starts a check or a repair; the answer goes to `done` if the document is still open then.
   void startAbout(const OpenDocument &open, std::optional<GoalNumber> goal, const Request &request, Job job,
-                  std::function<void(OpenDocument &, llvm::json::Object)> done);
+                  llvm::StringRef title, std::function<void(OpenDocument &, llvm::json::Object)> done);
   void check(OpenDocument &open, std::optional<GoalNumber> goal, bool withPage, const Request &request);
   /// `then` is given what repairTask answers.
   void repair(OpenDocument &open, std::optional<GoalNumber> goal, const Request &request,
               std::function<void(OpenDocument &, llvm::json::Object)> then);
+  void judgeFix(OpenDocument &open, const llvm::json::Array &arguments, const Request &request);
   void takeCheck(OpenDocument &open, llvm::json::Object answer, const Request &request);
   void offerRepair(OpenDocument &open, const llvm::json::Object &answer);
   llvm::json::Object editOf(const OpenDocument &open, const llvm::json::Value &fix);

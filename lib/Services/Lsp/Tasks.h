@@ -62,6 +62,10 @@ llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> 
 /// `kind` and `grounds`.
 llvm::json::Value repairTask(const Snapshot &snapshot, std::optional<GoalNumber> goal);
 
+/// `{"title", "verdict", "text", "results": [{"system", "property", "verdict", "reason", "notes"}, …], "diff"}` for the
+/// text as a fix of an older one.
+llvm::json::Value trialTask(const Snapshot &snapshot, const std::string &faulty);
+
 /// Edits that make the text another, line by line.
 llvm::json::Array editsBetween(const Snapshot &snapshot, llvm::StringRef after);
 

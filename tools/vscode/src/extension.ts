@@ -114,6 +114,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     output,
     vscode.commands.registerCommand('tenon.showPage', showPage),
     vscode.commands.registerCommand('tenon.checkFile', () => execute('tenon.check')),
+    vscode.commands.registerCommand('tenon.judgeFix', () => execute('tenon.try')),
     vscode.commands.registerCommand('tenon.cancelFile', () => execute('tenon.cancel')),
     vscode.commands.registerCommand('tenon.restartServer', restart),
     vscode.commands.registerCommand('tenon.showOutput', () => output.show()),

@@ -6,7 +6,7 @@ import { reveal, showProblems } from './editor';
 import { button, byId, reasonOf } from './frame';
 import type { TextFile } from './models';
 import { RequestError, contentModified, spanOf, type Fix, type Result, type View } from './protocol';
-import { canRepair, repairSheet } from './repairs';
+import { canRepair, repairSheet, trialSheet } from './repairs';
 import { Results } from './results';
 import type { Session } from './session';
 import { setVerdicts, type VerdictActions } from './verdicts';
@@ -62,10 +62,29 @@ export class Checker implements VerdictActions {
     return canRepair(result) ? [button('Repair', () => this.repair(result), { class: 'offer', title: 'Look for small edits that make this goal hold' })] : [];
   }
 
-  private repair(result: Result | null): void {
+  /** Forgets the results and the faulty text, for another model. */
+  clear(): void {
+    this.results.clear();
+    byId('judge').hidden = true;
+  }
+
+  private showSheet(sheetOf: (work: AbortController) => HTMLElement): void {
     this.repairSearch?.abort();
-    const search = (this.repairSearch = new AbortController());
-    this.results.showRepairs(repairSheet(this.session, result, search, (fix) => this.apply(fix)), () => search.abort());
+    const work = (this.repairSearch = new AbortController());
+    this.results.showRepairs(sheetOf(work), () => work.abort());
+  }
+
+  private repair(result: Result | null): void {
+    this.showSheet((search) => repairSheet(this.session, result, search, (fix) => this.apply(fix), () => this.fixByHand()));
+  }
+
+  /** Keeps the present text as the faulty one, since each of the texts on the way to a fix is checked, too. */
+  private fixByHand(): void {
+    const faulty = this.view.state.doc.toString(), judge = byId('judge');
+    this.repairSearch?.abort();
+    judge.hidden = false;
+    judge.onclick = () => this.showSheet((trial) => trialSheet(this.session, faulty, trial));
+    this.view.focus();
   }
 
   /** An edit closes the repairs, so a fix is always for the present text. */

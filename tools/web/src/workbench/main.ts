@@ -24,7 +24,7 @@ const extensions = [assistance(session), verdicts(checker), EditorView.updateLis
 function showText(text: string): void {
   view.setState(editorState(text, extensions));
   showProblems(view, []);
-  checker.results.clear();
+  checker.clear();
   checker.restart(0);
 }
 

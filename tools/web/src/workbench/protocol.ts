@@ -22,6 +22,7 @@ export interface Result {
 
 export interface View { results: Result[]; diagnostics: Problem[]; page: string | null; holes?: boolean }
 export interface Fix { title: string; edits: TextEdit[]; diff: string; changes?: string[]; costs?: string[]; difference?: string; kind?: string; grounds?: string[] }
+export interface Trial { title: string; text: string; diff?: string; results: { system: string; property: string; reason: string; notes: string[] }[] }
 export interface Repairs { title: string; text: string; fixes: Fix[] }
 
 export const requestCancelled = -32800, contentModified = -32801;
