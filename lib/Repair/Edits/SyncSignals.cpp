@@ -71,8 +71,7 @@ private:
     case CallRole::Enlist:
       return ownerCalls(CallRole::Wait);
     case CallRole::Wake:
-      return isEndOfWork(at) && !isAboutToWait(call, at) && !comesAnyway(call, at) &&
-             !(code.roles.counts(call) && isCalledInBlock(call));
+      return isEndOfWork(at) && !isAboutToWait(call, at) && !comesAnyway(call, at) && !isDoubled(call, at);
     case CallRole::Wait:
     case CallRole::Read:
     case CallRole::Write:
@@ -95,9 +94,16 @@ private:
     return false;
   }
 
-  /// A second signal that counts would announce work that was not done.
-  bool isCalledInBlock(const OperationCall &call) const {
-    return any_of(block.effects, [&](const Effects &effects) {
+  /// A second signal for the same work announces work that was not done. One that counts does so anywhere in a block.
+  bool isDoubled(const OperationCall &call, size_t at) const {
+    ArrayRef<Effects> others = block.effects;
+    if (!code.roles.counts(call)) {
+      others = others.take_front(at);
+      while (!others.empty() && code.onlyCalls(others.back(), CallRole::Release))
+        others = others.drop_back();
+      others = others.take_back();
+    }
+    return any_of(others, [&](const Effects &effects) {
       return code.onlyCalls(effects, CallRole::Wake) && textOfCall(effects.calls.front()) == textOfCall(call);
     });
   }

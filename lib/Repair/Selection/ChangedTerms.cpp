@@ -38,15 +38,23 @@ static StringSet<> partsOfGoals(const LoadedModel &loaded) {
   return parts;
 }
 
+static bool isToHold(const Goal &goal) {
+  return goal.expectation == Goal::Expectation::None || goal.expectation == Goal::Expectation::Holds;
+}
+
+/// The code of a goal without its expectation.
+static std::string statementOf(const Goal &goal) {
+  return StringRef(codeOf(spellingOf(goal.range))).rsplit(" expect ").first.rtrim("; ").str();
+}
+
 static void compareGoals(const Model &before, const Model &after, ChangedTerms &terms) {
   for (const Goal &goal : before.goals) {
     RepairQuestion question = RepairQuestion::of(goal);
     auto isSame = [&](const Goal &other) {
-      bool isMended = goal.expectation == Goal::Expectation::Violated &&
-                      is_contained({Goal::Expectation::None, Goal::Expectation::Holds}, other.expectation);
-      return question.asksTheSame(RepairQuestion::of(other)) &&
-             (isMended || (goal.expectation == other.expectation &&
-                           (!goal.contract || codeOf(spellingOf(goal.range)) == codeOf(spellingOf(other.range)))));
+      bool expectsTheSame = goal.expectation == other.expectation ||
+                            (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
+      return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
+             (!goal.contract || statementOf(goal) == statementOf(other));
     };
     if (none_of(after.goals, isSame))
       terms.ofGoals.push_back("it changes or drops the goal that " + question.statement());

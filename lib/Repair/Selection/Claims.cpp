@@ -65,11 +65,15 @@ RunInclusion ClaimProver::follow(ArrayRef<Lts> leaders, const Lts &follower, Lee
   return result;
 }
 
-RunInclusion ClaimProver::keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway) {
-  std::vector<Lts> before;
+std::vector<Lts> ClaimProver::faultyRuns(EventView view, RunChoice choice) const {
+  std::vector<Lts> runs;
   for (const EventGraph &one : watched)
-    before.push_back(one.runs(view, choice));
-  return follow(before, repaired.runs(view), leeway);
+    runs.push_back(one.runs(view, choice));
+  return runs;
+}
+
+RunInclusion ClaimProver::keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway) {
+  return follow(faultyRuns(view, choice), repaired.runs(view), leeway);
 }
 
 bool ClaimProver::isAbout(EventId event, ArrayRef<std::string> words) const {
@@ -107,7 +111,7 @@ std::string ClaimProver::proveSynchronization(const Revision &revision, const Ev
     const RunEvent &event = events[id];
     return !event.isMeans && !(event.kind == Store && event.isNew) && !isAbout(id, revision.exempt);
   };
-  auto ofAll = [&](EventId id) { return isWork(id) && inFull(id) != LabelTable::Tau ? id : LabelTable::Tau; };
+  auto ofAll = [&](EventId id) { return isWork(id) ? id : LabelTable::Tau; };
   if (!events.tellsThreadsApart() ||
       !keeps(repaired, ofAll, {.onlyGood = true, .onlyUninterrupted = true}, {moves}).holds())
     return "";
@@ -189,7 +193,7 @@ enum class RunDetail { OldActions, ActionsAndCalls, Stores };
 
 static bool isShownWith(const RunEvent &event, RunDetail detail) {
   using enum RunEvent::Kind;
-  if (event.text.empty() || event.kind == Lock || (event.kind == Store && event.isMeans))
+  if (event.text.empty() || event.kind == Lock)
     return false;
   if (event.kind == Store || event.kind == Link)
     return detail == RunDetail::Stores;
@@ -208,7 +212,10 @@ std::string ClaimProver::describeDoubt(Lowering &version) {
   RunInclusion kept;
   for (RunDetail detail : {RunDetail::OldActions, RunDetail::ActionsAndCalls, RunDetail::Stores}) {
     auto view = [&](EventId event) { return isShownWith(events[event], detail) ? inFull(event) : LabelTable::Tau; };
-    kept = keeps(*repaired, view, {.onlyGood = true});
+    std::vector<Lts> before = faultyRuns(view, {.onlyGood = true});
+    kept = follow(before, repaired->runs(view));
+    if (kept.lost && detail == RunDetail::Stores)
+      kept = follow(before, repaired->runs(view, {.inAnyOrder = true}));
     if (!kept.lost)
       continue;
     const char *counted = detail == RunDetail::Stores            ? "if stores count, "

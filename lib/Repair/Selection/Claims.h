@@ -50,6 +50,7 @@ private:
   const EventGraph &wholeFaulty();
   bool hasGoodRuns() const;
   RunInclusion follow(llvm::ArrayRef<Lts> leaders, const Lts &follower, Leeway leeway = {});
+  std::vector<Lts> faultyRuns(EventView view, RunChoice choice) const;
   /// Whether a version has some runs of the faulty model.
   RunInclusion keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway = {});
   bool isAbout(EventId event, llvm::ArrayRef<std::string> words) const;

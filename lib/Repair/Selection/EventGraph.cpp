@@ -33,29 +33,49 @@ namespace {
 /// Writes steps into a transition system as a view sees them.
 class ChainBuilder : public LtsBuilder {
 public:
-  ChainBuilder(const RunEvents &events, EventView view) : LtsBuilder(events.labels), view(view) {}
+  ChainBuilder(const RunEvents &events, EventView view, bool inAnyOrder)
+      : LtsBuilder(events.labels), view(view), inAnyOrder(inAnyOrder) {}
 
   /// Without a target, the run stops behind the step.
-  void addStep(StateId from, ArrayRef<EventId> events, std::optional<StateId> to) {
-    EventId last = LabelTable::Tau;
+  void addStep(StateId from, ArrayRef<EventId> events, std::optional<StateId> target) {
+    constexpr size_t MaxUnordered = 5;
+    SmallVector<EventId> seen;
     for (EventId event : events) {
       auto [entry, isNew] = seenAs.try_emplace(event);
       if (isNew)
         entry->second = view(event);
-      if (entry->second == LabelTable::Tau)
-        continue;
-      if (last != LabelTable::Tau) {
-        StateId middle = addState();
-        add(std::exchange(from, middle), last, middle);
-      }
-      last = entry->second;
+      if (entry->second != LabelTable::Tau)
+        seen.push_back(entry->second);
     }
-    if (to || last != LabelTable::Tau)
-      add(from, last, to ? *to : addState());
+    if (seen.empty() && !target)
+      return;
+    StateId to = target ? *target : addState();
+    if (seen.empty())
+      return add(from, LabelTable::Tau, to);
+    if (inAnyOrder && seen.size() <= MaxUnordered)
+      return addAllOrders(from, seen, to);
+    for (EventId event : drop_end(seen)) {
+      StateId middle = addState();
+      add(std::exchange(from, middle), event, middle);
+    }
+    add(from, seen.back(), to);
   }
 
 private:
+  /// There is a state for each subset of the events.
+  void addAllOrders(StateId from, ArrayRef<EventId> events, StateId to) {
+    SmallVector<StateId> after{from};
+    while (after.size() + 1 < size_t(1) << events.size())
+      after.push_back(addState());
+    after.push_back(to);
+    for (auto [done, state] : enumerate(after))
+      for (auto [position, event] : enumerate(events))
+        if (size_t more = done | size_t(1) << position; more != done)
+          add(state, event, after[more]);
+  }
+
   EventView view;
+  bool inAnyOrder;
   DenseMap<EventId, EventId> seenAs;
 };
 
@@ -64,7 +84,7 @@ private:
 Lts EventGraph::runs(EventView view, RunChoice choice) const {
   using Turn = std::pair<StateId, uint64_t>; // It has a state, and the threads that are in the middle of their work.
   EventId end = events->add({RunEvent::Kind::End, "", 0, "(end)"});
-  ChainBuilder builder(*events, view);
+  ChainBuilder builder(*events, view, choice.inAnyOrder);
   std::vector<Turn> turns{{0, 0}};
   DenseMap<Turn, StateId> numbers{{turns.front(), builder.addState()}};
   for (size_t done = 0; done < turns.size(); ++done) {

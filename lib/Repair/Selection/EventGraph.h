@@ -15,6 +15,8 @@ struct RunChoice {
   bool onlyGood = false;
   /// A thread that has moved goes on until it has to wait, rests, or all threads are between two rounds.
   bool onlyUninterrupted = false;
+  /// The events of a step may come in any order, unless they are many. So an `atomic` block can follow its statements.
+  bool inAnyOrder = false;
 };
 
 /// A system that has been explored whole.

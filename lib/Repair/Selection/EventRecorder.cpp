@@ -159,7 +159,9 @@ EventId EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
   const ProgramVariable &variable = system->variables[store.variable];
   bool isMutex = variable.written->isMutex;
   RunEvent event{isMutex ? RunEvent::Kind::Lock : RunEvent::Kind::Store, store.text, bits[mover], store.text};
-  if (variable.isShared)
+  if (system->components[variable.component].isLibrary)
+    event.text.clear();
+  else if (variable.component != mover)
     event.text += " by " + shownNameOf(system->components[mover]);
   event.subject = isProvider[variable.component] ? system->components[variable.component].name : store.place;
   event.isMeans = isMutex || waiting->variables[store.variable];

@@ -64,10 +64,11 @@ Revision revisionOf(LoadedModel &given, FaultyModel &faulty) {
     if (!edit.description.empty())
       repair.changes.push_back({edit.definition.str(), edit.description, lineAt(edit.changes.front().offset)});
   }
+  const LoadedModel &shown = edited.isGood() ? edited : given;
   if (repair.changes.empty())
-    for (const ChangedLines &lines : changedLinesOf(text, given.text()))
+    for (const ChangedLines &lines : changedLinesOf(text, shown.text()))
       repair.changes.push_back(
-          {lines.before.empty() ? ownerOfCode(lines.after, given) : ownerOfCode(lines.before, faulty.original),
+          {lines.before.empty() ? ownerOfCode(lines.after, shown) : ownerOfCode(lines.before, faulty.original),
            lines.description, lineAt(lines.before.begin() - text.begin())});
   return revision;
 }

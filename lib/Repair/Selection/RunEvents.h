@@ -24,7 +24,7 @@ struct RunEvent {
     Store,
     Lock,      ///< A mutex or a condition variable is used.
     Link,      ///< A thread spawns, starts, joins, or tells its parent of its end.
-    ThreadEnd, ///< These two count only where one thread is compared.
+    ThreadEnd, ///< These two count only for a synchronization.
     Failure,
     End, ///< The whole system has ended properly.
   };
@@ -32,7 +32,7 @@ struct RunEvent {
   std::string name;     ///< It has the values. The kind, the name and the threads tell events apart.
   uint64_t threads = 0; ///< These do it, as in RunEvents::bitOf().
 
-  std::string text = {};            ///< This is what people see. A receipt without a buffer has none.
+  std::string text = {};            ///< People see this. It is empty if the message or the call before it says all.
   LabelId action = LabelTable::Tau; ///< This is the action, channel or operation, as the model's table has it.
   std::string subject = {};         ///< This is the place or the provider that it changes.
   bool isMeans = false;             ///< It only reads, or decides who waits (WaitingState.h).

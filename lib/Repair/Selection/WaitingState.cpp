@@ -18,8 +18,11 @@ static BitVector awaitedBy(ArrayRef<const ProgramAction *> operations, const Pro
   for (const ProgramAction *operation : operations) {
     markOwnVariables(operation->guard, system, awaited);
     markOwnVariables(operation->guardAfter, system, awaited);
-    for (Term result : operation->stores.empty() ? ArrayRef(operation->sent) : ArrayRef<Term>())
-      markOwnVariables(result, system, returned);
+    for (Term result : operation->sent)
+      if (operation->stores.empty())
+        markOwnVariables(result, system, returned);
+      else if (operation->inputs.empty() && result->sort().kind == SortKind::Bool) // It fails instead of waiting.
+        markOwnVariables(result, system, awaited);
   }
   for (size_t known = 0; std::exchange(known, awaited.count()) != awaited.count();)
     for (const ProgramAction *operation : operations)
@@ -29,6 +32,22 @@ static BitVector awaitedBy(ArrayRef<const ProgramAction *> operations, const Pro
           markOwnVariables(store.value, system, awaited);
         }
   return awaited.reset(returned);
+}
+
+/// What a provider's own statements use is data, and so is what the monitor looks at.
+static BitVector usedOutsideOfCalls(const ProgramSystem &system) {
+  BitVector used(system.variables.size());
+  for (size_t number = 0; number < initialPlace(system).size(); ++number)
+    for (const ProgramTransition &transition : programAt(system, number).transitions) {
+      const ProgramAction &action = transition.action;
+      if ((action.kind == ActionKind::Read && action.isOperation()) || transition.isRestart)
+        continue;
+      for (Term term : action.terms())
+        markOwnVariables(term, system, used);
+      for (const ProgramAction::Store &store : action.stores)
+        used.set(store.variable);
+    }
+  return used;
 }
 
 static BitVector ticketsOf(const DenseSet<LabelId> &calls, const ProgramSystem &system) {
@@ -55,7 +74,7 @@ WaitingState::WaitingState(const ProgramSystem &system) {
     for (const ProgramTransition &transition : component.transitions)
       if (transition.action.kind == ActionKind::Read && transition.action.isOperation())
         operations.push_back(&transition.action);
-  variables = awaitedBy(operations, system);
+  variables = awaitedBy(operations, system).reset(usedOutsideOfCalls(system));
   for (const ProgramAction *operation : operations)
     if (operation->guard || operation->guardAfter || !operation->stores.empty())
       calls.insert(operation->label);

@@ -14,7 +14,8 @@ struct WaitingState {
   explicit WaitingState(const ProgramSystem &system);
 
   /// These are the variables of providers on which it depends whether a call has to wait, unless an operation simply
-  /// returns them. A caller's variable belongs to them if it only carries a ticket from one of the `calls` to the next.
+  /// returns them, or anything else uses them. A caller's variable belongs to them if it only carries a ticket from one
+  /// of the `calls` to the next.
   llvm::BitVector variables;
   llvm::DenseSet<LabelId> calls;    ///< These operations wait or store, and store to nothing but those variables.
   llvm::DenseSet<LabelId> readings; ///< These return a value, and neither wait nor store.
