@@ -45,6 +45,7 @@ struct Settings {
   std::string command, file, print;
   std::string name;       ///< If it is not empty, the file is given as a text of this name.
   std::string log;        ///< The file to follow.
+  std::string tried;      ///< If it is not empty, the text of this file is judged as a repair.
   std::string about;      ///< If it is not empty, only the goals about this system are checked.
   size_t threads = 1;     ///< So many make the call at once, each on a small stack, and have to agree.
   size_t ballast = 0;     ///< The MiB that this program holds itself.
@@ -63,6 +64,7 @@ Settings readSettings(const std::vector<std::string> &words) {
                                              {"name", &s.name},
                                              {"about", &s.about},
                                              {"log", &s.log},
+                                             {"try", &s.tried},
                                              {"system", &s.options.system},
                                              {"property", &s.options.property},
                                              {"component", &s.options.component}};
@@ -158,6 +160,11 @@ Report call(const Settings &s) {
   try {
     if (s.command == "follow")
       return model.follow({{s.log, std::nullopt}}, {}, options);
+    if (!s.tried.empty()) {
+      std::ostringstream tried;
+      tried << std::ifstream(s.tried).rdbuf();
+      return model.tryRepair(tried.str(), options);
+    }
     if (!s.about.empty())
       return model.checkGoalsAbout(s.about, options);
     return s.command == "repair" ? model.repair(options) : model.check(options);
