@@ -75,7 +75,7 @@ struct CodeLines {
 } // namespace
 
 std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
-  constexpr size_t Context = 6; // So many words that stay are shown at most on either side.
+  constexpr size_t Context = 3; // So many words that stay are shown on either side, and those that touch them.
   CodeLines old(before), now(after);
   std::vector<ChangedLines> changes;
   for (const ListDifference &lines :
@@ -88,12 +88,16 @@ std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
       continue;
     size_t start = commonStartOf(removed, added), end = commonEndOf(removed.drop_front(start), added.drop_front(start));
     auto endsStatement = [](StringRef word) { return is_contained({";", "{", "}"}, word); };
-    for (size_t shown = 0; shown < Context && start > 0 && !endsStatement(removed[start - 1]); ++shown)
+    auto isShown = [&](size_t shown, size_t gap) {
+      return shown < Context || removed[gap - 1].end() == removed[gap].begin();
+    };
+    for (size_t shown = 0; start > 0 && isShown(shown, start) && !endsStatement(removed[start - 1]); ++shown)
       --start;
     auto isWhole = [&](ArrayRef<StringRef> words) {
       return words.size() == start + end || endsStatement(words[words.size() - end - 1]);
     };
-    for (size_t shown = 0; shown < Context && end > 0 && !(isWhole(removed) && isWhole(added)); ++shown)
+    for (size_t shown = 0; end > 0 && isShown(shown, removed.size() - end) && !(isWhole(removed) && isWhole(added));
+         ++shown)
       --end;
     StringRef from = textOfWords(old.words, oldBegin + start, oldEnd - end, before),
               to = textOfWords(now.words, newBegin + start, newEnd - end, after);

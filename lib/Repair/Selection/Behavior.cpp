@@ -2,6 +2,8 @@
 
 #include "tenon/Repair/Selection/Behavior.h"
 
+#include "tenon/Support/StrongComponents.h"
+
 #include "llvm/ADT/SCCIterator.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -128,17 +130,19 @@ private:
       for (const SeenState *state : *component)
         for (auto [edge, next] : zip(state->edges, state->next)) {
           isTerminal &= next->component == number && edge.target != ErrorState;
-          if (counts(edge) && next->component == number && !edge.isCrash)
+          if (counts(edge) && next->component == number)
             (edge.isQuiet ? quiet : acting) |= edge.movers;
           if (counts(edge) && edge.action != LabelTable::Tau)
             ++(next->component == number ? inside[edge.action] : result.possible[edge.action]);
         }
       terminalSets += isTerminal;
+      uint64_t halting = isTerminal ? haltingBetweenRestarts(*component) : 0;
       for (auto [thread, name] : enumerate(space.threads)) {
         uint64_t bit = uint64_t(1) << thread;
         if ((quiet & bit & ~space.quietThreads) && !result.spinning.contains(name) && spins(*component, bit))
           result.spinning.insert(name);
-        if (isTerminal && !(acting & bit) && !result.stuck.contains(name) && staysPut(*component, bit))
+        if ((halting & bit) ||
+            (isTerminal && !(acting & bit) && !result.stuck.contains(name) && staysPut(*component, bit)))
           result.stuck.insert(name);
       }
       for (auto [action, count] : inside) {
@@ -173,6 +177,31 @@ private:
           path.emplace_back(next, 0);
       }
     return false;
+  }
+
+  /// Returns the threads that restart in a terminal set, and that can neither rest there nor go on without restarts.
+  uint64_t haltingBetweenRestarts(ArrayRef<SeenState *> set) const {
+    uint64_t halting = 0;
+    for (const SeenState *state : set)
+      for (const StateSpace::Edge &edge : state->edges)
+        halting |= edge.isCrash && counts(edge) ? edge.movers : 0;
+    if (halting == 0)
+      return 0;
+    DenseMap<const SeenState *, uint32_t> positions;
+    for (auto [position, state] : enumerate(set))
+      positions[state] = position;
+    Components cycles = findComponents(set.size(), [&](uint32_t from, size_t i) -> std::optional<uint32_t> {
+      if (i == set[from]->edges.size())
+        return std::nullopt;
+      return set[from]->edges[i].isCrash ? from : positions.at(set[from]->next[i]);
+    });
+    for (auto [position, state] : enumerate(set)) {
+      halting &= ~space.resting(state->number);
+      for (auto [edge, next] : zip(state->edges, state->next))
+        if (!edge.isCrash && cycles.of[positions.at(next)] == cycles.of[position])
+          halting &= ~edge.movers;
+    }
+    return halting;
   }
 
   /// Whether a thread that has no action in a terminal set does not rest or change a provider there either.

@@ -269,10 +269,12 @@ bool ReferenceRuns::canGetStuck(unsigned thread) const {
                     step.events.front().kind == Event::Action;
            });
   };
-  return any_of(states, [&](const State &from) {
-    return !from.steps.empty() &&
-           none_of(enumerate(states), [&](auto to) { return from.reaches[to.index()] && getsOn(to.value()); });
-  });
+  std::vector<bool> canGetOn(states.size());
+  auto leadsOn = [&](const Step &step) { return step.target && !step.isRestart && canGetOn[*step.target]; };
+  for (size_t round = 0; round < states.size(); ++round)
+    for (auto [number, state] : enumerate(states))
+      canGetOn[number] = state.steps.empty() || getsOn(state) || any_of(state.steps, leadsOn);
+  return is_contained(canGetOn, false);
 }
 
 } // namespace tenon::test

@@ -43,7 +43,7 @@ public:
   bool canSpin(unsigned thread) const;
   /// Whether a thread can get to an action while the other stands still.
   bool doesAlone(const std::string &action) const;
-  /// Whether a thread can get to where others go on, and it never again rests or does an action other than a restart.
+  /// Whether a thread can get to where the system goes on, but only a restart could let it rest or do an action.
   bool canGetStuck(unsigned thread) const;
   bool hasGoodRun() const { return states.front().isGood; }
 
