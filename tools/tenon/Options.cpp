@@ -422,12 +422,11 @@ cl::opt<bool>
     noGuess("no-guess",
             cl::desc("Take only repairs that Tenon can vouch for, and leave out guesses; not for repair by mutation"),
             cl::sub(repairCommand), cl::cat(category));
-cl::opt<unsigned> alternatives(
-    "alternatives",
-    cl::desc(
-        "Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 in view, no limit for "
-        "repair by mutation, 5 with --tests)"),
-    cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<unsigned>
+    alternatives("alternatives",
+                 cl::desc("Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 for "
+                          "guesses and in view, no limit for repair by mutation, 5 with --tests)"),
+                 cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string> tried("try", cl::desc("Search nothing, and judge this new version of the model as a repair"),
                            cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
@@ -720,7 +719,7 @@ static void readRepairOptions(Options &options) {
   options.repair.needsAssumption = !emitAssumption.empty();
   options.repair.learner = learner;
   if (alternatives.getNumOccurrences())
-    options.alternatives = alternatives;
+    options.alternatives = options.repair.guesses = alternatives;
   mutation.maxRepairs = firstRepair ? 1 : options.alternatives.value_or(0);
   options.diff = diff || editIncludes;
   options.editIncludes = editIncludes;

@@ -5,6 +5,7 @@
 #include "Recorder.h"
 
 #include "tenon/Check/Runs/ConcreteStates.h"
+#include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -368,13 +369,28 @@ private:
     return edge;
   }
 
-  /// `n = 1 by t[0]`, or tau if the step has changed nothing.
+  std::vector<DataValue> valuesIn(ArrayRef<int64_t> row) const {
+    std::vector<DataValue> values;
+    for (VariableId id = 0; id < system.variables.size(); ++id)
+      values.push_back(layout.valueOf(id, row));
+    return values;
+  }
+
+  /// `n = 1 by t[0]`, or tau if the step has changed nothing. A shared channel shows its messages, as in a trace.
   LabelId storesOf(const Edge &edge, ArrayRef<int64_t> before) {
     std::vector<int64_t> after = packed->row(edge.target - 1);
     std::vector<std::string> stores;
+    std::vector<Valuation> queues;
     for (VariableId id : changedIn(before, after))
-      stores.push_back(system.variables[id].name + " = " +
-                       printValue(layout.valueOf(id, after), system.variables[id].item));
+      if (belongsToQueue(id, system.variables))
+        queues.push_back(valuationOf(system, id, layout.valueOf(id, after)));
+      else
+        stores.push_back(system.variables[id].name + " = " +
+                         printValue(layout.valueOf(id, after), system.variables[id].item));
+    if (!queues.empty()) {
+      describeQueues(queues, system.variables, valuesIn(after), valuesIn(before));
+      append_range(stores, describeValues(queues, /*withInner=*/true));
+    }
     return stores.empty() ? LabelTable::Tau
                           : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
   }

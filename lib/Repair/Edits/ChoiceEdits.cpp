@@ -45,20 +45,6 @@ private:
     return own.locals.size() <= MaxLocals;
   }
 
-  /// Without its only reference, a whole state of the text is dead. The references from within that state do not count.
-  bool isOnlyWayTo(const ast::ReferenceBody &reference) const {
-    StringRef target = reference.target.name;
-    auto isTarget = [&](const ast::LocalProcess &local) { return local.name.name == target; };
-    auto leadsThere = [&](const ast::ReferenceBody *other) {
-      return other != &reference && other->target.name == target &&
-             none_of(make_filter_range(own.locals, isTarget), [&](const ast::LocalProcess &local) {
-               return isPartOf(spellingOf(other->range), spellingOf(local.body->range));
-             });
-    };
-    return target != nameOf(own.definition) && any_of(own.locals, isTarget) &&
-           none_of(make_first_range(own.references), leadsThere);
-  }
-
   /// Removes an item of a list with its separator. The comments beside that stay, since they may be about the neighbor.
   SourceEdit withoutItem(ArrayRef<StringRef> all, size_t i) const {
     StringRef gap = i == 0 ? between(all[0].end(), all[1].begin()) : between(all[i - 1].end(), all[i].begin());
@@ -146,7 +132,6 @@ private:
               cat("the alternative ", quote(added), " is added beside ", quote(step.plain)));
       if (at > 0)
         made.probe = insertion(row, at, ProbeAction);
-      made.familiarity = 1;
     }
   }
 
@@ -191,9 +176,7 @@ private:
 
   void leaveOut(const Choice &choice, size_t i) {
     std::string description = cat("the alternative ", quote(choice.branches[i]), " is left out");
-    const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
-    unsigned weight = weightOf(next && isOnlyWayTo(*next) ? EditKind::Skip : EditKind::LeaveOut);
-    add(EditKind::LeaveOut, {withoutItem(choice.branches, i)}, description).ownWeight = weight;
+    add(EditKind::LeaveOut, {withoutItem(choice.branches, i)}, description);
     // What leaves the alphabet, the others would do alone.
     std::vector<StringRef> unblocked;
     for (const ast::Action *action : choice.body->alternatives[i]->actions)
@@ -201,8 +184,7 @@ private:
           vocabulary.timesWritten(system.keys.of(spellingOf(action->range))) == 1)
         unblocked.push_back(spellingOf(action->label->range));
     if (!unblocked.empty())
-      add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description)
-          .ownWeight = weight;
+      add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description);
   }
 
   /// An alternative that returns to its state leads to a new one with the other alternatives.
@@ -257,7 +239,6 @@ private:
     StringRef old = spellingOf({reference.target.range.Start, reference.range.End});
     SourceEdit probe = edit(all, cat("(", ProbeAction, " -> ", all, ")"));
     bool stops = target == "STOP";
-    bool isOnlyWay = isOnlyWayTo(reference);
     Vocabulary::List<Vocabulary::State> states = vocabulary.statesIn(scope);
     for (const ast::LocalProcess &local : own.locals)
       if (local.indices.size() == reference.indices.size()) {
@@ -265,8 +246,7 @@ private:
         states.insert({system.keys.of(text), {text, local.name.name}});
       }
     for (const Vocabulary::State &state : make_second_range(states)) {
-      EditKind kind = isOnlyWay && state.name != target ? EditKind::Replace : EditKind::NextState;
-      replace(kind, old, state.text, shown).probe = probe;
+      replace(EditKind::NextState, old, state.text, shown).probe = probe;
       if (stops)
         for (const StepForm &step : make_second_range(vocabulary.stepsIn(scope)))
           replace(EditKind::Replace, old, cat(step.text(), " -> ", state.text), shown);

@@ -355,7 +355,7 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
                 : use == Use::Widening || hasOtherWay ? EditKind::Widen
                                                       : EditKind::Narrow;
     edit.changes = {source.edit(text, whole)};
-    edit.description = cat(quote(text), " becomes ", quote(whole));
+    edit.description = describeReplacement(text, whole);
     edit.condition = use == Use::Narrowing ? condition : whole;
   }
   return edit;

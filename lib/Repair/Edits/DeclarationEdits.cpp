@@ -51,11 +51,10 @@ static void widenRanges(DefinitionEditor &editor) {
       std::string wider = shiftedByOne(*bound, outwards);
       ArrayRef<DeclaredRange> others = declared[editor.system.keys.of(withPartReplaced(whole, old, wider))];
       if (others.size() > 1 || (!others.empty() && own.sharesNameWith(others.front())))
-        ++editor.replace(EditKind::Number, old, wider, whole).familiarity;
+        editor.replace(EditKind::Number, old, wider, whole);
     }
 }
 
-/// The initial state is what the goals start from, so to change it is a last resort.
 static void changeInitialValue(DefinitionEditor &editor, const ast::Declarator &item, const ast::Expr &part) {
   for (const ast::Expr *inner : subexpressionsOf(part))
     changeInitialValue(editor, item, *inner);
@@ -64,10 +63,9 @@ static void changeInitialValue(DefinitionEditor &editor, const ast::Declarator &
     return;
   for (int step : {-1, 1}) {
     ModelEdit &made =
-        editor.replace(EditKind::Number, spellingOf(part.range), std::to_string(int64_t(number->value) + step),
+        editor.replace(EditKind::Operand, spellingOf(part.range), std::to_string(int64_t(number->value) + step),
                        spellingOf({item.name.range.Start, item.initial->range.End}));
     made.changesValues = true;
-    made.ownWeight = weightOf(EditKind::Recast);
   }
 }
 

@@ -1,4 +1,11 @@
 //===- EditFamilies.h - What the families of edits share ------------------===//
+//
+// Edits come from a small grammar. A statement is left out, moved, copied or guarded. Steps are joined into one. A
+// branch is added that the model has elsewhere. A condition or a value becomes a hole, and gets a short filling. Each
+// rule applies wherever its names are in scope, and the search finds out where it helps. The other families are for
+// what is no statement: names, declarations, next states and compositions.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_EDITFAMILIES_H
 #define TENON_LIB_REPAIR_EDITS_EDITFAMILIES_H
@@ -22,15 +29,7 @@ public:
   /// `shown` is a text around `old`, for the description.
   ModelEdit &replace(EditKind kind, llvm::StringRef old, llvm::StringRef text, llvm::StringRef shown = {}) {
     shown = shown.empty() ? old : shown;
-    return add(kind, {edit(old, text.str())},
-               cat(quote(shown), " becomes ", quote(withPartReplaced(shown, old, text))));
-  }
-
-  /// Another value changes what the system is about, and not only when it does it. So the edit is more than a typo.
-  static void noteOtherValues(ModelEdit &made) {
-    made.changesValues = true;
-    if (made.weight() < SmallWeight)
-      made.ownWeight = SmallWeight;
+    return add(kind, {edit(old, text.str())}, describeReplacement(shown, withPartReplaced(shown, old, text)));
   }
 
   const SystemCode &system;
@@ -40,13 +39,13 @@ public:
   llvm::StringRef function;      ///< The next edits lie in this function.
 };
 
-/// Changes operators, numbers and names.
+/// Changes operators, numbers and names, and fills values anew.
 void addExpressionEdits(const DefinitionEditor &editor);
 /// Changes the bounds of ranges, and the initial values of shared variables.
 void addDeclarationEdits(DefinitionEditor editor);
 /// Adds, extends and removes the conditions under which steps happen.
 void addGuardEdits(const DefinitionEditor &editor);
-/// Puts in, replaces, moves and removes steps.
+/// Puts in, copies, replaces, moves and removes steps.
 void addStepEdits(const DefinitionEditor &editor);
 /// Puts a pair of steps, or `atomic`, around steps.
 void addEnclosingEdits(const DefinitionEditor &editor);

@@ -73,12 +73,35 @@ std::string nextInRing(StringRef name, const ast::Expr &last) {
   return cat("(", name, "+1)%", codeTokensOf(size).size() == 1 ? size : cat("(", size, ")"));
 }
 
+static constexpr size_t MaxQuotedWords = 12;
+
+/// Quotes some words without the first `head` and the last `tail` of them.
+static std::string quoteWords(ArrayRef<StringRef> words, size_t head, size_t tail) {
+  return cat(head > 0 ? "`... " : "`", join(words.drop_front(head).drop_back(tail), " "), tail > 0 ? " ...`" : "`");
+}
+
 std::string quote(StringRef text) {
-  constexpr size_t MaxWords = 12;
   std::string code = withoutComments(text);
   SmallVector<StringRef, 16> words;
   SplitString(code, words);
-  return cat("`", join(ArrayRef(words).take_front(MaxWords), " "), words.size() > MaxWords ? " ...`" : "`");
+  return quoteWords(words, 0, words.size() - std::min(words.size(), MaxQuotedWords));
+}
+
+std::string describeReplacement(StringRef before, StringRef after) {
+  constexpr size_t Context = 3;
+  std::string oldCode = withoutComments(before), newCode = withoutComments(after);
+  SmallVector<StringRef, 16> old, now;
+  SplitString(oldCode, old);
+  SplitString(newCode, now);
+  size_t head = 0, tail = 0;
+  if (std::max(old.size(), now.size()) > MaxQuotedWords) {
+    head = std::ranges::mismatch(old, now).in1 - old.begin();
+    while (head + tail < std::min(old.size(), now.size()) && old[old.size() - 1 - tail] == now[now.size() - 1 - tail])
+      ++tail;
+    head -= std::min(head, Context);
+    tail -= std::min(tail, Context);
+  }
+  return cat(quoteWords(old, head, tail), " becomes ", quoteWords(now, head, tail));
 }
 
 std::string keyOf(StringRef text) {
@@ -150,6 +173,14 @@ SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
   if (!row.alternative && at + 2 == row.steps.size() && !rest.starts_with("}") && !endsComment)
     return edit(between(before.end(), step.end()), "");
   return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
+}
+
+SourceEdit EditText::enclosure(StringRef head, StringRef old, StringRef statements) const {
+  std::string gap = gapBefore(old);
+  if (gap == " " || !statements.contains('\n'))
+    return edit(old, cat(head, " { ", statements, " }"));
+  std::string deeper = gap + (gap.back() == '\t' ? "\t" : "  ");
+  return edit(old, cat(head, " {", deeper, join(split(statements, gap), deeper), gap, "}"));
 }
 
 std::string EditText::gapBefore(StringRef statement) const {

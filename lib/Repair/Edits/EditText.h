@@ -49,6 +49,8 @@ std::string nextInRing(llvm::StringRef name, const ast::Expr &last);
 
 /// Returns a text in backquotes, on one line and shortened.
 std::string quote(llvm::StringRef text);
+/// Says that one text becomes another. Long ones are shortened to the words that differ, with a few around them.
+std::string describeReplacement(llvm::StringRef before, llvm::StringRef after);
 
 /// Returns the tokens of a text without white space and comments, so that equal code compares equal.
 std::string keyOf(llvm::StringRef text);
@@ -92,6 +94,12 @@ public:
   /// Puts a step, with or without its semicolon, in front of the step `at`.
   SourceEdit insertion(const Outline::Row &row, size_t at, llvm::StringRef step) const;
   SourceEdit removal(const Outline::Row &row, size_t at) const;
+  /// Returns the change that puts `head { … }` around whole statements.
+  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef statements) const {
+    return enclosure(head, statements, statements);
+  }
+  /// The same, where the statements also get another text.
+  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
   /// Returns what has to stand between a statement and a new one before it.
   std::string gapBefore(llvm::StringRef statement) const;
   /// Returns a text of several lines, indented as if it began where `place` does.

@@ -69,21 +69,27 @@ private:
     }
   }
 
+  /// Whether it can matter that another thread or a crash comes between this step and its neighbor.
+  bool isExposed(const Outline::Step &step) const {
+    const auto *component = dyn_cast<ast::ComponentDefinition>(&own.definition);
+    return system[step].usesShared() || (component && component->crash.isValid() && system[step].stores);
+  }
+
   void makeAtomic(const Outline::Row &row, size_t at, size_t end) {
-    constexpr size_t MaxSteps = 3;
     const Outline::Step &step = row.steps[at], &last = row.steps[end - 1];
-    if (row.alternative || step.scope.isAtomic || end > at + MaxSteps || !system[step].usesShared() ||
-        !system[last].usesShared())
+    if (row.alternative || step.scope.isAtomic || !isExposed(step) || !isExposed(last))
+      return;
+    if (!all_of(ArrayRef(row.steps).slice(at, end - at),
+                [&](const Outline::Step &part) { return system[part].fitsIntoOneStep(); }))
       return;
     bool isOneStep = step.isSimple && (step.isGuarded || system[step].kind == StepForm::Kind::Atomic);
-    if (end == at + 1 && isOneStep)
+    if (end == at + 1 && (isOneStep || !system[step].usesShared()))
       return;
     // People take `n++` for one step. A `when` would make it one too, but would not say so.
     bool isOneStore = end == at + 1 && system[step].stores;
     StringRef inner = between(step.text.begin(), last.text.end());
     ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
                           {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
-    made.familiarity = isOneStore ? 1 : 0;
     made.claim = isOneStore ? RepairKind::Synchronization : RepairKind::Guess;
   }
 

@@ -13,6 +13,9 @@ public:
   explicit ExpressionEditor(const DefinitionEditor &editor) : DefinitionEditor(editor) {}
 
   void run() {
+    for (const Outline::Step *step : own.simpleSteps())
+      if (const WrittenStep &form = system[*step]; form.kind == StepForm::Kind::Store && !form.simple->op)
+        opposites[form.simple->value] = {spellingOf(form.simple->target->range)};
     for (const Outline::Expression &expression : own.expressions)
       if (StringRef text = spellingOf(expression.root->range); isa<ast::BinaryExpr>(expression.root))
         computations.emplace(system.keys.of(text), text.begin());
@@ -21,6 +24,8 @@ public:
       function = expression.scope.function;
       top = dyn_cast<ast::BinaryExpr>(&withoutParentheses(*expression.root));
       change(*expression.root, /*isTight=*/false);
+      if (own.hasData() && !expression.isCondition)
+        fillAnew(*expression.root);
     }
     for (const Outline::Step *step : own.simpleSteps())
       countTheOtherWay(*step);
@@ -37,27 +42,30 @@ private:
     StringRef shown;
   };
 
+  /// The other operand beside an expression, or the place in which it is stored.
+  struct Opposite {
+    StringRef text;
+    bool isConstant = false;
+  };
+
   static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
 
-  /// Replaces a part of the present expression. `node` is that part, unless it is only an operator.
-  void put(EditKind kind, StringRef old, StringRef text, const ast::Expr *node = nullptr) {
+  /// Replaces a part of the present expression.
+  void put(EditKind kind, StringRef old, StringRef text) {
     StringRef root = spellingOf(where->root->range);
     StringRef shown = where->isCondition || where->subject.empty() ? root : where->subject;
     ModelEdit &made = replace(where->isSize ? EditKind::Recast : kind, old, text, shown);
     if (where->isCondition)
       made.condition = withPartReplaced(spellingOf(withoutParentheses(*where->root).range), old, text);
-    made.isInGuard = where->isCondition && !where->hasOtherWay;
     made.changesValues = own.hasData() && !where->isCondition && !(top && isComparisonOperator(top->op));
-    if (made.changesValues && !(node && isTruthLiteral(*node)))
-      noteOtherValues(made);
-    if (node && givesUpPurpose(made.kind, *node))
-      --made.familiarity;
     if (made.kind != EditKind::Operator && made.kind != EditKind::Number)
       return;
     std::string changed = withPartReplaced(root, old, text);
     if (!where->isCondition && !made.changesValues)
       compareWithOthers(made, root, changed);
-    noteTypo(root, changed, shown);
+    // Many initial values and arguments are the same number, although none was copied from another.
+    if (!made.changesValues || !isa<ast::IntegerExpr>(where->root) || opposites.contains(where->root))
+      noteTypo(root, changed, shown);
   }
 
   /// It is evidence for a slip if an expression stands only once, and the definition has the new one elsewhere.
@@ -68,19 +76,33 @@ private:
     // A counter has `n+1` and `n-1` once each, and neither speaks against the other.
     if (made.kind == EditKind::Operator && computations.count(alike->first) == 1)
       return;
-    ++made.familiarity;
     made.claim = RepairKind::Slip;
     made.evidence = cat(system.words.nameOfPlace(alike->second), " has the same expression");
   }
 
-  void put(EditKind kind, const ast::Expr &old, StringRef text) { put(kind, spellingOf(old.range), text, &old); }
+  void put(EditKind kind, const ast::Expr &old, StringRef text) {
+    // `n = n` changes nothing, and `n < n` and `n - n` are constant.
+    if (!system.keys.areSame(text, opposites.lookup(&old).text))
+      put(kind, spellingOf(old.range), text);
+  }
 
-  /// A 0 is seldom a typo, and a variable or a call in a condition has its purpose.
-  bool givesUpPurpose(EditKind kind, const ast::Expr &old) const {
-    if (kind != EditKind::Operand || !where->isCondition)
-      return kind == EditKind::Number && isNumberLiteral(old, 0);
-    Contents contents(&old);
-    return !contents.freeNames().empty() || !contents.calls.empty();
+  /// Treats a value as a hole, or each part of it if it is a record or an array.
+  void fillAnew(const ast::Expr &value) {
+    constexpr unsigned MaxSize = 3;
+    WrittenType type = system.meanings.typeOf(value);
+    if (!type.type.isScalar()) {
+      for (const ast::Expr *part : subexpressionsOf(value))
+        fillAnew(*part);
+      return;
+    }
+    for (unsigned size = 1; size <= MaxSize; ++size)
+      for (const Fillings::Text &filling : vocabulary.fillingsFor(type, where->scope, size))
+        put(size == 1 ? EditKind::Invent : EditKind::Replace, value, filling.text);
+  }
+
+  bool isConstant(const ast::Expr &operand) const {
+    const auto *name = dyn_cast<ast::NameExpr>(&operand);
+    return name ? !where->scope.find(name->name) : isa<ast::IntegerExpr>(operand);
   }
 
   /// `isTight` says that a sum needs parentheses here.
@@ -123,6 +145,9 @@ private:
       }
     for (const ast::Expr *side : {binary.lhs, binary.rhs}) {
       bool isOffByOne = isSum(binary.op) && side == binary.lhs && isNumberLiteral(*binary.rhs, 1);
+      const ast::Expr &other = *(side == binary.lhs ? binary.rhs : binary.lhs);
+      if (isComparisonOperator(binary.op) || isLogical || binary.op == Op::Subtract)
+        opposites[side] = {spellingOf(other.range), isConstant(other)};
       if (!isComparisonOperator(binary.op))
         put(isOffByOne ? EditKind::Number : EditKind::Operand, binary, spellingOf(side->range));
       change(*side, binary.op >= (side == binary.lhs ? Op::Multiply : Op::Subtract));
@@ -154,7 +179,6 @@ private:
   void takeNextInCircle(const ast::Expr &variable, const ast::Expr &last) {
     put(isNumberLiteral(last, 1) ? EditKind::Operand : EditKind::Invent, variable,
         nextInRing(spellingOf(variable.range), last));
-    --edits.back().familiarity;
   }
 
   void changeNumber(const ast::Expr &operand, bool isTight) {
@@ -177,6 +201,8 @@ private:
         for (StringRef step : {"-1", "+1"})
           if (!variable.isParameter())
             put(EditKind::Operand, operand, cat(variable.name, step));
+    if (opposites.lookup(&operand).isConstant)
+      return;
     for (StringRef constant : vocabulary.constants)
       put(isStep ? EditKind::Invent : EditKind::Operand, operand, constant);
   }
@@ -190,7 +216,7 @@ private:
     // The range of the operator has only the first sign of `++` or `+=`.
     StringRef old = spellingOf({store->opRange.Start, store->value ? store->opRange.End : store->range.End});
     std::string text = cat(sign, store->value ? "" : sign);
-    noteOtherValues(replace(EditKind::Operator, old, text, step.plain));
+    replace(EditKind::Operator, old, text, step.plain).changesValues = true;
     noteTypo(step.plain, withPartReplaced(step.plain, old, text), step.plain);
   }
 
@@ -221,12 +247,13 @@ private:
       }
     function = first.function;
     std::string rest = others.empty() ? " everywhere" : cat(", and ", join(others, " and "), " likewise");
-    std::string description = cat(quote(shown), " becomes ", quote(applyEdits(shown, inShown)), rest);
+    std::string description = describeReplacement(shown, applyEdits(shown, inShown)) + rest;
     add(EditKind::Operand, changes, description).changesValues = first.changesValues;
   }
 
   const Outline::Expression *where = nullptr;
   const ast::BinaryExpr *top = nullptr; ///< The outermost operator of that expression, if it has one.
+  DenseMap<const ast::Expr *, Opposite> opposites;
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;
   std::multimap<StringRef, const char *> computations; ///< The places of the expressions with operators, by their keys.
 };

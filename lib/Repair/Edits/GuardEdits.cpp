@@ -28,6 +28,7 @@ public:
       for (size_t at = 0; at + 1 < row.steps.size(); ++at) {
         function = row.steps[at].scope.function;
         guard(row, at);
+        putUnderTests(row, at);
         testAgain(row.steps[at]);
         joinAssumption(row.steps[at], row.steps[at + 1]);
       }
@@ -60,7 +61,11 @@ private:
         made.condition = found.text;
       }
     }
-    for (const auto &[key, more] : vocabulary.conditionsIn(written.scope)) {
+    std::string opposite = oppositeCondition(withoutParentheses(*written.root));
+    for (const auto &[key, more] : vocabulary.conditionsIn(written.scope, system.words.guessesConditions)) {
+      // With itself a condition stays as it is, and with its opposite it becomes constant.
+      if (key == system.keys.of(text) || key == system.keys.of(opposite))
+        continue;
       narrow(more);
       std::string wider = cat(text, " || ", more.text);
       replace(EditKind::Widen, text, wider).condition = wider;
@@ -86,7 +91,7 @@ private:
   }
 
   Vocabulary::List<Condition> guardsIn(const Outline::Scope &scope) const {
-    Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope);
+    Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope, system.words.guessesConditions);
     if (!system.words.guessesConditions)
       return conditions;
     // A lock with several counters is free when all of them are at their least.
@@ -122,7 +127,7 @@ private:
           system.words.text.begin() + computed.changes.front().offset == step.plain.begin())
         computed.kind = kind;
     StringRef place = (operation ? spellingOf(operation->body->range) : step.plain).take_front(0);
-    bool opensChoice = row.alternative && at > 0, maySkip = !row.alternative && !operation && !row.lacksBraces;
+    bool opensChoice = row.alternative && at > 0;
     std::string subject = quote(operation ? function : step.plain);
     SourceEdit probe = insertion(row, at, ProbeAction);
     for (const auto &[key, condition] : guardsIn(step.scope)) {
@@ -133,32 +138,50 @@ private:
       made.probe = probe;
       made.condition = condition.text;
       made.isAbduced = condition.isAbduced;
-      // The guard of a `choose` is there to select among the values.
-      made.familiarity = int(row.isChosen && at == 0 && !step.scope.variables.empty() &&
-                             is_contained(condition.operands, step.scope.variables.back().name));
-      // Beside conditions that are known to prevent the error, a guess is second best.
-      if (kind == EditKind::Guard && !vocabulary.abduced.empty() && !condition.isAbduced)
-        made.kind = EditKind::OtherGuard;
-      if (maySkip && (condition.isAbduced || system[step].stores))
-        skip(step, condition).probe = probe;
     }
   }
 
-  /// A step that is skipped holds nobody up.
-  ModelEdit &skip(const Outline::Step &step, const Condition &condition) {
-    ModelEdit &made = add(EditKind::Skip, {edit(step.text.take_front(0), cat("if (", condition.text, ") "))},
-                          cat(quote(step.plain), " is done only if ", quote(condition.text)));
+  /// Puts `if` or `while` around statements. Unlike a guard, that holds nobody up. The game finds the conditions for a
+  /// plain `if` around simple statements, and the others have to be guessed.
+  void putUnderTests(const Outline::Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    if (row.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.core) ||
+        system[step].effects.isEndless)
+      return;
+    const Effects &effects = system[step].effects;
+    bool mayWait = effects.waits || any_of(effects.calls, [](const OperationCall &call) {
+                     return call.isOfCond || (call.operation && call.operation->guard);
+                   });
+    StringRef rest = between(step.text.begin(), row.text().end());
+    StringRef message = at > 0 && system[row.steps[at - 1]].receives() ? system[row.steps[at - 1]].target : "";
+    for (const auto &[key, condition] : vocabulary.conditionsIn(step.scope, /*guesses=*/true)) {
+      bool isShared = !step.scope.isAtomic && any_of(condition.operands, [&](StringRef name) {
+        const Outline::Variable *variable = step.scope.find(name);
+        return variable && variable->isShared;
+      });
+      std::string test = cat("if (", condition.text, ")");
+      if (step.isSimple && system.words.guessesConditions)
+        addTest(row, at, condition, edit(step.text, cat(test, " ", step.text)), " is done only if ");
+      // What a message sets off may depend on what it says.
+      if (is_contained(condition.operands, message) && !(step.isSimple && rest == step.text))
+        addTest(row, at, condition, enclosure(test, rest), " is done only if ");
+      // Other threads can change the answer during a wait, and between a test and a store.
+      if (step.isSimple && isShared && mayWait)
+        addTest(row, at, condition, edit(step.text, cat("while (", condition.text, ") ", step.text)),
+                " is done as long as ");
+      if (step.isSimple && isShared && !mayWait && effects.writesShared)
+        addTest(row, at, condition, edit(step.text, cat("atomic { ", test, " ", step.text, " }")),
+                " is done in one step with a test, and only if ");
+    }
+  }
+
+  void addTest(const Outline::Row &row, size_t at, const Condition &condition, SourceEdit change, StringRef how) {
+    StringRef tested = withoutSemicolon(system.words.text.substr(change.offset, change.length));
+    if (row.lacksBraces) // An `else` may follow.
+      change.text = cat("{ ", change.text, " }");
+    ModelEdit &made = add(EditKind::Skip, {std::move(change)}, cat(quote(tested), how, quote(condition.text)));
     made.condition = condition.text;
-    // The likeliest tests compare what is stored with what it replaces, or stand elsewhere in the definition.
-    auto isCompared = [&](SMRange range) {
-      return any_of(condition.operands,
-                    [&](StringRef operand) { return system.keys.areSame(operand, spellingOf(range)); });
-    };
-    const std::optional<ast::SimpleStatement> &store = system[step].simple;
-    bool overwrites = store && store->kind == ast::SimpleStatement::Kind::Assign && !store->op;
-    made.familiarity =
-        condition.isWritten || (overwrites && isCompared(store->target->range) && isCompared(store->value->range));
-    return made;
+    made.probe = insertion(row, at, ProbeAction);
   }
 
   /// Turns `if` into `while`, where the body could end the loop.

@@ -18,8 +18,6 @@ public:
   /// Whether a new step sends what nobody sends, or turns back a flag that goes only one way. These are weaker signs,
   /// because inputs come from outside in this way, and many flags are set for good.
   bool isSuppliedBy(const StepForm &step) const;
-  /// Whether a variable is declared without a value.
-  bool awaitsValue(llvm::StringRef variable) const { return !initialized.contains(variable); }
   /// Whether a variable is worth sending at a place in the text: the definition stores to it and it has a value by
   /// then, or it is an input that nothing uses.
   bool hasResultAt(llvm::StringRef variable, const char *place) const;

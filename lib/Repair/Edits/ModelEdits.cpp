@@ -95,18 +95,10 @@ static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, cons
 std::vector<ModelEdit> editsOf(const EditWords &words) {
   SystemCode system(words);
   std::vector<ModelEdit> edits = words.computed;
-  // A condition that is replaced is less familiar than one that gets a part.
-  for (ModelEdit &edit : edits)
-    if (edit.kind == EditKind::Operand)
-      --edit.familiarity;
   for (bool isComposite : {false, true})
     for (const Outline &outline : system.outlines)
       if (isComposite == isa<ast::CompositeDefinition>(outline.definition))
         addAllFamilies(system, outline, edits);
-  // Abduction says when a step must not happen, and not that the other way is then the right one.
-  for (ModelEdit &edit : edits)
-    if (edit.isAbduced && edit.kind == EditKind::Widen)
-      --edit.familiarity;
   erase_if(edits, [&](const ModelEdit &edit) {
     return none_of(concat<const ast::Definition *const>(words.editable, words.editableData),
                    [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||

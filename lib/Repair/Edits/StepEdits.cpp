@@ -18,18 +18,28 @@ public:
     for (const Outline &other : system.outlines)
       for (const Outline::Row &row : other.rows)
         for (const Outline::Step &step : row.steps)
-          if (system.isUsers(other) && isGuardedBlock(step))
-            blocks.insert({system.keys.of(step.text), step.text});
+          if (system.isUsers(other) && isBlock(step))
+            blocks.insert({system.keys.of(step.text), &step});
   }
 
   void run() {
-    for (const Outline::Row &row : own.rows)
-      for (size_t at = 0; at < row.steps.size(); ++at)
-        editAt(row, at);
+    for (auto [row, at] : placesIn(own))
+      editAt(*row, at);
   }
 
 private:
   using Row = Outline::Row;
+  using Place = std::pair<const Row *, size_t>; ///< It lies in front of a step of a row.
+
+  /// Returns the places of a definition in the order of the text.
+  static std::vector<Place> placesIn(const Outline &outline) {
+    std::vector<Place> places;
+    for (const Row &row : outline.rows)
+      for (size_t at = 0; at < row.steps.size(); ++at)
+        places.emplace_back(&row, at);
+    std::ranges::stable_sort(places, {}, [](Place one) { return one.first->steps[one.second].text.begin(); });
+    return places;
+  }
 
   void editAt(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
@@ -46,46 +56,43 @@ private:
       repeatBlocks(row, at);
     if (at + 1 < count)
       exchange(row, at);
-    if (step.isSimple || isGuardedBlock(step))
-      moveWithin(row, at);
-    if (!step.isSimple)
+    if (!step.isSimple && !isBlock(step))
       return;
-    if (!row.alternative) {
-      moveAcross(row, at);
-      handOver(row, at);
-    }
+    moveAnywhere(row, at);
     if (count > 1 || !row.alternative)
-      add(EditKind::Remove, {removal(row, at)}, cat(quote(step.plain), " is left out")).changesValues =
-          system[step].handlesValues();
+      add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
+          cat(quoteStep(step), " is left out"))
+          .changesValues = system[step].handlesValues();
   }
 
-  /// Whether a step is a condition with what it guards, as `if (closed) return;` is.
-  bool isGuardedBlock(const Outline::Step &step) const {
-    const auto *loop = dyn_cast_or_null<ast::LoopStatement>(step.statement);
-    if (loop ? loop->form != ast::LoopStatement::Form::While
-             : !isa_and_nonnull<ast::IfStatement, ast::WhenStatement, ast::ClaimStatement>(step.statement))
+  static std::string quoteStep(const Outline::Step &step) { return quote(step.isSimple ? step.plain : step.text); }
+
+  /// Whether a step could stand in front of another, with its variables in scope. That saves compiling it there.
+  bool fitsBefore(const Outline::Step &step, const Outline::Step &next) const {
+    if (next.scope.isAtomic && !system[step].fitsIntoOneStep())
+      return false;
+    return all_of(system[step].contents.freeNames(),
+                  [&](StringRef name) { return !step.scope.find(name) || next.scope.find(name); });
+  }
+
+  /// Whether a step is a compound statement or a guarded one that ends, and declares and asserts nothing.
+  bool isBlock(const Outline::Step &step) const {
+    if (!step.statement || (step.isSimple && !step.isGuarded) ||
+        isa<ast::DeclareStatement, ast::FunctionStatement, ast::EmptyStatement>(step.core))
       return false;
     return none_of(system[step].contents.statements, [](const ast::Statement *inner) {
       return isAssertion(inner) || (isa<ast::LoopStatement>(inner) && isEndlessLoop(*cast<ast::LoopStatement>(inner)));
     });
   }
 
-  /// Notes how familiar an edit makes a row, by which `count` steps from `at` become these.
-  void weigh(ModelEdit &made, const Row &row, size_t at, size_t count, ArrayRef<const StepForm *> steps) const {
+  /// Looks for evidence of a slip, if `count` steps from `at` become these.
+  void findEvidence(ModelEdit &made, const Row &row, size_t at, size_t count, ArrayRef<const StepForm *> steps) const {
     for (const StepForm *step : steps)
       made.actions.push_back(step->word.str());
-    SystemCode::Likeness likeness = system.likenessOf(row, at, count, steps);
-    made.familiarity = likeness.gain;
-    if (!likeness.evidence.empty() && (made.kind == EditKind::Insert || made.kind == EditKind::Exchange)) {
+    if (made.kind == EditKind::Insert || made.kind == EditKind::Exchange)
+      made.evidence = system.evidenceFor(row, at, count, steps);
+    if (!made.evidence.empty())
       made.claim = RepairKind::Slip;
-      made.evidence = std::move(likeness.evidence);
-    }
-  }
-
-  bool beginsSibling(const Row &row, const StepForm &step) const {
-    return row.choice && any_of(row.choice->alternatives, [&](const ast::Alternative *other) {
-             return !other->guard && system.keys.of(spellingOf(other->actions.front()->range)) == step.key;
-           });
   }
 
   /// Whether an action with indices belongs to another place of a row, because there it would have the neighbor that it
@@ -106,40 +113,25 @@ private:
             (isa_and_nonnull<ast::ClaimStatement>(first.core) && !isAssertion(first.core)));
   }
 
-  /// Whether another choice of the definition waits for this action.
-  bool beginsOtherChoice(const Row &row, const StepForm &action) const {
-    return any_of(own.rows, [&](const Row &other) {
-      return other.choice && other.choice != row.choice && other.choice->alternatives.size() > 1 &&
-             any_of(system[other.steps.front()].contents.actionWords,
-                    [&](const ast::LabelPart *word) { return word->name == action.word; });
-    });
-  }
-
   void insert(const Row &row, size_t at, const StepForm &other) {
     const Outline::Step &step = row.steps[at];
     bool isKnown =
         other.kind == StepForm::Kind::Action || other.isPlainCall || (system.hasStep(other) && !other.stores);
-    // People seldom do a step twice, or begin two alternatives alike.
-    bool isOdd = other.key == system[step].key ||
-                 (at > 0 ? other.key == system[row.steps[at - 1]].key : beginsSibling(row, other));
-    ModelEdit &made = add(isKnown && !isOdd ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
+    ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
     made.changesValues = other.handlesValues() && !(isKnown && other.receives());
     // A step that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its text.
     if (vocabulary.timesWritten(other.key) > 0 &&
         none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter)))
       made.probe = probe;
-    weigh(made, row, at, 0, {&other});
-    made.extent = system.countMisordered(row, at, other) +
-                  size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
+    findEvidence(made, row, at, 0, {&other});
+    made.misplacedSteps = system.countMisordered(row, at, other) +
+                          size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
     // What the model counts on does not bend its values.
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
-      made.kind = isTied ? EditKind::Partner : EditKind::Insert;
+      bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());
+      made.kind = isTied || sendsResult ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
-      if (other.communicates && looseEnds.hasResultAt(other.value, step.text.begin()))
-        made.ownWeight = weightOf(EditKind::Partner);
-      made.familiarity += int(other.receives() ? looseEnds.awaitsValue(other.target) : other.unpacks);
-      ++made.familiarity;
     }
   }
 
@@ -160,9 +152,11 @@ private:
 
   void repeatBlocks(const Row &row, size_t at) {
     StringRef next = row.steps[at].text;
-    for (StringRef block : make_second_range(blocks))
-      if (!isPartOf(next, block))
-        add(EditKind::Copy, {insertion(row, at, movedTo(block, next))}, cat(quote(block), " is repeated", place));
+    for (const Outline::Step *block : make_second_range(blocks))
+      if (!isPartOf(next, block->text) && fitsBefore(*block, row.steps[at]))
+        add(EditKind::Copy, {insertion(row, at, movedTo(block->text, next))},
+            cat(quote(block->text), " is repeated", place))
+            .probe = probe;
   }
 
   /// Whether other values may be stored once a step has another place. They stay the same if the step that it passes
@@ -184,68 +178,53 @@ private:
     if (system.keys.areSame(step.text, next.text) || onlyAsserts(step.statement) || onlyAsserts(next.statement))
       return;
     // Two whole blocks are not swapped by a slip.
-    ModelEdit &made = add(isGuardedBlock(step) && isGuardedBlock(next) ? EditKind::Move : EditKind::Exchange,
+    ModelEdit &made = add(isBlock(step) && isBlock(next) ? EditKind::Move : EditKind::Exchange,
                           {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
                           cat(quote(step.text), " and ", quote(next.text), " change places"));
     made.probe = probe;
-    if (shiftsValues(step, &system[next].effects) || shiftsValues(next, &system[step].effects))
-      noteOtherValues(made);
-    weigh(made, row, at, 2, {&system[next], &system[step]});
-    if (row.alternative)
-      made.familiarity += int(system.repeatsPrefixes(row, system[next], system[step]));
-    // What a process waits for in its other choices is an input, and comes before the reaction to it.
-    if (!row.alternative || at != 0 || beginsOtherChoice(row, system[next]) == beginsOtherChoice(row, system[step]))
-      return;
-    made.familiarity = beginsOtherChoice(row, system[next]) ? made.familiarity + 1 : std::min(made.familiarity - 1, 0);
+    made.changesValues = shiftsValues(step, &system[next].effects) || shiftsValues(next, &system[step].effects);
+    findEvidence(made, row, at, 2, {&system[next], &system[step]});
   }
 
-  ModelEdit &moveTo(const Row &target, size_t to, const Row &row, size_t at) {
-    const Outline::Step &step = row.steps[at];
-    ModelEdit &made =
-        add(row.alternative ? EditKind::Replace : EditKind::Move, {insertion(target, to, step.text), removal(row, at)},
-            cat(quote(step.isSimple ? step.plain : step.text), " is moved", placeIn(target, to)));
-    made.changesValues = row.alternative ? system[step].handlesValues() : shiftsValues(step);
-    return made;
-  }
-
-  void moveWithin(const Row &row, size_t at) {
-    for (size_t to = 0; to < row.steps.size(); ++to)
-      if (to + 1 < at || to > at + 2)
-        moveTo(row, to, row, at).probe = insertion(row, std::min(to, at), ProbeAction);
-  }
-
-  /// A statement goes into a block beside it, or out of the block that it is in.
-  void moveAcross(const Row &row, size_t at) {
-    for (const Row &other : own.rows) {
-      bool goesIn = isPartOf(other.text(), row.text()), goesOut = isPartOf(row.text(), other.text());
-      if (&other != &row && !other.alternative && (goesIn || (goesOut && !other.lacksBraces)))
-        for (size_t to = 0; to < other.steps.size(); ++to)
-          moveTo(other, to, row, at);
-    }
-  }
-
-  /// A call or a store to a shared variable goes to another component, as when a counter is raised before a thread
-  /// starts.
-  void handOver(const Row &row, size_t at) {
+  /// An action goes to any place of its alternative, and a statement to any place of its definition. What others can
+  /// notice also goes to them, as when a counter is raised before a thread starts.
+  void moveAnywhere(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     const WrittenStep &form = system[step];
-    if (step.scope.isAtomic || !(form.callee() || (form.stores && form.usesShared())))
-      return;
-    for (const Outline &other : system.outlines) {
-      if (&other == &own || !is_contained(system.words.editable, &other.definition))
+    bool mayLeave = step.isSimple && !step.scope.isAtomic && (form.callee() || (form.stores && form.usesShared()));
+    for (const Outline &owner : system.outlines) {
+      if (&owner != &own && !(mayLeave && is_contained(system.words.editable, &owner.definition)))
         continue;
-      for (const Row &target : other.rows)
-        if (!target.alternative && !target.steps.front().scope.isAtomic)
+      for (const Row &target : row.alternative ? ArrayRef(row) : ArrayRef(owner.rows))
+        if (target.alternative == row.alternative && (&owner == &own || !target.alternative))
           for (size_t to = 0; to < target.steps.size(); ++to)
-            add(EditKind::Reshape, {removal(row, at), insertion(target, to, step.text)},
-                cat(quote(step.plain), " is moved to ", nameOf(other.definition), placeIn(target, to)));
+            moveTo(owner, target, to, row, at);
     }
+  }
+
+  void moveTo(const Outline &owner, const Row &target, size_t to, const Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    bool isNear = &target == &row && to + 1 >= at && to <= at + 2; // It stays, or changes places with its neighbor.
+    bool overlaps = isPartOf(target.text(), step.text) || (target.lacksBraces && isPartOf(step.text, target.text()));
+    if (isNear || overlaps || !fitsBefore(step, target.steps[to]))
+      return;
+    bool isOwn = &owner == &own;
+    ModelEdit &made =
+        add(row.alternative || !isOwn ? EditKind::Replace : EditKind::Move,
+            {insertion(target, to, movedTo(step.text, target.steps[to].text)), removal(row, at)},
+            cat(quoteStep(step), " is moved", isOwn ? "" : cat(" to ", nameOf(owner.definition)), placeIn(target, to)));
+    // The first change lies in the definition that the report names.
+    if (!isOwn)
+      std::swap(made.changes.front(), made.changes.back());
+    made.changesValues = row.alternative ? system[step].handlesValues() : shiftsValues(step);
+    if (&target == &row)
+      made.probe = insertion(row, std::min(to, at), ProbeAction);
   }
 
   LooseEnds looseEnds{system, own};
-  Vocabulary::List<StringRef> blocks; ///< The guarded blocks of the file.
-  SourceEdit probe;                   ///< It shows whether a run comes to the present step.
-  std::string place;                  ///< Descriptions use it for the place in front of that step.
+  Vocabulary::List<const Outline::Step *> blocks; ///< The compound statements of the file.
+  SourceEdit probe;                               ///< It shows whether a run comes to the present step.
+  std::string place;                              ///< Descriptions use it for the place in front of that step.
 };
 
 } // namespace

@@ -71,14 +71,6 @@ std::string SyncCode::unusedName(StringRef wish) const {
   return name;
 }
 
-SourceEdit SyncCode::enclosure(StringRef head, StringRef old, StringRef statements) const {
-  std::string gap = gapBefore(old);
-  if (gap == " " || !statements.contains('\n'))
-    return edit(old, cat(head, " { ", statements, " }"));
-  std::string deeper = gap + (gap.back() == '\t' ? "\t" : "  ");
-  return edit(old, cat(head, " {", deeper, join(split(statements, gap), deeper), gap, "}"));
-}
-
 ModelEdit &SyncCode::add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
                          std::string description) {
   ModelEdit &made = edits.emplace_back();
@@ -111,15 +103,10 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) 
   if (code.edits.empty())
     return;
   CodeKeys keys;
-  StringMap<ModelEdit *> added;
-  for (ModelEdit &edit : code.edits)
-    added[keys.of(edit)] = &edit;
-  erase_if(edits, [&](const ModelEdit &edit) {
-    ModelEdit *same = added.lookup(keys.of(edit));
-    if (same)
-      same->familiarity = edit.familiarity;
-    return same != nullptr;
-  });
+  StringSet<> added;
+  for (const ModelEdit &edit : code.edits)
+    added.insert(keys.of(edit));
+  erase_if(edits, [&](const ModelEdit &edit) { return added.contains(keys.of(edit)); });
   edits.insert(edits.begin(), code.edits.begin(), code.edits.end());
 }
 

@@ -42,12 +42,6 @@ public:
   std::vector<OperationCall> plainCalls() const;
   /// Returns a name that the system does not use.
   std::string unusedName(llvm::StringRef wish) const;
-  /// Returns the change that puts `head { … }` around whole statements.
-  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef statements) const {
-    return enclosure(head, statements, statements);
-  }
-  /// The same, where the statements also get another text.
-  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
 
   /// Adds an edit that can only matter to a run that gets to the statement `at`.
   ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,

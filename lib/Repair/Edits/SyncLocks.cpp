@@ -183,6 +183,7 @@ private:
     EditKind kind = isNew ? EditKind::NewLock : held.size() == 1 ? EditKind::Bracket : EditKind::Enclose;
     ModelEdit &made = code.add(kind, *first.block, first.begin, std::move(changes), std::move(description));
     made.extent = size;
+    made.addsLock = true;
     // A third lock around two others ends a deadlock, but takes away what the two were for.
     if (any_of(held, [&](const LockRegion *region) { return holdsTwoLocks(*region); }))
       made.claim = RepairKind::Guess;

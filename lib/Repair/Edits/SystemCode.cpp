@@ -17,6 +17,11 @@ const ast::LabelElement *WrittenStep::callee() const {
   return call ? call->label : nullptr;
 }
 
+bool WrittenStep::fitsIntoOneStep() const {
+  return !effects.isEndless && (none_of(contents.statements, IsaPred<ast::LoopStatement>) ||
+                                none_of(contents.statements, IsaPred<ast::SelectStatement, ast::ChooseStatement>));
+}
+
 SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings, words.system) {
   for (const ast::Definition *definition : words.system) {
     const Outline &outline = outlines.emplace_back(*definition, words);
@@ -146,8 +151,8 @@ std::vector<SystemCode::Sequence> SystemCode::sequencesLike(ArrayRef<const StepF
   return found;
 }
 
-SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, size_t count,
-                                            ArrayRef<const StepForm *> steps) const {
+std::string SystemCode::evidenceFor(const Outline::Row &row, size_t at, size_t count,
+                                    ArrayRef<const StepForm *> steps) const {
   SmallVector<const StepForm *> before, after(steps);
   for (size_t i = at > 0 ? at - 1 : 0; i <= at + count; ++i)
     before.push_back(&written.at(&row.steps[i]));
@@ -158,10 +163,10 @@ SystemCode::Likeness SystemCode::likenessOf(const Outline::Row &row, size_t at, 
   auto gain = static_cast<int>(std::ssize(gained) - std::ssize(sequencesLike(before, row)));
   erase_if(gained, std::mem_fn(&Sequence::endsInState));
   if (gain <= 0 || gained.empty())
-    return {gain, {}};
+    return "";
   const Sequence &model = gained.front();
   std::string place = isUsers(*model.owner) ? words.nameOfPlace(model.start) : nameOf(model.owner->definition).str();
-  return {gain, place + " has the same sequence"};
+  return place + " has the same sequence";
 }
 
 size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const {
@@ -188,17 +193,6 @@ size_t SystemCode::countMisordered(const Outline::Row &row, size_t at, const Ste
 bool SystemCode::followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
   auto rows = neighborWords.find({first.word, second.word});
   return rows != neighborWords.end() && any_of(rows->second, [&](const Outline::Row *other) { return other != &row; });
-}
-
-bool SystemCode::repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const {
-  if (first.keyOfRest != second.keyOfRest)
-    return false;
-  for (auto [step, next] : zip(row.steps, drop_begin(row.steps)))
-    if (const StepForm &one = written.at(&step), &other = written.at(&next);
-        one.keyOfRest == other.keyOfRest && one.keyOfRest != first.keyOfRest &&
-        keys.areSame(one.prefix, first.prefix) && keys.areSame(other.prefix, second.prefix))
-      return true;
-  return false;
 }
 
 std::string SystemCode::freshName(StringRef base) const {

@@ -26,7 +26,6 @@ struct StepForm {
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
   std::string value = {};      ///< A new store or a new send has this value.
-  bool unpacks = false;        ///< A new store keeps a field of a record, as one does with a message.
 
   std::string text() const { return prefix + rest; }
   bool receives() const { return kind == Kind::Message && !target.empty(); }
@@ -40,6 +39,8 @@ struct WrittenStep : StepForm {
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
+  /// Whether it can be a part of an atomic step. There, the ways through a loop with a choice multiply in each round.
+  bool fitsIntoOneStep() const;
   /// Returns the callee of `f(x)` or of `y = f(x)`, and null for other steps.
   const ast::LabelElement *callee() const;
 };
@@ -64,18 +65,14 @@ public:
   /// Returns all operations of the providers that have one with this name.
   std::vector<Operation> siblingsOf(llvm::StringRef operation) const;
 
-  struct Likeness {
-    int gain = 0;         ///< As ModelEdit::familiarity.
-    std::string evidence; ///< If the gain is positive, this says where two steps stand in the new order, if any do.
-  };
-  /// Compares a row with all others, before and after `count` steps from `at` give way to `steps`.
-  Likeness likenessOf(const Outline::Row &row, size_t at, size_t count, llvm::ArrayRef<const StepForm *> steps) const;
+  /// If more pairs of neighbors stand as they do elsewhere once `count` steps from `at` give way to `steps`, this says
+  /// where.
+  std::string evidenceFor(const Outline::Row &row, size_t at, size_t count,
+                          llvm::ArrayRef<const StepForm *> steps) const;
   /// Counts the steps of a row that other rows have only on the other side of a step which is put in at `at`.
   size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
   /// Whether another row has these two actions as neighbors, perhaps with other indices.
   bool followsByWords(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
-  /// Whether a row has two more neighbors with the prefixes of these two, as `a.put -> b.put` is to `a.get -> b.get`.
-  bool repeatsPrefixes(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
 
   /// Returns a name like `base` that the file does not have.
   std::string freshName(llvm::StringRef base) const;

@@ -8,8 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns `a >= b` for `a < b`.
-static std::string oppositeCondition(const ast::Expr &condition) {
+std::string oppositeCondition(const ast::Expr &condition) {
   using enum ast::BinaryOperator;
   static constexpr std::array Pairs{Less, GreaterEqual, Greater, LessEqual, Equal, NotEqual};
   const auto *binary = dyn_cast<ast::BinaryExpr>(&condition);
@@ -17,6 +16,10 @@ static std::string oppositeCondition(const ast::Expr &condition) {
     if (binary && binary->op == op)
       return cat(oneLineOf(spellingOf(binary->lhs->range)), " ", signOf(Pairs[i ^ 1]), " ",
                  oneLineOf(spellingOf(binary->rhs->range)));
+  if (const auto *unary = dyn_cast<ast::UnaryExpr>(&condition); unary && unary->op == ast::UnaryOperator::Not)
+    return oneLineOf(spellingOf(withoutParentheses(*unary->operand).range));
+  if (isa<ast::NameExpr, ast::PathExpr>(condition))
+    return cat("!", oneLineOf(spellingOf(condition.range)));
   return cat("!(", oneLineOf(spellingOf(condition.range)), ")");
 }
 
@@ -88,49 +91,82 @@ bool Vocabulary::fits(const Contents &contents, const Scope &scope) const {
 }
 
 void Vocabulary::add(List<Condition> &all, const Condition &condition) const {
-  all.insert({system.keys.of(condition.text), condition}).first->second.isWritten |= condition.isWritten;
+  all.insert({system.keys.of(condition.text), condition});
 }
 
-/// Compares each variable with the values of its type.
+std::vector<Vocabulary::Reading> Vocabulary::readingsIn(const Scope &scope) const {
+  std::vector<Reading> readings;
+  for (const Outline::Variable &variable : scope.variables) {
+    readings.push_back({variable.name.str(), variable.resolved, &variable});
+    for (const Symbol *member : system.meanings.membersOf(variable.resolved))
+      if (member->sizes.empty())
+        readings.push_back({cat(variable.name, ".", member->name), system.meanings.typeOf(*member), &variable});
+  }
+  erase_if(readings, [](const Reading &reading) { return !reading.type.type.isScalar(); });
+  return readings;
+}
+
+ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const WrittenType &type, const Scope &scope, unsigned size) {
+  using Role = HoleTerm::Role;
+  if (scope.variables.empty())
+    return {};
+  std::pair key(scope.variables.back().name.data(), fillingSortOf(type.type).name());
+  if (!knownFillings.contains(key)) {
+    Hole hole{{.type = type.type, .definition = &own.definition}};
+    for (const Reading &reading : readingsIn(scope))
+      hole.terms.push_back(
+          {reading.text, reading.type.type, reading.variable->isParameter() ? Role::Parameter : Role::Reading});
+    for (int number : {0, 1})
+      hole.terms.push_back({std::to_string(number), DataType(), Role::Literal, /*size=*/1, number});
+    knownFillings.emplace(key, std::move(hole));
+  }
+  return knownFillings.at(key).ofSize(size);
+}
+
+/// Compares each variable and field with the values of its type.
 void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const {
-  for (const Outline::Variable &variable : scope.variables) {
-    if (variable.resolved.isTruth()) {
-      add(all, {variable.name.str(), {variable.name}});
-      add(all, {cat("!", variable.name), {variable.name}});
+  for (const auto &[text, type, variable] : readingsIn(scope)) {
+    if (type.isTruth()) {
+      add(all, {text, {variable->name}});
+      add(all, {cat("!", text), {variable->name}});
       continue;
     }
-    for (auto [i, value] : enumerate(valuesOf(variable.resolved))) {
-      const char *differs = !variable.resolved.isNumber() ? " != " : i == 0 ? " > " : " < ";
+    for (auto [i, value] : enumerate(valuesOf(type))) {
+      const char *differs = !type.isNumber() ? " != " : i == 0 ? " > " : " < ";
       for (StringRef sign : {differs, " == "})
-        add(all, {cat(variable.name, sign, oneLineOf(value)), {variable.name, value}});
+        add(all, {cat(text, sign, oneLineOf(value)), {variable->name, value}});
     }
   }
 }
 
-/// Compares each variable with the constants, the parameters and the variables before it.
+/// Compares each variable and field with the constants, the parameters and those before it.
 void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
-  for (const Outline::Variable &variable : scope.variables) {
-    if (variable.isParameter() || variable.resolved.isTruth())
+  std::vector<Reading> readings = readingsIn(scope);
+  for (const Reading &reading : readings) {
+    if (reading.variable->isParameter() || reading.type.isTruth())
       continue;
-    std::vector<StringRef> others, values = valuesOf(variable.resolved);
-    if (variable.resolved.isNumber())
-      others = constants;
-    for (const Outline::Variable &other : scope.variables)
-      if (goTogether(variable.resolved, other.resolved) && (other.isParameter() || &other < &variable))
-        others.push_back(other.name);
-    for (StringRef other : others)
-      if (!is_contained(values, other))
-        for (StringRef sign : {" == ", " != ", " < ", " > ", " <= ", " >= "})
-          if (variable.resolved.isNumber() || sign.contains("==") || sign.contains("!="))
-            add(all, {cat(variable.name, sign, other), {variable.name, other}});
+    std::vector<StringRef> values = valuesOf(reading.type), signs{" == ", " != "};
+    if (reading.type.isNumber())
+      signs.insert(signs.end(), {" < ", " > ", " <= ", " >= "});
+    auto compareWith = [&](StringRef text, StringRef name) {
+      if (!is_contained(values, text))
+        for (StringRef sign : signs)
+          add(all, {cat(reading.text, sign, text), {reading.variable->name, name}});
+    };
+    if (reading.type.isNumber())
+      for (StringRef constant : constants)
+        compareWith(constant, constant);
+    for (const Reading &other : readings)
+      if (goTogether(reading.type, other.type) && (other.variable->isParameter() || &other < &reading))
+        compareWith(other.text, other.variable->name);
   }
 }
 
-Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &scope) const {
+Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &scope, bool guesses) const {
   List<Condition> all;
   for (const Condition &condition : abduced)
     add(all, condition);
-  if (!system.words.guessesConditions)
+  if (!guesses)
     return all;
   addComparisons(all, scope);
   addRelations(all, scope);
@@ -138,8 +174,8 @@ Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &sc
     if (!expression.isCondition || !fits(Contents(expression.root), scope))
       continue;
     const ast::Expr &condition = withoutParentheses(*expression.root);
-    add(all, {.text = oneLineOf(spellingOf(condition.range)), .isWritten = true});
-    add(all, {.text = oppositeCondition(condition), .isWritten = true});
+    add(all, {.text = oneLineOf(spellingOf(condition.range))});
+    add(all, {.text = oppositeCondition(condition)});
   }
   return all;
 }

@@ -5,9 +5,14 @@
 
 #include "SystemCode.h"
 
+#include "tenon/Repair/Edits/Fillings.h"
+
 #include "llvm/ADT/MapVector.h"
 
 namespace tenon {
+
+/// Returns `a >= b` for `a < b`.
+std::string oppositeCondition(const ast::Expr &condition);
 
 /// All lists are in the order of the text. Each maps the key of some code to that code, so that it is there only once.
 class Vocabulary {
@@ -18,9 +23,8 @@ public:
   struct Condition {
     std::string text;
     std::vector<llvm::StringRef> operands = {}; ///< The names and values that it compares.
-    std::string opposite = {};                  ///< It is known for those that are written or abduced.
+    std::string opposite = {};                  ///< It is known for those that are abduced.
     bool isAbduced = false;
-    bool isWritten = false; ///< The definition has it, or its opposite.
   };
   struct State {
     std::string text;
@@ -36,8 +40,12 @@ public:
 
   /// Returns the bounds of a range, the members of a set, or the truth values.
   std::vector<llvm::StringRef> valuesOf(const WrittenType &type) const;
-  /// Returns the conditions of abduction, simple comparisons, and the conditions that the definition has.
-  List<Condition> conditionsIn(const Scope &scope) const;
+  /// Returns the conditions of abduction. The `guesses` are simple comparisons, and the conditions that the definition
+  /// has.
+  List<Condition> conditionsIn(const Scope &scope, bool guesses) const;
+  /// Returns the fillings of one size for a hole that stands for a value of this type. They are made of the variables,
+  /// their fields, 0 and 1.
+  llvm::ArrayRef<Fillings::Text> fillingsFor(const WrittenType &type, const Scope &scope, unsigned size);
   List<State> statesIn(const Scope &scope) const;
 
   /// Returns the steps that could stand here, those of the definition first.
@@ -58,6 +66,14 @@ private:
     std::set<int64_t> numbers;
   };
 
+  /// A scalar variable, or such a field of a variable.
+  struct Reading {
+    std::string text;
+    WrittenType type;
+    const Outline::Variable *variable;
+  };
+
+  std::vector<Reading> readingsIn(const Scope &scope) const;
   void findConstants();
   void readAbduced();
   bool fits(const Contents &contents, const Scope &scope) const;
@@ -87,6 +103,8 @@ private:
   llvm::StringMap<unsigned> ownSteps;
   llvm::StringSet<> setMembers, abducedNames;
   std::map<std::pair<const char *, bool>, List<StepForm>> knownSteps;
+  std::map<std::pair<const char *, llvm::StringRef>, Fillings>
+      knownFillings; ///< By the innermost variable and the sort.
 };
 
 } // namespace tenon

@@ -154,9 +154,9 @@ StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scop
           .value = value.str()};
 }
 
-static void collectElementsAndFields(const ast::Expr &expression, std::vector<StringRef> &places) {
+static void collectElementsAndFields(const ast::Expr &expression, std::vector<const ast::Expr *> &places) {
   if (isa<ast::PathExpr>(expression))
-    places.push_back(spellingOf(expression.range));
+    places.push_back(&expression);
   for (const ast::Expr *part : subexpressionsOf(expression))
     collectElementsAndFields(*part, places);
 }
@@ -191,24 +191,25 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
     for (StringRef value : stored)
       if (value != variable.name)
         add(all, storeOf(variable.name, value, scope));
-    for (const std::string &field : fieldsOf(variable.resolved, scope)) {
-      StepForm store = storeOf(variable.name, field, scope);
-      store.unpacks = true;
-      add(all, store);
-    }
+    for (const std::string &field : fieldsOf(variable.resolved, scope))
+      add(all, storeOf(variable.name, field, scope));
   }
-  std::vector<StringRef> places, values = operandsOf({DataType::boolean()}, scope);
-  values.insert(values.end(), {"0", "1"});
-  append_range(values, operandsOf({}, scope));
+  auto addStoresTo = [&](SMRange place, const ast::Expr *like) {
+    WrittenType type = like ? system.meanings.typeOf(*like) : WrittenType();
+    for (StringRef value : operandsOf(type, scope))
+      add(all, storeOf(spellingOf(place), value, scope));
+    if (type.isNumber())
+      add(all, storeOf(spellingOf(place), "1", scope));
+  };
+  std::vector<const ast::Expr *> places;
   for (const Outline::Expression &expression : own.expressions)
     collectElementsAndFields(*expression.root, places);
+  for (const ast::Expr *place : places)
+    addStoresTo(place->range, place);
   for (const Outline::Step *step : own.simpleSteps())
     if (const WrittenStep &form = system[*step];
         form.kind == StepForm::Kind::Store && form.simple->target->parts.size() > 1)
-      places.push_back(spellingOf(form.simple->target->range));
-  for (StringRef place : places)
-    for (StringRef value : values)
-      add(all, storeOf(place, value, scope));
+      addStoresTo(form.simple->target->range, form.simple->value);
 }
 
 /// Adds the calls without arguments and results that the system could make of the providers that it calls.

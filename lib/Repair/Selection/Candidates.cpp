@@ -2,7 +2,6 @@
 
 #include "Candidates.h"
 
-#include "Neighbors.h"
 #include "QuestionNames.h"
 #include "RepairLog.h"
 
@@ -16,16 +15,6 @@ namespace tenon {
 
 static constexpr uint64_t GameWork = 8'000'000; ///< For computing the conditions of the faulty model.
 
-/// Whether an edit only puts one variable of a component in the place of another.
-static bool swapsVariables(const ModelEdit &edit, LoadedModel &loaded) {
-  const ComponentModel *component = loaded.theModel().findComponent(edit.definition);
-  if (!component || edit.kind != EditKind::Operand)
-    return false;
-  auto names = map_range(component->variables, std::mem_fn(&VariableModel::name));
-  const SourceEdit &change = edit.changes.front();
-  return is_contained(names, change.text) && is_contained(names, loaded.text().substr(change.offset, change.length));
-}
-
 /// Where the game is solved, no condition has to be guessed.
 void Candidates::addComputed(EditWords &words) {
   std::vector<RepairQuestion> questions;
@@ -38,10 +27,8 @@ void Candidates::addComputed(EditWords &words) {
   // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.mayNeedSolver(faulty.question.system);
   for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
-    for (ModelEdit &edit : *edits) {
-      edit.familiarity = edits == &computed.beaten ? -1 : 0;
+    for (ModelEdit &edit : *edits)
       words.computed.emplace_back(std::move(edit)).isComputed = true;
-    }
 }
 
 std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known) {
@@ -75,13 +62,8 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   words->conditions = abduced;
   std::vector<ModelEdit> edits = editsOf(*words);
   addSynchronizations(edits, *words);
-  ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
-  facts.areValuesWatched = faulty.looksAtValues();
-  for (LabelId step : failure ? ArrayRef(failure->steps) : ArrayRef<LabelId>())
-    facts.failing.insert(lastWordOf(faulty.settings.sema.labels->path(step)));
-  assignClaims(edits, *words, facts, faulty.question.system, loaded.lowering());
-  weighByNeighbors(edits, participantsOf(faulty.question.system, loaded.lowering()), facts,
-                   *faulty.settings.sema.labels);
+  assignClaims(edits, *words, faulty.regret.factsAbout(faulty.question.system), faulty.question.system,
+               loaded.lowering());
   filterEdits(edits, words->text, "it would switch a test off",
               [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
   if (faulty.isOnlyVacuous() && faulty.failsByStep(faulty.question) &&
@@ -94,13 +76,8 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
              (options.allows && !options.allows(edit));
     });
   });
-  // A component by itself has no race and no partner to be out of step with, so it rather computes with a wrong name.
-  for (ModelEdit &edit : edits)
-    edit.familiarity += int(!faulty.settings.sema.isolated.empty() && swapsVariables(edit, loaded));
-  // A goal that looks at values is there to judge them, so that changing them is the last resort.
-  for (ModelEdit &edit : edits)
-    if (edit.changesValues && faulty.looksAtValues())
-      edit.ownWeight = weightOf(EditKind::Recast);
+  for (bool areWatched = faulty.looksAtValues(); ModelEdit & edit : edits)
+    edit.bendsValues = areWatched && edit.changesValues;
   return edits;
 }
 

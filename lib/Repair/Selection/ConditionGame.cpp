@@ -547,10 +547,9 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
   WrittenCode code(words.text);
   size_t leastLost = SIZE_MAX; // By a winner that is not partial.
   for (const ConditionSite &site : conditionSitesOf(words)) {
-    // There are many ways to skip statements. They get little work once a repair is in sight.
+    // There are many ways to skip statements. They get the work that is left.
     bool isOptional = site.form == ConditionSite::Form::NewIf;
-    if (result.work > (isOptional && leastLost == 0 ? maxWork / 4 : maxWork) ||
-        budget.exceeded() != Budget::Limit::None) {
+    if (result.work > maxWork || budget.exceeded() != Budget::Limit::None) {
       result.isComplete &= isOptional;
       break;
     }

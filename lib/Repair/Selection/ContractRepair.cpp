@@ -77,6 +77,11 @@ public:
 private:
   static constexpr StringLiteral Border = "\n// The contracts as plain goals.";
 
+  bool hasRoom(ArrayRef<RepairReport::Alternative> taken) const {
+    return taken.size() < settings.alternatives ||
+           (taken.size() < settings.guesses && taken.front().kind == RepairKind::Guess);
+  }
+
   Expected<Answer> search(LoadedModel &loaded, const ContractInstance &failing, const RepairSettings &how) {
     constexpr unsigned MoreAlternatives = 4;
     local = how;
@@ -95,7 +100,7 @@ private:
       if (report.alternatives.empty())
         return named(std::move(*result));
       for (RepairReport::Alternative &found : std::exchange(report.alternatives, {}))
-        if (report.alternatives.size() < settings.alternatives && fitsWhole(found, report.alternatives.empty()))
+        if (hasRoom(report.alternatives) && fitsWhole(found, report.alternatives.empty()))
           report.alternatives.push_back(std::move(found));
       if (!report.alternatives.empty())
         return described(std::move(*result));

@@ -10,12 +10,10 @@ namespace tenon {
 
 /// What the composed system says about the last words of its actions.
 struct ActionFacts {
-  llvm::StringSet<> watched, failing; ///< The violated goals name these, and the counterexample has these.
-  llvm::StringSet<> joint;            ///< Several processes or components do these together.
-  llvm::StringSet<> lone;             ///< One does these alone, although others with the same word are done together.
-  llvm::StringSet<> calls;            ///< These are operations.
-  bool isRace = false;                ///< The failure needs a thread to be interrupted.
-  bool areValuesWatched = false;      ///< The violated goal looks at variables.
+  llvm::StringSet<> joint; ///< Several processes or components do these together.
+  llvm::StringSet<> lone;  ///< One does these alone, although others with the same word are done together.
+  llvm::StringSet<> calls; ///< These are operations.
+  bool isRace = false;     ///< The failure needs a thread to be interrupted.
 };
 
 /// Sets the claims that the text alone does not show, and takes back those that the system speaks against. It also

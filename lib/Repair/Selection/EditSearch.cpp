@@ -2,15 +2,11 @@
 
 #include "tenon/Repair/Selection/EditSearch.h"
 
+#include "Ranking.h"
 #include "RepairLog.h"
 
 #include "tenon/Support/Parcel.h"
 #include "tenon/Support/WorkerPool.h"
-
-#include "llvm/Support/FormatVariadic.h"
-
-#include <deque>
-#include <map>
 
 using namespace llvm;
 
@@ -25,8 +21,10 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, needsClaim, depth, unmended, flaws, distance, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, needsClaim, depth, unmended, flaws, distance, notes, look.work);
+  auto &[outcome, loses, harms, needsClaim, depth, unmended, against, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, needsClaim, depth, unmended, notes, look.work);
+  // The other preferences are about the edit, and need no look.
+  parcel.carry(against.missingActions, against.failures, against.lostWork, against.changedRuns);
 }
 
 class EditSearch {
@@ -42,18 +40,21 @@ public:
     expand(unchanged, original, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     if (options.maxEdits > 1 && (!leader || leader->isGuess()))
       goOnFrom(halfSynchronized());
-    for (unsigned edits = 2; edits <= options.maxEdits && canGuessWin(edits * (weightOf({}) + 1) - 1); ++edits)
+    for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
+                             canGuessWin(edits * (weightOf({}) + 1) - 1);
+         ++edits)
       goOnFrom(promising(edits - 1));
-    std::vector<Revision *> best = proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/true);
+    std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/true);
     if (best.empty() && options.takesTrivial)
-      best = proveBest(1, /*counts=*/false, /*isPatient=*/false);
-    logOrder(best);
+      best = ranking.proveBest(1, /*counts=*/false, /*isPatient=*/false);
+    ranking.logOrder(best, result.candidates);
+    result.proved = ranking.proofs;
     for (Revision *revision : best) {
       FoundRepair &repair = result.repairs.emplace_back(revision->repair);
       repair.counts = revision->counts();
-      repair.difference = differences[{best.front(), revision}].value_or("");
+      repair.difference = ranking.differenceOf(best.front(), revision);
     }
-    for (const Revision &revision : revisions) {
+    for (const Revision &revision : ranking.revisions) {
       result.undecided += revision.counts() && revision.outcome == Outcome::Undecided;
       result.trivial += !revision.counts() && revision.outcome >= Outcome::Passes;
     }
@@ -65,25 +66,32 @@ private:
   /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
   static constexpr size_t SliceSize = 24, BatchSize = 16 * SliceSize;
 
+  static constexpr uint64_t WorkOfWriting = 50; ///< This is what it takes to propose one edit.
+
   bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
+  unsigned countWanted() const {
+    return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
+  }
+  /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the good runs.
+  bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > Departure(); }
   bool canGuessWin(unsigned weight) const {
-    return settings.allowsGuess && (!leader || (leader->isGuess() && weight <= leader->weight));
+    return settings.allowsGuess && (!leader || hasLooseGuess() || (leader->isGuess() && weight <= leader->weight));
   }
 
   void goOnFrom(const std::vector<Revision> &parents) {
+    // With a repair in hand, further edits get only a part of the work.
+    uint64_t limit = leader ? std::min(options.maxWork, judge.work + options.maxWork / 4) : options.maxWork;
     for (const Revision &parent : parents) {
       bool canWin = parent.isGuess() ? canGuessWin(weightAfter(parent, weightOf({}))) : !leader || leader->isGuess();
-      if (!canWin || !mayGoOn(options.maxWork))
+      if (!canWin || !mayGoOn(limit))
         continue;
       if (LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay); base.isGood())
-        expand(parent, base, judge.work + (options.maxWork - judge.work) / (parent.isGuess() ? 2 : 8));
+        expand(parent, base, judge.work + (limit - judge.work) / (parent.isGuess() ? 3 : 8));
     }
   }
 
   static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Partner, EditKind::Operand,
                                         EditKind::NextState};
-  static constexpr EditKind Moving[] = {EditKind::Exchange, EditKind::Move, EditKind::Enclose, EditKind::Bracket,
-                                        EditKind::Copy};
 
   /// Each further place that a reader has to look at adds to the size.
   static unsigned weightAfter(const Revision &parent, unsigned more) {
@@ -109,7 +117,7 @@ private:
     for (StringRef name : changed.keys())
       child.changed.insert(name);
     child.weight = weightAfter(parent, edit.weight());
-    child.familiarity = parent.familiarity + edit.familiarity;
+    child.addsLock = parent.addsLock || edit.addsLock;
     child.changesValues = parent.changesValues || edit.changesValues;
     child.hasFoundCondition = edit.isComputed || edit.isAbduced;
     child.kinds = parent.kinds;
@@ -170,21 +178,34 @@ private:
     return looks;
   }
 
+  /// Whether there are enough guesses that do not depart from the good runs. Only a smaller edit can beat these.
+  bool hasCloseGuesses() {
+    if (hasLooseGuess())
+      return false;
+    std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false);
+    return best.size() == countWanted() && best.back()->departure <= Departure();
+  }
+
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || options.alternatives == std::numeric_limits<unsigned>::max())
       return false;
+    // An edit of any size may keep closer to the good runs than the guesses so far.
+    if (leader->isGuess() && judge.hasGoodRuns() && !hasCloseGuesses())
+      return judge.work > options.maxWork / 2;
+    bool hasFlaws = leader->faults().second > 0;
     bool isAsGood = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
-    if (isAsGood || leader->unmended > 0 || (leader->flaws > 0 && weight <= SmallWeight))
+    if (isAsGood || leader->unmended > 0 || (hasFlaws && weight <= SmallWeight))
       return judge.work > options.maxWork / (isAsGood && weight <= leader->weight ? 3 : 5);
     // A large edit is no better for hiding a flaw that nobody has asked about.
-    return judge.work > options.maxWork / 10 || leader->flaws > 0 ||
-           proveBest(options.alternatives, /*counts=*/true, /*isPatient=*/false).size() == options.alternatives;
+    return judge.work > options.maxWork / 10 || (hasFlaws && !leader->isGuess()) ||
+           ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted();
   }
 
   /// Returns the edits of a text that go with the edits that it has already.
   std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
     std::vector<ModelEdit> edits = judge.editsFor(base, mentions);
+    judge.work += edits.size() * WorkOfWriting;
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
     };
@@ -198,12 +219,10 @@ private:
       });
       return edits;
     }
-    // What has passed with a new fault may only lack an `unlock()` on some way out.
+    // What has passed with a new fault may only lack its counterpart, such as an `unlock()` on some way out.
     if (parent.outcome >= Outcome::Passes)
-      leaveOut("a text that passes gets only another call in the same definition", [&](const ModelEdit &edit) {
-        return edit.kind != EditKind::Insert || edit.claim != RepairKind::Synchronization ||
-               edit.definition != parent.repair.changes.back().definition;
-      });
+      leaveOut("a text that passes is edited only in the same definition",
+               [&](const ModelEdit &edit) { return edit.definition != parent.repair.changes.back().definition; });
     if (!parent.repair.changes.empty() || !judge.canVouch())
       for (ModelEdit &edit : edits)
         edit.claim = RepairKind::Guess;
@@ -213,8 +232,8 @@ private:
                [](const ModelEdit &edit) { return edit.claim == RepairKind::Guess && edit.weight() >= SmallWeight; });
     if (parent.repair.changes.empty())
       return edits;
-    // Two large edits, or two that add something, are no slip but another design. With a second edit, one of values can
-    // pass any test.
+    // Two large edits, or two that add something, make another design. After any edit, one of values can make a test
+    // pass.
     leaveOut("a further edit must be small, keep the values, and not add something again", [&](const ModelEdit &edit) {
       return edit.weight() > SmallWeight || edit.changesValues ||
              (parent.has(Adding) && is_contained(Adding, edit.kind));
@@ -236,14 +255,16 @@ private:
       return std::pair(edit.claim != RepairKind::Synchronization, edit.weight());
     };
     // Within a turn, what has some evidence comes first, since the work may not last for all.
-    std::ranges::stable_sort(edits, {},
-                             [&](const ModelEdit &edit) { return std::pair(turnOf(edit), edit.familiarity <= 0); });
+    std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
+      return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner);
+    });
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
     // The batches grow, so that a search whose looks are dear stops in time.
     for (size_t size = 2 * SliceSize; !rest.empty() && mayGoOn(limit);) {
       unsigned weight = weightAfter(parent, rest.front().weight());
-      bool wantsGuesses = !isSatisfied(weight, /*isGuess=*/true);
+      bool wantsGuesses =
+          (!isFirst && parent.isGuess() && canGuessWin(weight)) || !isSatisfied(weight, /*isGuess=*/true);
       bool wantsClaims = wantsGuesses || (judge.canVouch() && !isSatisfied(weight, /*isGuess=*/false));
       std::vector<const ModelEdit *> batch;
       for (auto turn = turnOf(rest.front()); !rest.empty() && turnOf(rest.front()) == turn && batch.size() < size;
@@ -264,7 +285,7 @@ private:
       for (auto [edit, look] : zip(batch, looks))
         keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
       size = judge.work - before < options.maxWork / 50 ? std::min(2 * size, BatchSize) : 2 * SliceSize;
-      std::vector<Revision *> best = proveBest(1, /*counts=*/true, /*isPatient=*/false);
+      std::vector<Revision *> best = ranking.proveBest(1, /*counts=*/true, /*isPatient=*/false);
       leader = best.empty() ? nullptr : best.front();
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
@@ -280,6 +301,11 @@ private:
     auto assessed = [&] {
       Revision revision = revised(parent, edit, changed);
       static_cast<Assessment &>(revision) = look.assessment;
+      revision.against.misplacedSteps = parent.against.misplacedSteps + edit.misplacedSteps;
+      revision.against.bendsValues = edit.bendsValues;
+      revision.against.exceedsTypo =
+          revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Exchange, EditKind::Partner});
+      revision.against.tiesNoLooseEnd = !revision.has(EditKind::Partner);
       return revision;
     };
     logRepair([&] { return "tried: " + describeRevision(assessed()); });
@@ -289,138 +315,15 @@ private:
     if (parent.repair.changes.empty())
       result.suspects.insert(revision.repair.changes.front().line);
     if (revision.outcome == Outcome::Passes || edit.claim == RepairKind::Synchronization ||
-        (edit.weight() <= SmallWeight && !edit.changesValues))
-      revisions.push_back(std::move(revision));
-  }
-
-  /// Whether some of its edits are a repair without the others.
-  bool hasNeedlessEdit(const Revision &revision) const {
-    ArrayRef<FoundRepair::Change> all = revision.repair.changes;
-    auto isAmong = [&](const FoundRepair::Change &one) {
-      return any_of(all, [&](const FoundRepair::Change &other) {
-        return one.definition == other.definition && one.description == other.description;
-      });
-    };
-    return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
-             return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
-                    all_of(part.repair.changes, isAmong);
-           });
-  }
-
-  /// The evidence for a slip says little if a smaller edit does as well.
-  bool isDoubtfulSlip(const Revision &revision) const {
-    return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
-             return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
-                    std::pair(other.unmended, other.flaws) <= std::pair(revision.unmended, revision.flaws);
-           });
-  }
-
-  /// A guard that is never true is no better than leaving its branch out, which is a guess.
-  bool onlyDisablesBranch(const Revision &revision) {
-    return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
-             return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
-                    other.repair.changes.front().definition == revision.repair.changes.front().definition &&
-                    other.distance == revision.distance && !differ(&other, &revision);
-           });
-  }
-
-  /// A condition that was found can replace the old one or join it. The way that changes fewer runs is better.
-  static bool usesConditionBetter(const Revision &one, const Revision &other) {
-    auto key = [](const Revision &revision) {
-      const FoundRepair::Change &last = revision.repair.changes.back();
-      return std::tie(revision.unmended, revision.flaws, revision.repair.kind, revision.weight, last.line,
-                      last.condition);
-    };
-    return one.hasFoundCondition && other.hasFoundCondition && other.has(EditKind::Operand) && key(one) == key(other) &&
-           one.distance < other.distance;
-  }
-
-  bool differ(const Revision *better, const Revision *other) {
-    auto [entry, isNew] = differences.try_emplace({better, other});
-    if (isNew)
-      entry->second = judge.difference(*better, *other);
-    return entry->second.has_value();
-  }
-
-  /// Proves the best ones, until there are enough. One that turns out worse than it seemed takes its new place.
-  std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient) {
-    std::vector<Revision *> open, best;
-    for (Revision &revision : revisions)
-      if (revision.outcome >= Outcome::Passes && revision.counts() == counts)
-        open.push_back(&revision);
-    for (uint64_t limit = judge.work + options.maxWork / 4; !open.empty() && best.size() < wanted;) {
-      auto first = std::ranges::min_element(open, {}, &Revision::rank);
-      for (auto other = open.begin(); other != open.end(); ++other)
-        if (usesConditionBetter(**other, **first))
-          first = other;
-      Revision &revision = **first;
-      if (!revision.isGuess() && revision.repair.grounds.empty()) {
-        // What gives up too much is a guess, whatever it keeps.
-        if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
-          judge.vouch(revision);
-        else
-          revision.repair.kind = RepairKind::Guess;
-        logRepair([&] { return "claim checked: " + describeRevision(revision); });
-        continue;
-      }
-      bool isDue = revision.outcome == Outcome::Passes ||
-                   (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
-      bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(limit) : revision.outcome == Outcome::Proved) &&
-                      (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
-                      all_of(best, [&](const Revision *better) { return differ(better, &revision); });
-      if (isWanted && isDue) {
-        ++result.proved;
-        judge.prove(revision, isPatient);
-        logRepair([&] { return "checked in full: " + describeRevision(revision); });
-        continue;
-      }
-      if (isWanted)
-        best.push_back(&revision);
-      open.erase(first);
-    }
-    return best;
-  }
-
-  /// Says whether and why proveBest() has taken a text that passes. It asks the judge nothing, so it changes no result.
-  std::string standingOf(const Revision &revision, ArrayRef<Revision *> best) const {
-    if (is_contained(best, &revision))
-      return revision.counts() ? "chosen" : "chosen for lack of one that counts";
-    if (!revision.counts())
-      return "does not count";
-    if (hasNeedlessEdit(revision))
-      return "a part of it is enough";
-    for (const Revision *better : best)
-      if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
-        return "behaves like a better one";
-    if (best.size() == options.alternatives && best.back()->counts() && best.back()->rank() <= revision.rank())
-      return best.back()->rank() == revision.rank() ? "ties with one that was tried earlier" : "ranks lower";
-    return "no proof within the work";
-  }
-
-  /// Logs all texts that pass in the order of preference, beginning with those that count.
-  void logOrder(ArrayRef<Revision *> best) const {
-    if (!isRepairLogged())
-      return;
-    std::vector<const Revision *> passing;
-    for (const Revision &revision : revisions)
-      if (revision.outcome >= Outcome::Passes)
-        passing.push_back(&revision);
-    std::ranges::stable_sort(passing, {}, [](const Revision *one) { return std::pair(!one->counts(), one->rank()); });
-    logRepair([&] {
-      return formatv("final order of the {0} of {1} edits that pass", passing.size(), result.candidates).str();
-    });
-    size_t place = 0;
-    for (const Revision *revision : passing)
-      logRepair([&] {
-        return formatv("place {0}, {1}: {2}", ++place, standingOf(*revision, best), describeRevision(*revision)).str();
-      });
+        edit.weight() <= SmallWeight)
+      ranking.revisions.push_back(std::move(revision));
   }
 
   /// These few synchronizations get furthest past the failure, so that a second one may complete them.
   std::vector<Revision> halfSynchronized() const {
     constexpr size_t MaxParents = 4;
     std::vector<const Revision *> failing;
-    for (const Revision &revision : revisions)
+    for (const Revision &revision : ranking.revisions)
       if (revision.repair.kind == RepairKind::Synchronization && revision.outcome == Outcome::FailsLater)
         failing.push_back(&revision);
     std::ranges::stable_sort(failing, {}, [](const Revision *one) { return std::pair(~one->depth, one->weight); });
@@ -429,25 +332,25 @@ private:
     return parents;
   }
 
-  /// These few texts with so many edits come closest: those that pass with moved steps but have a new fault, and of
+  /// These few texts with so many edits come closest: those that pass but have a new fault, and of
   /// those that have given nothing up, the ones whose conditions were found, that fail latest, or that have changed
   /// least.
   std::vector<Revision> promising(size_t edits) {
-    constexpr size_t OfEach = 3, MaxHarmful = 24, MaxWeighed = 150;
+    constexpr size_t OfEach = 3, MaxWeighed = 150;
     std::vector<Revision *> harmful, failing;
-    for (Revision &revision : revisions)
-      if (revision.kinds.size() == edits && !revision.changesValues &&
-          (edits == 1 || !revision.has({EditKind::Insert, EditKind::Partner, EditKind::Borrow, EditKind::Remove}))) {
+    for (Revision &revision : ranking.revisions)
+      if (revision.kinds.size() == edits) {
         if (revision.outcome == Outcome::FailsLater && (edits > 1 || revision.weight <= SmallWeight))
           failing.push_back(&revision);
-        else if (revision.outcome >= Outcome::Passes && revision.harms && revision.has(Moving))
+        else if (revision.outcome >= Outcome::Passes && revision.harms)
           harmful.push_back(&revision);
       }
     std::ranges::stable_sort(failing, {},
                              [](const Revision *one) { return std::pair(!one->hasFoundCondition, ~one->depth); });
     size_t weighed = 0;
+    uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
     erase_if(failing, [&](Revision *revision) {
-      if (++weighed > MaxWeighed || !mayGoOn(options.maxWork))
+      if (++weighed > MaxWeighed || !mayGoOn(limit))
         return true;
       judge.weigh(*revision);
       logRepair([&] { return "weighed for a further edit: " + describeRevision(*revision); });
@@ -460,11 +363,13 @@ private:
       for (size_t i = 0; i < count && !from.empty(); ++i, from.erase(from.begin()))
         parents.emplace_back(*from.front()).repair.kind = RepairKind::Guess;
     };
-    take(harmful, MaxHarmful, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
     take(failing, OfEach, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
+    take(failing, OfEach, [](const Revision *one) {
+      return std::tuple(one->harms, ~one->depth, one->weight, one->against.changedRuns);
+    });
     take(failing, OfEach,
-         [](const Revision *one) { return std::tuple(one->harms, ~one->depth, one->weight, one->distance); });
-    take(failing, OfEach, [](const Revision *one) { return std::tuple(one->harms, one->weight, one->distance); });
+         [](const Revision *one) { return std::tuple(one->harms, one->weight, one->against.changedRuns); });
+    take(harmful, 2 * OfEach, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
     return parents;
   }
 
@@ -474,10 +379,8 @@ private:
   const RepairSettings &settings;
   const EditSearchOptions &options;
   const Budget &budget;
-  std::deque<Revision> revisions;
+  Ranking ranking{judge, settings, options.maxWork / 4, budget};
   const Revision *leader = nullptr; ///< This is the best that is proved and counts.
-  std::map<std::pair<const Revision *, const Revision *>, std::optional<std::string>> differences;
-  std::set<const Revision *> retried;
   EditSearchResult result;
 };
 

@@ -168,7 +168,9 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
     lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
     std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
     lowering.setMaxStates(DefaultMaxStates);
-    work += ShortWork / 10 + (answer ? answer->statistics.transitions : 0);
+    // Components take longer to lower than processes do.
+    work += ShortWork / (lowering.theModel().findSystem(aim.question.system) ? 2 : 10) +
+            (answer ? answer->statistics.transitions : 0);
     if (!answer)
       return refutationOf(0, [] { return "it does not compile"; });
     if (answer->verdict != Verdict::Violated)

@@ -7,6 +7,7 @@
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Lower/Participants.h"
+#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -38,6 +39,31 @@ static void addWatched(const TemporalFormula &formula, const Model &model, Dense
   for (const auto &part : {formula.lhs, formula.rhs})
     if (part)
       addWatched(*part, model, actions);
+}
+
+/// Every buffer has an action that empties it, whether or not the model uses that.
+static DenseSet<LabelId> clearingActionsOf(StringRef system, const Model &model) {
+  DenseSet<LabelId> actions;
+  if (const SystemModel *data = model.findSystem(system))
+    for (const SystemLeaf &leaf : data->leaves)
+      if (leaf.component && leaf.component->isBuffer)
+        for (LabelId action : labelsInSystem(leaf.component->alphabet.front(), leaf, *model.labels))
+          actions.insert(action);
+  return actions;
+}
+
+/// What is only received does not count, since assumptions may allow just one value for it.
+static Behavior::Names assignedVariablesOf(StringRef system, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  Behavior::Names assigned;
+  if (std::optional<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : std::nullopt)
+    for (const Program &program : programs->components)
+      for (const ProgramTransition &transition : program.transitions)
+        for (const ProgramAction::Store &store : transition.action.stores)
+          if (const ProgramVariable &variable = programs->variables[store.variable];
+              !variable.isScratch && transition.action.inputs.empty())
+            assigned.insert(variable.name);
+  return assigned;
 }
 
 static double stepsOf(const Behavior &behavior) {
@@ -169,8 +195,11 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   for (LabelId label : baseline.allowed.watched)
     if (!baseline.allowed.forbidden.contains(label))
       baseline.absent.insert(nameOf(label).str());
-  if (faulty.theModel().isolated.contains(system))
-    baseline.contract.emplace(system, *baseline.space, baseline.allowed.watched, faulty.lowering());
+  baseline.clearing = clearingActionsOf(system, faulty.theModel());
+  if (faulty.theModel().isolated.contains(system)) {
+    baseline.contract.emplace(*baseline.space, baseline.allowed.watched);
+    baseline.assigned = assignedVariablesOf(system, faulty.lowering());
+  }
   for (auto [action, partners] : baseline.space->partners)
     if (partners > 1 && !(baseline.contract && baseline.space->blocked.contains(action))) {
       joint.insert(wordOf(action));
@@ -206,8 +235,6 @@ ActionFacts Regret::factsAbout(const std::string &system) {
   const Baseline &baseline = baselineOf(system);
   ActionFacts facts;
   facts.isRace = isRace;
-  for (LabelId action : baseline.allowed.watched)
-    facts.watched.insert(wordOf(action));
   for (auto [action, partners] : baseline.space->partners) {
     if (partners > 1)
       facts.joint.insert(wordOf(action));
@@ -226,7 +253,8 @@ Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all,
   for (LabelId action : make_first_range(before.space->partners))
     if (!before.space->calls.contains(action) && !before.space->blocked.contains(action) &&
         all.possible.contains(action) == allowed.possible.contains(action) &&
-        !before.allowed.forbidden.contains(action) && !settings.sema.labels->isTagged(action))
+        !before.allowed.forbidden.contains(action) && !before.clearing.contains(action) &&
+        !settings.sema.labels->isTagged(action))
       dead.insert(nameOf(action).str());
   for (LabelId action : make_first_range(after.possible))
     dead.erase(nameOf(action).str());
@@ -318,8 +346,7 @@ std::vector<std::string> Regret::describeDead(const Baseline &before, const Beha
     dead.erase(nameOf(action).str());
   std::vector<LabelId> stillDead;
   copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
-    // Every buffer has a `clear`, whether or not the model uses it.
-    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action) && wordOf(action) != "clear";
+    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action);
   });
   if (stillDead.empty())
     return {};
@@ -345,7 +372,7 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
     InvariantCases after = countInvariantCases(*space, effort, before);
     work += space->work;
     if (after.isComplete && after.count < before) {
-      revision.flaws += before - after.count;
+      revision.against.lostWork += before - after.count;
       revision.repair.costs.push_back("a part of " + invariant +
                                       " no longer changes, so the goal says less than it did");
     }
@@ -402,22 +429,18 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
-    revision.flaws = dead.size() + dropped.size() + countLone(before, after) + countAbsent(before, after) +
-                     unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size() +
-                     change.frozenVariables().size();
-    // The code that has led to a deadlock may go, and a sample may miss some. A guess that reaches it is still better.
-    bool mayLoseCode = after.isSampled || (all.deadlock && all.isComplete && after.isComplete);
-    revision.flaws += unsigned(revision.isGuess() && mayLoseCode && after.unvisited > all.unvisited);
+    revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
+    revision.against.failures = unsigned(after.reachesError) + unsigned(after.deadlock.has_value());
+    revision.against.lostWork = dropped.size() + size_t(after.isComplete && !after.isSampled &&
+                                                        !std::ranges::includes(after.varying, before.assigned));
     // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       weighInvariants(revision, system, lowering, 2 * effort, work);
-    if (before.contract)
-      revision.flaws += before.contract->count(revision, after);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Where the first runs are the same, the number of steps tells how much has changed further on.
     double old = stepsOf(all), now = stepsOf(after);
-    revision.distance = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
+    revision.against.changedRuns = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
   }
   work += space->work;
   return after;

@@ -8,8 +8,8 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_REGRET_H
 #define TENON_LIB_REPAIR_SELECTION_REGRET_H
 
-#include "ContractFlaws.h"
 #include "EditClaims.h"
+#include "GuaranteedActions.h"
 #include "RegretRules.h"
 
 namespace tenon {
@@ -56,9 +56,11 @@ private:
     Concessions allowed;
     llvm::DenseSet<LabelId> lone;  ///< One does these alone, and others with the same word are done together.
     llvm::DenseSet<LabelId> stray; ///< These lone ones differ only in their values from those that are done together.
-    llvm::StringSet<> jointNames;  ///< These actions are done together with some of their values.
-    Behavior::Names absent;        ///< A violated goal waits for these actions, which the system lacks.
-    std::optional<ContractFlaws> contract; ///< It is set if the system is a definition under its assumptions.
+    llvm::DenseSet<LabelId> clearing;          ///< These actions empty a buffer.
+    llvm::StringSet<> jointNames;              ///< These actions are done together with some of their values.
+    Behavior::Names absent;                    ///< A violated goal waits for these actions, which the system lacks.
+    std::optional<GuaranteedActions> contract; ///< It is set if the system is a definition under its assumptions.
+    Behavior::Names assigned;                  ///< Such a definition stores into these variables.
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
   };
@@ -75,7 +77,7 @@ private:
   /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
   size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
-  /// Gives a revision a flaw for each case of a violated invariant that it has surely lost.
+  /// Counts the cases of a violated invariant that a revision has surely lost.
   void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
                        uint64_t &work);
   /// A label without the values at its end.

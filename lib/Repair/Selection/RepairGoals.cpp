@@ -217,6 +217,7 @@ private:
   Expected<RepairAttempt> search(bool onlyRestricts) {
     RepairSearchOptions options;
     options.alternatives = settings.alternatives;
+    options.guesses = settings.guesses;
     if (onlyRestricts)
       options.allows = [](const ModelEdit &edit) { return restricts(edit.kind); };
     Expected<RepairSearchResult> found = searchIfNeeded(options);

@@ -30,10 +30,10 @@ void noteForLog(Assessment &assessment, function_ref<std::string()> note) {
 
 static StringRef editKindName(EditKind kind) {
   static constexpr StringLiteral Names[] = {
-      "operator", "exchange",    "respell", "number",  "sibling", "guard",   "leave out", "partner",    "atomic store",
-      "join",     "other guard", "insert",  "borrow",  "narrow",  "remove",  "operand",   "next state", "widen",
-      "bracket",  "mirror",      "relabel", "skip",    "move",    "enclose", "copy",      "alphabet",   "invent",
-      "new lock", "turns",       "reshape", "replace", "offer",   "recast"};
+      "operator",     "exchange", "respell",  "number",  "sibling", "guard",   "leave out", "partner",
+      "atomic store", "join",     "insert",   "borrow",  "narrow",  "remove",  "operand",   "next state",
+      "widen",        "bracket",  "mirror",   "relabel", "move",    "enclose", "copy",      "skip",
+      "alphabet",     "invent",   "new lock", "turns",   "reshape", "replace", "offer",     "recast"};
   static_assert(std::size(Names) == static_cast<size_t>(EditKind::Recast) + 1);
   return Names[static_cast<size_t>(kind)];
 }
@@ -104,13 +104,21 @@ static std::string describeOutcome(const Assessment &assessment) {
 
 /// The keys are those of Revision::rank, in its order. Some are found out only for a text that passes.
 static std::string describeKeys(const Revision &revision) {
-  std::string ofEdits = formatv("weight {0}, familiarity {1}", revision.weight, revision.familiarity);
+  std::string ofEdits = formatv("weight {0}", revision.weight);
   if (revision.outcome == Assessment::Outcome::Fails)
     return ofEdits;
   if (revision.outcome == Assessment::Outcome::FailsLater)
     return formatv("{0}, depth {1}", ofEdits, revision.depth);
-  return formatv("unmended {0}, flaws {1}, {2}, {3}, distance {4:f3}", revision.unmended, revision.flaws,
-                 repairKindName(revision.repair.kind), ofEdits, revision.distance);
+  std::string kind = repairKindName(revision.repair.kind).str();
+  if (const std::optional<Departure> &departure = revision.departure)
+    kind += formatv("{0}, departure {1}", departure->changesThread ? ", changes a thread" : "", departure->steps);
+  const Preferences &against = revision.against;
+  ofEdits += against.bendsValues ? ", bends-values" : against.exceedsTypo ? "" : ", typo";
+  ofEdits += against.tiesNoLooseEnd ? "" : ", loose-end";
+  return formatv("unmended {0}, missing-actions {1}, failures {2}, lost-work {3}, {4}, {5}, misplaced-steps {6}, "
+                 "changed-runs {7:f3}",
+                 revision.unmended, against.missingActions, against.failures, against.lostWork, kind, ofEdits,
+                 against.misplacedSteps, against.changedRuns);
 }
 
 std::string describeRevision(const Revision &revision) {

@@ -5,6 +5,7 @@
 #include "Candidates.h"
 #include "RepairLog.h"
 #include "ReportedRuns.h"
+#include "RunSample.h"
 #include "SmallInstance.h"
 #include "TextProver.h"
 #include "Vouching.h"
@@ -76,9 +77,9 @@ private:
                                      : faulty.isUnbounded(faulty.question.system)        ? 2
                                                                                          : 1);
     // A goal that is only vacuous stays that, unless a repair counts.
-    EditSearchResult result =
-        searchEdits(faulty.original, faulty.file, *this, faulty.settings,
-                    {options.alternatives, options.maxEdits, maxWork, !faulty.isOnlyVacuous()}, faulty.budget);
+    EditSearchResult result = searchEdits(
+        faulty.original, faulty.file, *this, faulty.settings,
+        {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous()}, faulty.budget);
     for (FoundRepair &repair : result.repairs)
       vouching.explain(repair);
     return result;
@@ -176,15 +177,50 @@ private:
       faulty.regret.weigh(revision, faulty.question.system, loaded.lowering(), ShortWork, true, work);
   }
 
+  bool hasGoodRuns() override {
+    const RepairQuestion &asked = faulty.question;
+    if (!sample && !faulty.isOnlyVacuous()) {
+      bool failsByStep = faulty.failsByStep(asked);
+      if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
+          watched.space)
+        sample.emplace(watched,
+                       GoodEnding{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree});
+    }
+    return sample && !sample->empty();
+  }
+
+  template <typename Result>
+  Result compareWithSample(const Revision &revision, Result (RunSample::*compare)(const EffectSpace &) const) {
+    if (!hasGoodRuns())
+      return {};
+    LoadedModel loaded = faulty.load(revision.repair.text);
+    EffectSpace version(faulty.regret, faulty.question.system, "", loaded);
+    if (!version.space)
+      return {};
+    Result result = std::invoke(compare, *sample, version);
+    work += ShortWork / 2 + version.space->work;
+    return result;
+  }
+
+  Departure departureOf(const Revision &revision) override {
+    Departure departure = compareWithSample(revision, &RunSample::departureOf);
+    // If no finite run violates the goal, the sample may have the fault in it, and any repair has to change some steps.
+    if (!faulty.isTraceAim(faulty.question))
+      departure.steps = 0;
+    return departure;
+  }
+  size_t countLostOrders(const Revision &revision) override {
+    return compareWithSample(revision, &RunSample::countLostOrders);
+  }
+
+  std::unique_ptr<StateSpace> spaceWithStores(LoadedModel &loaded) const {
+    return loaded.isGood() ? faulty.regret.spaceFor(faulty.question.system, "", loaded.lowering(), /*showsStores=*/true)
+                           : nullptr;
+  }
+
   std::optional<std::string> difference(const Revision &better, const Revision &other) override {
-    LoadedModel first(better.repair.text, faulty.file, faulty.settings.sema, faulty.budget),
-        second(other.repair.text, faulty.file, faulty.settings.sema, faulty.budget);
-    auto spaceIn = [&](LoadedModel &loaded) {
-      return loaded.isGood()
-                 ? faulty.regret.spaceFor(faulty.question.system, "", loaded.lowering(), /*showsStores=*/true)
-                 : nullptr;
-    };
-    std::unique_ptr<StateSpace> one = spaceIn(first), two = spaceIn(second);
+    LoadedModel first = faulty.load(better.repair.text), second = faulty.load(other.repair.text);
+    std::unique_ptr<StateSpace> one = spaceWithStores(first), two = spaceWithStores(second);
     std::optional<RunDifference> found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
     work += ShortWork + (two ? two->work : 0);
     if (found && (overlooksStores(faulty.question.system, first.lowering(), *two) ||
@@ -204,7 +240,7 @@ private:
     // A clock also counts what else the machine does.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
-    SaveAndRestore distance(revision.distance);
+    SaveAndRestore distance(revision.against.changedRuns);
     prover.proveWithin(revision, Allowance(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
@@ -215,6 +251,7 @@ private:
   Candidates candidates{faulty, options};
   Vouching vouching{faulty};
   TextProver prover{faulty};
+  std::optional<RunSample> sample;
 };
 
 } // namespace

@@ -243,11 +243,8 @@ static StringSet<> clausesOfContracts(const Model &model) {
 }
 
 /// A function that a condition calls says what the goal is, even if components call it too.
-static StringSet<> givenOrInConditions(const LoadedModel &loaded) {
-  StringSet<> names = loaded.theModel().given, functions;
-  for (const ast::Definition *definition : loaded.definitions())
-    if (isa<ast::FunctionDefinition>(definition))
-      functions.insert(definition->name.name);
+static StringSet<> calledInConditions(const LoadedModel &loaded, const StringSet<> &functions) {
+  StringSet<> names;
   for (const ast::Definition *definition : loaded.definitions()) {
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       continue;
@@ -262,6 +259,14 @@ static StringSet<> givenOrInConditions(const LoadedModel &loaded) {
   return names;
 }
 
+static StringSet<> functionsOf(const LoadedModel &loaded) {
+  StringSet<> functions;
+  for (const ast::Definition *definition : loaded.definitions())
+    if (isa<ast::FunctionDefinition>(definition))
+      functions.insert(definition->name.name);
+  return functions;
+}
+
 static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &frontend, const SemaOptions &options) {
   auto meanings = std::make_shared<Meanings>(frontend.files());
   meanings->check(frontend.sourceManager(), options);
@@ -272,7 +277,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
                              ArrayRef<RepairQuestion> others, const SemaOptions &options) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
-              fixed = givenOrInConditions(loaded);
+              functions = functionsOf(loaded), fixed = calledInConditions(loaded, functions);
   std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
   std::set<LabelId> actions;
   StringRef named = question.component;
@@ -291,6 +296,11 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   for (StringRef name : to_vector(fixed.keys()))
     for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
       fixed.insert(part);
+  // What is given may call back into the user's code, so a function stays only if it is given itself.
+  for (StringRef name : model.given.keys())
+    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
+      if (part == name || !functions.contains(part))
+        fixed.insert(part);
   for (const RepairQuestion &other : others) {
     const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
     if (LtsRef property = process ? loaded.lowering().process(*process, {}) : nullptr)

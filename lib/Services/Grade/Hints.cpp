@@ -190,7 +190,7 @@ private:
     work += found.work;
     return {.outcome = Outcome::FailsLater,
             .depth = static_cast<uint32_t>(mark.trace.size()),
-            .distance = runs.lost + runs.added};
+            .against = {.changedRuns = runs.lost + runs.added}};
   }
 
   /// A look has composed the version, and asked all goals.

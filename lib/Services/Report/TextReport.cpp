@@ -420,15 +420,17 @@ static void writeBranches(ArrayRef<ActionTree> branches, const std::string &inde
   }
 }
 
-/// The diffs stand behind a bar, so that `patch` applies none of them with the repair that is taken.
+/// The diffs stand behind a bar, so that `patch` applies none of them with the repair that is taken. A
+/// guess has to be read, so it comes with the lines around it.
 static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
   for (auto [number, alternative] : enumerate(alternatives)) {
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
        << '\n';
-    // The lines above the list say this of the one that is taken.
+    // The lines above the list say this of the one that is taken, and give the advice on holes for all guesses.
+    bool isGuess = alternative.kind == RepairKind::Guess;
     if (number != 0 && alternative.kind)
       os << "    " << repairKindName(*alternative.kind) << (alternative.grounds.empty() ? "" : ": ")
-         << join(alternative.grounds, "; ") << '\n';
+         << join(ArrayRef(alternative.grounds).take_front(isGuess ? 1 : SIZE_MAX), "; ") << '\n';
     for (const std::string &cost : alternative.costs)
       os << "    but: " << cost << '\n';
     if (!alternative.difference.empty())
@@ -439,7 +441,7 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
       if (i + 2 < lines.size() && lines[i].starts_with("--- ") && lines[i + 1].starts_with("+++ ") &&
           lines[i + 2].starts_with("@@"))
         ++i; // These two lines name a file.
-      else if (lines[i].starts_with("-") || lines[i].starts_with("+"))
+      else if (lines[i].starts_with("-") || lines[i].starts_with("+") || (isGuess && !lines[i].trim().empty()))
         os << "    | " << lines[i] << '\n';
   }
 }

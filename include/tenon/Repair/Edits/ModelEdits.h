@@ -30,11 +30,9 @@ enum class EditKind {
   Guard,    ///< A `when` where there was none.
   LeaveOut, ///< An alternative or a branch is removed.
 
-  Partner,     ///< A step is put in that a partner has been doing alone, or that others count on.
+  Partner,     ///< A step is put in that a partner has been doing alone.
   AtomicStore, ///< One assignment becomes atomic.
   Join,        ///< Alternatives that begin alike are joined.
-
-  OtherGuard, ///< A `when` with a guessed condition, where abduction has found some.
 
   Insert,    ///< A step is put in.
   Borrow,    ///< A process gets an alternative that its partner has, or a step the branch of a `select`.
@@ -49,12 +47,12 @@ enum class EditKind {
   Mirror,  ///< One of several copies of a thread exchanges two steps.
 
   Relabel,  ///< A relabelling is turned around, or gets another word.
-  Skip,     ///< Statements get an `if` around them.
   Move,     ///< A statement goes further than its neighbor.
   Enclose,  ///< Any other pair of steps goes around others, or a pair is left out.
-  Copy,     ///< A guarded block of the model is put in once more.
+  Copy,     ///< A compound statement of the model is put in once more.
+  Skip,     ///< Statements get an `if` or a `while` around them.
   Alphabet, ///< An alphabet extension gains or loses a label.
-  Invent,   ///< A store or a step that the model has nowhere is put in, or a step is doubled.
+  Invent,   ///< A store or a step that the model has nowhere is put in.
 
   NewLock, ///< A new mutex is held in one or two regions.
 
@@ -76,8 +74,7 @@ constexpr unsigned SmallWeight = 3;
 
 /// Whether such an edit only takes behavior away.
 inline bool restricts(EditKind kind) {
-  return kind == EditKind::Guard || kind == EditKind::OtherGuard || kind == EditKind::LeaveOut ||
-         kind == EditKind::Narrow || kind == EditKind::Turns;
+  return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
 }
 
 /// An action that no model has. Put at a place, it shows whether a run gets there.
@@ -90,20 +87,16 @@ struct ModelEdit {
   std::string description; ///< `enter is put in before exit`
   /// This change inserts ProbeAction. If a run is still possible with it, the edit cannot affect that run.
   std::optional<SourceEdit> probe;
-  /// How many more pairs of neighboring steps stand in the same order elsewhere in the system. It is less if a 0 or
-  /// a name in a condition gives way to something else.
-  int familiarity = 0;
-  /// So many statements come under a lock, are passed by one that moves, or elsewhere stand on the other side of one
-  /// that is put in.
-  size_t extent = 0;
-  bool changesValues = false; ///< Something else is stored or sent.
-  bool isAbduced = false;     ///< Its condition is the weakest that prevents an error.
+  unsigned misplacedSteps = 0; ///< As in Preferences.
+  size_t extent = 0;           ///< So many statements come under a lock, or are passed by one that moves.
+  bool addsLock = false;       ///< It holds a lock where none was held.
+  bool changesValues = false;  ///< Something else is stored or sent.
+  bool bendsValues = false;    ///< As in Preferences.
+  bool isAbduced = false;      ///< Its condition is the weakest that prevents an error.
   /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.
   std::string condition = {};
 
-  bool isInGuard = false;  ///< It changes a condition at which a thread waits, and that has no other branch.
   bool isComputed = false; ///< A game has found its condition.
-  std::optional<unsigned> ownWeight = {}; ///< It is set where the kind does not tell the weight.
 
   /// These are the last words of the action or call that is put in, of the two that change places, or of the old and
   /// the new spelling. A step that is neither has an empty word.
@@ -112,7 +105,7 @@ struct ModelEdit {
   RepairKind claim = RepairKind::Guess;
   std::string evidence = {}; ///< For a slip, this says what in the model points to it.
 
-  unsigned weight() const { return ownWeight.value_or(weightOf(isAbduced ? EditKind::Guard : kind)); }
+  unsigned weight() const { return weightOf(bendsValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind); }
 };
 
 /// The material for the edits of a system. It all comes from the system, so that the rest of the file has no influence.

@@ -1,8 +1,8 @@
 //===- tenon/Repair/Selection/EditSearch.h - The search for edits ---------===//
 //
 // Repairs and the hints of a grade are found by one search. It tries synchronization and the lightest edits first, and
-// proves those that pass in the order of preference, which docs/repair.md explains. Where no single edit is enough, it
-// goes on from the few that come closest. With TENON_LOG=repair, it says what becomes of each edit.
+// proves those that pass in the order of preference, which docs/repair.md explains. A guess does not end it. After the
+// single edits it goes on from the few that come closest. With TENON_LOG=repair, it says what becomes of each edit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,6 +10,7 @@
 #define TENON_REPAIR_SELECTION_EDITSEARCH_H
 
 #include "tenon/Repair/Selection/Behavior.h"
+#include "tenon/Repair/Selection/Preferences.h"
 #include "tenon/Repair/Selection/Versions.h"
 
 #include <set>
@@ -53,10 +54,17 @@ struct Assessment {
   bool needsClaim = false; ///< It gives up something that only a proved claim excuses.
   uint32_t depth = 0;      ///< It fails later, after so many actions.
   uint32_t unmended = 0;   ///< So many other goals are still violated.
-  uint32_t flaws = 0;      ///< It counts ERROR, deadlock, stuck threads, and actions that are dead or lack a partner.
-  double distance = 0;     ///< It differs in so many short runs from what it should be like.
+  Preferences against = {};
   /// These say why it fails, or which other goals it violates. They are made only while repairs are logged.
   std::vector<std::string> notes = {};
+};
+
+/// Says how far a guess is from the good runs of the faulty model. Less is better.
+struct Departure {
+  bool changesThread = false; ///< Some thread can no longer do its own actions of a good run.
+  size_t steps = 0;           ///< On average, so many actions and stores have to be put into a good run or left out.
+
+  auto operator<=>(const Departure &) const = default;
 };
 
 /// A text with some edits.
@@ -64,7 +72,8 @@ struct Revision : Assessment {
   FoundRepair repair;
   llvm::StringSet<> changed; ///< These definitions have an edit, or are built from one that has.
   unsigned weight = 0;
-  int familiarity = 0;
+  std::optional<Departure> departure; ///< It is measured when a guess could be among the best.
+  bool addsLock = false;
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
   std::string evidence;            ///< As in ModelEdit.
@@ -76,8 +85,14 @@ struct Revision : Assessment {
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
   bool counts() const { return !loses && !harms && !(needsClaim && isGuess()); }
-  /// This is the order of preference, the best first. Of two that are equal, the commoner kind of edit wins.
-  auto rank() const { return std::tuple(unmended, flaws, isGuess(), weight, -familiarity, extent, distance); }
+  /// What is still wrong with it.
+  auto faults() const { return std::pair(unmended, against.missingActions + against.failures + against.lostWork); }
+  auto size() const {
+    return std::tuple(weight, against.tiesNoLooseEnd, extent + against.misplacedSteps, against.changedRuns);
+  }
+  /// This is the order of repairs, the best first. What is not yet known counts in their favor. Of two that are equal,
+  /// the commoner kind of edit wins.
+  auto rank() const { return std::tuple(faults(), isGuess(), departure.value_or(Departure()), size()); }
 };
 
 /// Says which edits there are, and what they achieve.
@@ -93,12 +108,18 @@ public:
   virtual Assessment look(Lowering &version, const Revision &revision) = 0;
   /// Forgets what the looks have learned, so that the next ones do not depend on where the last ones ran.
   virtual void forget() = 0;
-  /// Says of a text that fails later what it loses, and its distance.
+  /// Says of a text that fails later what it loses, and which runs it changes.
   virtual void weigh(Revision &) {}
   /// Proves the claim of a text that passes and sets its grounds, or makes it a guess.
   virtual void vouch(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
   /// Whether vouch() can still succeed. If not, the claims of edits are ignored.
   virtual bool canVouch() { return false; }
+  /// Whether good runs are known. If not, only their size orders the guesses.
+  virtual bool hasGoodRuns() { return false; }
+  /// Compares a guess with the good runs.
+  virtual Departure departureOf(const Revision &) { return {}; }
+  /// Counts the good runs of a sample whose order of actions a synchronization rules out.
+  virtual size_t countLostOrders(const Revision &) { return 0; }
   /// Decides a text that passes. If that stays undecided, it is asked once more, with patience.
   virtual void prove(Revision &revision, bool isPatient) = 0;
   /// Says how a repair differs in behavior from a better one, if it does.
@@ -110,8 +131,9 @@ public:
 
 struct EditSearchOptions {
   unsigned alternatives = 1; ///< How many repairs are wanted.
+  unsigned guesses = 1;      ///< As in RepairSettings.
   unsigned maxEdits = 3;
-  uint64_t maxWork = 0;     ///< With a repair in hand, the search gives up much earlier.
+  uint64_t maxWork = 0;     ///< The search ends earlier if no other edit can beat the repair in hand.
   bool takesTrivial = true; ///< Without a repair that counts, the best of the others is proved.
 };
 

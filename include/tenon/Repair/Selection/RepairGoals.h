@@ -58,6 +58,7 @@ struct RepairSettings {
   bool allowTrivial = false;
   bool allowsGuess = true;
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
+  unsigned guesses = 3;         ///< If the best is a guess, so many are reported even if `alternatives` is less.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
   bool hasFailed = false; ///< A search has just failed for another goal of this system, so that this one is shorter.
   LearnerKind learner = LearnerKind::ObservationTable;

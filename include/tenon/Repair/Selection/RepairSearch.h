@@ -21,6 +21,7 @@ struct RepairSearchOptions {
   bool editsOtherSide = false;       ///< In `A simulates B`, it is B that is edited.
   const Answer *asWritten = nullptr; ///< The answer to the question, if the caller has it already.
   unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
+  unsigned guesses = 1;              ///< As in RepairSettings.
   unsigned maxEdits = 3;
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
 };

@@ -133,13 +133,13 @@ protected:
     return editsOf(cantFail(wordsFor(model, Mentions(model), questionsOf(model.lowering(), settings).front(), {})));
   }
 
-  /// Returns the kind, weight, familiarity and result of each edit.
+  /// Returns the kind, weight, misplaced steps and result of each edit.
   std::vector<std::tuple<EditKind, unsigned, int, std::string>>
   candidatesOf(StringRef text, const StringMap<StringRef> &originals = {}) {
     LoadedModel model(text, "model.fsp", settings.sema, budget);
     std::vector<std::tuple<EditKind, unsigned, int, std::string>> all;
     for (const ModelEdit &edit : editsFor(model))
-      all.emplace_back(edit.kind, edit.weight(), edit.familiarity,
+      all.emplace_back(edit.kind, edit.weight(), edit.misplacedSteps,
                        undisguised(applyEdits(text, edit.changes), originals));
     return all;
   }
@@ -181,7 +181,7 @@ TEST_F(Spelling, DoesNotHideATest) {
         join_items("", "component C { 0..2 k = 0; select { tick; k = 2; ", check, " or rest; } } check errorfree C;");
     auto candidates = candidatesOf(text);
     ASSERT_FALSE(candidates.empty()) << text;
-    for (const auto &[kind, weight, familiarity, edited] : candidates)
+    for (const auto &[kind, weight, misplacedSteps, edited] : candidates)
       ASSERT_TRUE(StringRef(edited).contains(undisguised(check, {}))) << edited;
   }
 }

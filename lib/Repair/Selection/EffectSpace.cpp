@@ -1,0 +1,68 @@
+//===- EffectSpace.cpp - A system with the actions and stores of each step -===//
+
+#include "EffectSpace.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The note of an edge is the position of its list of stores.
+class EffectSpace::StoreLists final : public StepObserver {
+public:
+  struct List {
+    SmallVector<LabelId, 4> stores;
+    LabelId channel = LabelTable::Tau; ///< One of them changes this shared channel, or a member of this family.
+  };
+
+  void begin(const ProgramSystem &system) override {
+    programs = &system;
+    finder.emplace(system, /*onlyChanges=*/true);
+  }
+
+  bool needsAllValues() const override { return true; }
+
+  void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override {
+    if (edge.target == ErrorState)
+      return;
+    auto [entry, isNew] = notes.try_emplace(to_vector<4>(finder->of(step, valueOf)), lists.size());
+    edge.note = entry->second;
+    if (!isNew)
+      return;
+    List &list = lists.emplace_back();
+    for (const SeenStore *store : entry->first) {
+      list.stores.push_back(programs->labels->intern(store->text));
+      if (const ProgramVariable &variable = programs->variables[store->variable]; variable.queues)
+        list.channel = programs->labels->intern(variable.name);
+    }
+  }
+
+  std::vector<List> lists{1};
+
+private:
+  const ProgramSystem *programs = nullptr;
+  std::optional<StepStores> finder;
+  std::map<SmallVector<const SeenStore *, 4>, uint32_t> notes;
+};
+
+EffectSpace::EffectSpace(const Regret &regret, StringRef system, StringRef property, LoadedModel &loaded)
+    : stores(std::make_shared<StoreLists>()) {
+  SpaceOptions options = regret.optionsFor(property);
+  options.observer = stores;
+  if (loaded.isGood())
+    space = spaceOf(system, loaded.lowering(), options);
+}
+
+SmallVector<LabelId, 4> EffectSpace::effectsOf(const SpaceEdge &edge) const {
+  SmallVector<LabelId, 4> effects;
+  // Each rule of synchronization has its own label, whose number an edit may change.
+  if (!edge.isQuiet && edge.label != LabelTable::Tau)
+    effects.push_back(space->labels->plain(space->labels->scope(edge.action) != 0 ? edge.action : edge.label));
+  append_range(effects, stores->lists[edge.note].stores);
+  return effects;
+}
+
+LabelId EffectSpace::actionOf(const SpaceEdge &edge) const {
+  return edge.isQuiet ? stores->lists[edge.note].channel : space->labels->plain(edge.action);
+}
+
+} // namespace tenon

@@ -1,0 +1,150 @@
+//===- Ranking.cpp - The best of the edits that pass ----------------------===//
+
+#include "Ranking.h"
+
+#include "RepairLog.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether some of its edits are a repair without the others.
+bool Ranking::hasNeedlessEdit(const Revision &revision) const {
+  ArrayRef<FoundRepair::Change> all = revision.repair.changes;
+  auto isAmong = [&](const FoundRepair::Change &one) {
+    return any_of(all, [&](const FoundRepair::Change &other) {
+      return one.definition == other.definition && one.description == other.description;
+    });
+  };
+  return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
+           return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
+                  all_of(part.repair.changes, isAmong);
+         });
+}
+
+/// The evidence for a slip says little if a smaller edit does as well.
+bool Ranking::isDoubtfulSlip(const Revision &revision) const {
+  return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
+           return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
+                  other.faults() <= revision.faults();
+         });
+}
+
+/// A guard that is never true is no better than leaving its branch out, which is a guess.
+bool Ranking::onlyDisablesBranch(const Revision &revision) {
+  return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
+           return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
+                  other.repair.changes.front().definition == revision.repair.changes.front().definition &&
+                  other.against.changedRuns == revision.against.changedRuns && !differ(&other, &revision);
+         });
+}
+
+bool Ranking::differ(const Revision *better, const Revision *other) {
+  auto [entry, isNew] = differences.try_emplace({better, other});
+  if (isNew)
+    entry->second = judge.difference(*better, *other);
+  return entry->second.has_value();
+}
+
+size_t Ranking::countLostOrders(const Revision &revision) {
+  auto [entry, isNew] = lostOrders.try_emplace(&revision);
+  if (isNew)
+    entry->second = judge.countLostOrders(revision);
+  return entry->second;
+}
+
+/// A lock makes threads wait. So it gives way to a larger synchronization without one, unless that keeps fewer runs.
+Revision &Ranking::firstOf(ArrayRef<Revision *> open) {
+  Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
+  if (!first.addsLock || first.isGuess())
+    return first;
+  std::vector<Revision *> rivals;
+  copy_if(open, std::back_inserter(rivals), [&](const Revision *other) {
+    return other->repair.kind == RepairKind::Synchronization && !other->addsLock && other->faults() == first.faults();
+  });
+  std::ranges::stable_sort(rivals, {}, &Revision::rank);
+  for (Revision *rival : rivals)
+    if (countLostOrders(*rival) <= countLostOrders(first))
+      return *rival;
+  return first;
+}
+
+/// One that turns out worse than it seemed takes its new place.
+std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool isPatient) {
+  std::vector<Revision *> open, best;
+  for (Revision &revision : revisions)
+    if (revision.outcome >= Outcome::Passes && revision.counts() == counts)
+      open.push_back(&revision);
+  for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
+    Revision &revision = firstOf(open);
+    if (!revision.isGuess() && revision.repair.grounds.empty()) {
+      // What gives up too much is a guess, whatever it keeps.
+      if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
+        judge.vouch(revision);
+      else
+        revision.repair.kind = RepairKind::Guess;
+      logRepair([&] { return "claim checked: " + describeRevision(revision); });
+      continue;
+    }
+    if (revision.isGuess() && !revision.departure && counts && settings.allowsGuess) {
+      // Half of the work is kept for the proofs. What is not measured by then comes last.
+      revision.departure = mayGoOn(limit - maxWork / 2) ? judge.departureOf(revision) : Departure{true, SIZE_MAX};
+      if (!revision.against.exceedsTypo)
+        revision.departure->steps = 0;
+      continue;
+    }
+    bool isDue = revision.outcome == Outcome::Passes ||
+                 (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
+    bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(limit) : revision.outcome == Outcome::Proved) &&
+                    (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
+                    all_of(best, [&](const Revision *better) { return differ(better, &revision); });
+    if (isWanted && isDue) {
+      ++proofs;
+      judge.prove(revision, isPatient);
+      logRepair([&] { return "checked in full: " + describeRevision(revision); });
+      continue;
+    }
+    if (isWanted)
+      best.push_back(&revision);
+    std::erase(open, &revision);
+  }
+  return best;
+}
+
+/// Says whether and why proveBest() has taken a text that passes. It asks the judge nothing, so it changes no result.
+std::string Ranking::standingOf(const Revision &revision, ArrayRef<Revision *> best) const {
+  if (is_contained(best, &revision))
+    return revision.counts() ? "chosen" : "chosen for lack of one that counts";
+  if (!revision.counts())
+    return "does not count";
+  if (hasNeedlessEdit(revision))
+    return "a part of it is enough";
+  for (const Revision *better : best)
+    if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
+      return "behaves like a better one";
+  if (!best.empty() && best.back()->counts() && best.back()->rank() <= revision.rank())
+    return best.back()->rank() == revision.rank() ? "ties with one that was tried earlier" : "ranks lower";
+  if (revision.addsLock && lostOrders.contains(&revision))
+    return "another keeps as many runs without a lock";
+  return "no proof within the work";
+}
+
+void Ranking::logOrder(ArrayRef<Revision *> best, uint64_t candidates) const {
+  if (!isRepairLogged())
+    return;
+  std::vector<const Revision *> passing;
+  for (const Revision &revision : revisions)
+    if (revision.outcome >= Outcome::Passes)
+      passing.push_back(&revision);
+  std::ranges::stable_sort(passing, {}, [](const Revision *one) { return std::pair(!one->counts(), one->rank()); });
+  logRepair([&] { return formatv("final order of the {0} of {1} edits that pass", passing.size(), candidates).str(); });
+  size_t place = 0;
+  for (const Revision *revision : passing)
+    logRepair([&] {
+      return formatv("place {0}, {1}: {2}", ++place, standingOf(*revision, best), describeRevision(*revision)).str();
+    });
+}
+
+} // namespace tenon

@@ -1,0 +1,55 @@
+//===- Ranking.h - The best of the edits that pass ------------------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_RANKING_H
+#define TENON_LIB_REPAIR_SELECTION_RANKING_H
+
+#include "tenon/Repair/Selection/EditSearch.h"
+
+#include <deque>
+
+namespace tenon {
+
+/// Keeps the revisions of a search. Their claims, departures and proofs are dear, so the judge is asked for each only
+/// when a revision would otherwise be among the best.
+class Ranking {
+public:
+  Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, const Budget &budget)
+      : judge(judge), settings(settings), maxWork(maxWork), budget(budget) {}
+
+  /// Returns the best ones that are proved and differ in behavior, of those that count or of the others. Each call
+  /// takes about `maxWork` at most.
+  std::vector<Revision *> proveBest(unsigned wanted, bool counts, bool isPatient);
+  /// Says how one that proveBest() has returned differs from a better one.
+  std::string differenceOf(const Revision *better, const Revision *other) {
+    return differences[{better, other}].value_or("");
+  }
+  /// Logs all texts that pass in their order, beginning with those that count.
+  void logOrder(llvm::ArrayRef<Revision *> best, uint64_t candidates) const;
+
+  std::deque<Revision> revisions;
+  uint64_t proofs = 0;
+
+private:
+  using Outcome = Assessment::Outcome;
+
+  bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
+  bool hasNeedlessEdit(const Revision &revision) const;
+  bool isDoubtfulSlip(const Revision &revision) const;
+  bool onlyDisablesBranch(const Revision &revision);
+  bool differ(const Revision *better, const Revision *other);
+  size_t countLostOrders(const Revision &revision);
+  Revision &firstOf(llvm::ArrayRef<Revision *> open);
+  std::string standingOf(const Revision &revision, llvm::ArrayRef<Revision *> best) const;
+
+  EditJudge &judge;
+  const RepairSettings &settings;
+  uint64_t maxWork;
+  const Budget &budget;
+  std::map<std::pair<const Revision *, const Revision *>, std::optional<std::string>> differences;
+  std::map<const Revision *, size_t> lostOrders;
+  std::set<const Revision *> retried;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_RANKING_H

@@ -1,0 +1,207 @@
+//===- RunSample.cpp - Some good runs, and how far a version is from them -===//
+
+#include "RunSample.h"
+
+#include <queue>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+using Edge = StateSpace::Edge;
+using Event = RunSample::Event;
+using Events = RunSample::Events;
+
+/// All searches for sequences of actions in one version get this much work.
+constexpr uint64_t SequenceWork = 200'000;
+
+class GoodWalker {
+public:
+  GoodWalker(const EffectSpace &faulty, GoodEnding ending) : faulty(faulty), space(*faulty.space), ending(ending) {
+    if (std::optional<StateId> count = exploreWhole(space, WholeSystemWork))
+      good = goodStatesOf(space, *count, ending);
+  }
+
+  /// On average, a thread is interrupted after `patience` steps. Where nearly all runs fail, the others are good by
+  /// luck and say little about what was meant, so none is returned.
+  std::vector<Events> sample(unsigned patience) {
+    constexpr size_t Runs = 24, Attempts = 4 * Runs;
+    std::vector<Events> runs;
+    for (size_t attempt = 0; attempt < Attempts && runs.size() < Runs; ++attempt)
+      if (Events run = walk(patience); !run.empty())
+        runs.push_back(std::move(run));
+    return runs.size() == Runs ? runs : std::vector<Events>();
+  }
+
+private:
+  bool hasFailed(StateId state) {
+    if (state != ErrorState && good)
+      return !good->test(state);
+    return state == ErrorState || space.breaksInvariant(state) || (!ending.mayDeadlock && space.isDeadlock(state));
+  }
+
+  /// Leaves only the steps that are preferred, if there are any. Once in `times` it leaves all.
+  void prefer(std::vector<const Edge *> &steps, unsigned times, function_ref<bool(const Edge *)> isPreferred) {
+    if (random() % times != 0 && any_of(steps, isPreferred))
+      erase_if(steps, std::not_fn(isPreferred));
+  }
+
+  /// Returns nothing if the run fails.
+  Events walk(unsigned patience) {
+    constexpr unsigned MaxEvents = 48, MaxSteps = 4 * MaxEvents;
+    Events run;
+    StateId state = 0;
+    uint64_t running = 0;
+    for (unsigned step = 0; step < MaxSteps && run.size() < MaxEvents; ++step) {
+      std::vector<const Edge *> steps;
+      append_range(steps, make_pointer_range(space.edges(state)));
+      if (steps.empty())
+        break;
+      prefer(steps, MaxEvents, [](const Edge *edge) { return !edge->isCrash; });
+      prefer(steps, patience, [&](const Edge *edge) { return (edge->movers & running) != 0; });
+      const Edge &edge = *steps[random() % steps.size()];
+      if (hasFailed(edge.target))
+        return {};
+      for (LabelId action = faulty.actionOf(edge); LabelId effect : faulty.effectsOf(edge))
+        run.push_back({effect, std::exchange(action, LabelTable::Tau), edge.movers});
+      running = edge.movers;
+      state = edge.target;
+    }
+    return run;
+  }
+
+  const EffectSpace &faulty;
+  StateSpace &space;
+  GoodEnding ending;
+  std::optional<BitVector> good;
+  std::mt19937 random;
+};
+
+/// Returns how many of the next events a step does, in any order, and takes them out of its effects.
+size_t matchEvents(ArrayRef<Event> next, SmallVectorImpl<LabelId> &effects) {
+  size_t matched = 0;
+  for (; matched < next.size() && is_contained(effects, next[matched].label); ++matched)
+    effects.erase(find(effects, next[matched].label));
+  return matched;
+}
+
+/// Returns how many events have to be put into a run or left out, so that a space can do it. This is a search for a
+/// shortest path that visits only a few states for each event, so the result may be too high.
+unsigned editDistance(const EffectSpace &version, const Events &run) {
+  StateSpace &space = *version.space;
+  constexpr unsigned StatesPerEvent = 32;
+  struct Position {
+    unsigned edits;
+    size_t left;      ///< So many events are still to come.
+    unsigned detours; ///< Since the last event, other threads than that of the next have taken so many silent steps.
+    StateId state;
+
+    auto operator<=>(const Position &) const = default;
+  };
+  std::priority_queue<Position, std::vector<Position>, std::greater<>> open;
+  std::vector<DenseSet<StateId>> seen(run.size() + 1);
+  open.push({0, run.size(), 0, 0});
+  while (open.top().left > 0) {
+    auto [edits, left, detours, state] = open.top();
+    open.pop();
+    if (seen[left].size() >= StatesPerEvent || !seen[left].insert(state).second)
+      continue;
+    const Event &next = run[run.size() - left];
+    open.push({edits + 1, left - 1, detours, state});
+    for (const Edge &edge : space.edges(state)) {
+      ++space.work;
+      if (edge.target == ErrorState)
+        continue;
+      SmallVector<LabelId, 4> extra = version.effectsOf(edge);
+      size_t matched = matchEvents(ArrayRef(run).take_back(left), extra);
+      unsigned further = matched > 0 ? 0 : detours + unsigned(!(edge.movers & next.movers));
+      if (matched > 0 || !edge.isCrash)
+        open.push({edits + static_cast<unsigned>(extra.size()), left - matched, further, edge.target});
+    }
+  }
+  return open.top().edits;
+}
+
+/// Whether it is sure that no run of a space begins with these actions, if only the steps that count are looked at.
+bool lacksSequence(const EffectSpace &version, ArrayRef<LabelId> actions, function_ref<bool(const Edge &)> counts,
+                   uint64_t maxWork) {
+  StateSpace &space = *version.space;
+  using Position = std::pair<size_t, StateId>; // The search goes on where most of the actions are done.
+  std::priority_queue<Position> open;
+  DenseSet<Position> seen;
+  for (open.emplace(0, 0); !open.empty();) {
+    auto [done, state] = open.top();
+    open.pop();
+    if (done == actions.size() || space.work > maxWork)
+      return false;
+    for (const Edge &edge : space.edges(state)) {
+      ++space.work;
+      bool isSeen = counts(edge);
+      if (edge.target == ErrorState || (isSeen && version.actionOf(edge) != actions[done]))
+        continue;
+      if (Position next{done + size_t(isSeen), edge.target}; seen.insert(next).second)
+        open.push(next);
+    }
+  }
+  return true;
+}
+
+std::vector<LabelId> actionsIn(const Events &run, uint64_t threads) {
+  std::vector<LabelId> actions;
+  for (const Event &event : run)
+    if (event.action != LabelTable::Tau && (event.movers & threads))
+      actions.push_back(event.action);
+  return actions;
+}
+
+} // namespace
+
+RunSample::RunSample(const EffectSpace &faulty, GoodEnding ending) : threads(faulty.space->threads) {
+  constexpr unsigned StepsPerTurn = 8;
+  GoodWalker walker(faulty, ending);
+  calm = walker.sample(StepsPerTurn);
+  hectic = walker.sample(1);
+  for (const Events &run : concat<Events>(calm, hectic))
+    for (const Event &event : run)
+      if (event.action != LabelTable::Tau)
+        doers[event.action] |= event.movers;
+}
+
+Departure RunSample::departureOf(const EffectSpace &version) const {
+  StateSpace &space = *version.space;
+  std::map<Events, unsigned> distances;
+  std::vector<const Events *> changed;
+  unsigned sum = 0;
+  for (const Events &run : calm) {
+    auto [entry, isNew] = distances.try_emplace(run);
+    if (isNew)
+      entry->second = editDistance(version, run);
+    if (isNew && entry->second > 0)
+      changed.push_back(&run);
+    sum += entry->second;
+  }
+  // The mean of a small sample is too uncertain for its fraction to count.
+  Departure departure{false, sum / calm.size()};
+  if (space.threads != threads)
+    return departure;
+  uint64_t maxWork = space.work + SequenceWork;
+  for (size_t number = 0; number < threads.size() && !departure.changesThread; ++number) {
+    uint64_t thread = uint64_t(1) << number;
+    auto isOwn = [&](const Edge &edge) { return (edge.movers & thread & doers.lookup(version.actionOf(edge))) != 0; };
+    departure.changesThread = any_of(
+        changed, [&](const Events *run) { return lacksSequence(version, actionsIn(*run, thread), isOwn, maxWork); });
+  }
+  return departure;
+}
+
+size_t RunSample::countLostOrders(const EffectSpace &version) const {
+  StateSpace &space = *version.space;
+  auto isKnown = [&](const Edge &edge) { return (edge.movers & doers.lookup(version.actionOf(edge))) != 0; };
+  return count_if(hectic, [&](const Events &run) {
+    return lacksSequence(version, actionsIn(run, UINT64_MAX), isKnown, space.work + SequenceWork / 4);
+  });
+}
+
+} // namespace tenon
