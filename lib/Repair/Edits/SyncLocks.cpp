@@ -104,8 +104,6 @@ private:
         bool isOfLock = providerKeyOf(call) == providerKeyOf(take);
         if (isOfLock && is_contained({CallRole::Take, CallRole::Release}, code.roles.of(call)))
           return false;
-        if (code.roles.affects(take, call))
-          return false;
         waitsOnLock |= isOfLock && code.roles.of(call) == CallRole::Wait;
       }
       if (code.waits(effects) && !waitsOnLock)
@@ -185,6 +183,7 @@ private:
     EditKind kind = isNew ? EditKind::NewLock : held.size() == 1 ? EditKind::Bracket : EditKind::Enclose;
     ModelEdit &made = code.add(kind, *first.block, first.begin, std::move(changes), std::move(description));
     made.extent = size;
+    made.addsLock = true;
     // A third lock around two others ends a deadlock, but takes away what the two were for.
     if (any_of(held, [&](const LockRegion *region) { return holdsTwoLocks(*region); }))
       made.claim = RepairKind::Guess;

@@ -15,7 +15,7 @@ public:
   void addEditsWith(const OperationCall &call) {
     std::string text = textOfCall(call);
     for (size_t at = 0; at <= block.size(); ++at) {
-      if (isWantedAt(call, at) && !changesLaterResult(call, at))
+      if (isWantedAt(call, at))
         code.add(EditKind::Insert, block, at, {code.insertion(*block.row, at, text)},
                  cat(quote(text), " is put in", placeIn(*block.row, at)))
             .extent = isEndOfSection(at) ? 0 : 1;
@@ -60,15 +60,6 @@ private:
            none_of(ArrayRef(block.effects).take_front(at), hasNews);
   }
 
-  /// Whether the rest of the block asks the provider for something that a new call would change.
-  bool changesLaterResult(const OperationCall &call, size_t at) const {
-    return any_of(drop_begin(block.effects, at), [&](const Effects &effects) {
-      return !code.waits(effects) && any_of(effects.calls, [&](const OperationCall &later) {
-        return code.roles.of(later) == CallRole::Read && code.roles.affects(call, later);
-      });
-    });
-  }
-
   bool isWantedAt(const OperationCall &call, size_t at) const {
     auto ownerCalls = [&](CallRole role) { return code.callsProvider(*block.owner, call, role); };
     // A lock that is held around nothing would only make up for a call that is one too many.
@@ -80,8 +71,7 @@ private:
     case CallRole::Enlist:
       return ownerCalls(CallRole::Wait);
     case CallRole::Wake:
-      return isEndOfWork(at) && !isAboutToWait(call, at) && !comesAnyway(call, at) &&
-             !(code.roles.counts(call) && isCalledInBlock(call));
+      return isEndOfWork(at) && !isAboutToWait(call, at) && !comesAnyway(call, at) && !isDoubled(call, at);
     case CallRole::Wait:
     case CallRole::Read:
     case CallRole::Write:
@@ -104,9 +94,16 @@ private:
     return false;
   }
 
-  /// A second signal that counts would announce work that was not done.
-  bool isCalledInBlock(const OperationCall &call) const {
-    return any_of(block.effects, [&](const Effects &effects) {
+  /// A second signal for the same work announces work that was not done. One that counts does so anywhere in a block.
+  bool isDoubled(const OperationCall &call, size_t at) const {
+    ArrayRef<Effects> others = block.effects;
+    if (!code.roles.counts(call)) {
+      others = others.take_front(at);
+      while (!others.empty() && code.onlyCalls(others.back(), CallRole::Release))
+        others = others.drop_back();
+      others = others.take_back();
+    }
+    return any_of(others, [&](const Effects &effects) {
       return code.onlyCalls(effects, CallRole::Wake) && textOfCall(effects.calls.front()) == textOfCall(call);
     });
   }
