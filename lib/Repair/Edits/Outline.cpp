@@ -128,6 +128,7 @@ void Outline::add(const ast::IndexSpec &index, const Scope &scope) {
   add(index.high, scope);
   if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
     expressions.back().isSize = expressions.end()[-2].isSize = true;
+  add(index.filter, scope, /*isCondition=*/true);
 }
 
 void Outline::add(const ast::LabelElement *label, const Scope &scope) {

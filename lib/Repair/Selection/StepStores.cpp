@@ -81,6 +81,24 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
       addElements(id, value, element, 1);
 }
 
+/// The columns of a list, an option or a union mean nothing by themselves, so each changed value is one store.
+void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf) {
+  std::vector<DataValue> state(variables.size());
+  for (VariableId id : variable.columns)
+    state[id] = valueOf(variables[id]);
+  std::vector<Rational> before = variable.valueIn(state);
+  for (const SystemStep::Update &update : step.updates)
+    if (declared.find(update.variable) == &variable)
+      state[update.variable] = valueOf(update.value);
+  std::vector<Rational> after = variable.valueIn(state);
+  for (const VariableCell &cell : variable.cells())
+    if (cell.in(before) != cell.in(after)) {
+      std::string name = variable.owner + variable.root + cell.path,
+                  text = name + " = " + namedTextOf(cell.type, cell.in(after));
+      found.push_back(&messages.try_emplace(text, SeenStore{variable.columns.front(), name, text}).first->second);
+    }
+}
+
 void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserver::Evaluator valueOf) {
   DataType type = *system.variables[first].queues;
   std::vector<DataValue> before;
@@ -108,13 +126,20 @@ void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserve
 ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver::Evaluator valueOf) {
   found.clear();
   SmallSetVector<VariableId, 2> channels;
+  SmallSetVector<const DeclaredVariable *, 2> wholes;
   for (const SystemStep::Update &update : step.updates) {
     const ProgramVariable &variable = system.variables[update.variable];
+    if (variable.written && variable.written->isChosen)
+      continue;
     if (auto channel = channelOf.find(update.variable); channel != channelOf.end())
       channels.insert(channel->second);
+    else if (const DeclaredVariable *whole = declared.find(update.variable); whole && whole->type.isPadded())
+      wholes.insert(whole);
     else if (variable.written && !variable.isScratch && !system.components[variable.component].isBuffer)
       addUpdate(update, valueOf);
   }
+  for (const DeclaredVariable *whole : wholes)
+    addCells(*whole, step, valueOf);
   for (VariableId first : channels)
     addQueues(first, step, valueOf);
   if (found.size() > 1)

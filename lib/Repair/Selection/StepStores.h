@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_STEPSTORES_H
 #define TENON_LIB_REPAIR_SELECTION_STEPSTORES_H
 
+#include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/Check/Runs/StateSpace.h"
 
 #include <map>
@@ -30,12 +31,14 @@ public:
 
 private:
   void addUpdate(const SystemStep::Update &update, StepObserver::Evaluator valueOf);
+  void addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf);
   void addQueues(VariableId first, const SystemStep &step, StepObserver::Evaluator valueOf);
   void addElements(VariableId id, const DataValue &value, size_t first, size_t count);
   bool mentions(Term term, VariableId id);
 
   const ProgramSystem &system;
   bool onlyChanges;
+  DeclaredVariables declared{system};
   std::vector<Term> variables;
   llvm::DenseMap<VariableId, VariableId> channelOf; ///< The first variable of the shared channel that has this one.
   llvm::DenseMap<std::pair<Term, VariableId>, bool> mentioned;
