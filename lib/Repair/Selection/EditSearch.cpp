@@ -270,6 +270,9 @@ private:
       for (auto turn = turnOf(rest.front()); !rest.empty() && turnOf(rest.front()) == turn && batch.size() < size;
            rest = rest.drop_front()) {
         bool isWanted = rest.front().claim == RepairKind::Guess ? wantsGuesses : wantsClaims;
+        // A lock may have to give way to a larger synchronization.
+        isWanted |=
+            leader && leader->addsLock && rest.front().claim == RepairKind::Synchronization && !rest.front().addsLock;
         hasTriedAll &= isWanted;
         if (!isWanted)
           logUntried(rest.front(), base.text(), "a repair is in hand, and little is to be gained");
@@ -304,7 +307,7 @@ private:
       revision.against.misplacedSteps = parent.against.misplacedSteps + edit.misplacedSteps;
       revision.against.bendsValues = edit.bendsValues;
       revision.against.exceedsTypo =
-          revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Exchange, EditKind::Partner});
+          revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Exchange});
       revision.against.tiesNoLooseEnd = !revision.has(EditKind::Partner);
       return revision;
     };

@@ -88,7 +88,8 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       logRepair([&] { return "claim checked: " + describeRevision(revision); });
       continue;
     }
-    if (revision.isGuess() && !revision.departure && counts && settings.allowsGuess) {
+    if (revision.isGuess() && !revision.departure && revision.against.tiesNoLooseEnd && counts &&
+        settings.allowsGuess) {
       // Half of the work is kept for the proofs. What is not measured by then comes last.
       revision.departure = mayGoOn(limit - maxWork / 2) ? judge.departureOf(revision) : Departure{true, SIZE_MAX};
       if (!revision.against.exceedsTypo)

@@ -291,6 +291,10 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
     if (after.partners.lookup(action) == 1 && !before.space->partners.contains(action) &&
         before.jointNames.contains(nameOf(action)))
       lone.insert(nameOf(action));
+  // Under a contract, the partners are those who count on its guarantees.
+  for (auto [action, partners] : before.space->partners)
+    if (before.contract && after.partners.lookup(action) < partners && before.contract->isGuaranteed(action))
+      lone.insert(nameOf(action));
   return lone.size();
 }
 
@@ -430,7 +434,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   revision.repair.isCompared &= told.isCertain;
   if (isAsked) {
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
-    revision.against.failures = unsigned(after.reachesError) + unsigned(after.deadlock.has_value());
+    revision.against.failures =
+        unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();
     revision.against.lostWork = dropped.size() + size_t(after.isComplete && !after.isSampled &&
                                                         !std::ranges::includes(after.varying, before.assigned));
     // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
