@@ -295,6 +295,10 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
   for (auto [action, partners] : before.space->partners)
     if (before.contract && after.partners.lookup(action) < partners && before.contract->isGuaranteed(action))
       lone.insert(nameOf(action));
+  for (LabelId action : make_first_range(after.partners))
+    if (before.contract && !before.space->partners.contains(action) && !settings.sema.labels->isTagged(action) &&
+        !before.contract->isGuaranteed(action))
+      lone.insert(nameOf(action));
   return lone.size();
 }
 
@@ -436,8 +440,9 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
     revision.against.failures =
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();
-    revision.against.lostWork = dropped.size() + size_t(after.isComplete && !after.isSampled &&
-                                                        !std::ranges::includes(after.varying, before.assigned));
+    revision.against.lostWork =
+        dropped.size() + change.frozenVariables().size() +
+        size_t(after.isComplete && !after.isSampled && !std::ranges::includes(after.varying, before.assigned));
     // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       weighInvariants(revision, system, lowering, 2 * effort, work);
