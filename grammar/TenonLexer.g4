@@ -19,7 +19,7 @@ tokens {
   Enum, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
   StepWord, FairnessWord, RestrictionWord, With,
   Optional, Tag, Is, Collect, First,
-  FunctionMark, ListMark, CallMark
+  FunctionMark, ListMark, CallMark, RaceFree
 }
 
 Const         : 'const' ;

@@ -327,7 +327,7 @@ includeDefinition
 
 goalDefinition
   : ( Check DeadlockFree subject=(Upper | Next | Until | WeakUntil)
-    | Check relation=(ErrorFree | StuckFree) subject=(Upper | Next | Until | WeakUntil) (Using how=method)?
+    | Check relation=(ErrorFree | StuckFree | RaceFree) subject=(Upper | Next | Until | WeakUntil) (Using how=method)?
     | Check subject=(Upper | Next | Until | WeakUntil)
       ( relation=Satisfies property=(Upper | Next | Until | WeakUntil)
         (Fair fairness=Lower (Using how=method)? | Using how=method (Fair fairness=Lower)?)?

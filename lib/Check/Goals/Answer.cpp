@@ -48,9 +48,9 @@ void Answer::setVacuous(const std::string &why) {
 }
 
 StringRef checkKindName(CheckKind kind) {
-  static constexpr const char *Names[] = {"deadlock",      "safety",       "progress", "ltl",         "refinement",
-                                          "simulation",    "interface",    "repair",   "equivalence", "controller",
-                                          "compatibility", "reachability", "stuck",    "invariant",   "contract"};
+  static constexpr const char *Names[] = {
+      "deadlock",    "safety",     "progress",      "ltl",          "refinement", "simulation", "interface", "repair",
+      "equivalence", "controller", "compatibility", "reachability", "stuck",      "invariant",  "contract",  "race"};
   return Names[static_cast<size_t>(kind)];
 }
 

@@ -228,6 +228,7 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   case CheckKind::Safety:
   case CheckKind::Invariant:
   case CheckKind::Reachability:
+  case CheckKind::Race:
     if (const SystemModel *data = model.findSystem(question.system))
       noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStates(result));
     return;
@@ -462,6 +463,8 @@ CheckKind Checker::kindOf(const Question &question) const {
     return CheckKind::Safety;
   case Goal::Kind::StuckFree:
     return CheckKind::Stuck;
+  case Goal::Kind::RaceFree:
+    return CheckKind::Race;
   case Goal::Kind::Satisfies:
   case Goal::Kind::Repair:
     break;
@@ -487,6 +490,8 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     return checkMapping(question);
   if (kind == CheckKind::Stuck)
     return checkStuck(question, definition);
+  if (kind == CheckKind::Race)
+    return checkRaces(question, definition);
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
     for (StringRef side : {StringRef(question.system), StringRef(question.property)})
       if (const SystemModel *data = lowering.theModel().findSystem(side))

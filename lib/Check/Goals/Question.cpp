@@ -35,6 +35,7 @@ std::optional<Goal::Kind> goalKindNamed(StringRef word) {
       .Case("deadlockfree", Goal::Kind::DeadlockFree)
       .Case("errorfree", Goal::Kind::ErrorFree)
       .Case("stuckfree", Goal::Kind::StuckFree)
+      .Case("racefree", Goal::Kind::RaceFree)
       .Default(std::nullopt);
 }
 

@@ -42,6 +42,8 @@ struct SourceCertifier::Sought {
     switch (kind) {
     case CheckKind::Deadlock:
       return isSure ? state.isDeadlock : state.mayBeDeadlock;
+    case CheckKind::Race:
+      return state.hasRace;
     case CheckKind::Invariant:
       return !state.conditions.all();
     case CheckKind::Reachability:
@@ -61,6 +63,7 @@ struct SourceCertifier::Sought {
 std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &answer) const {
   const Model &model = lowering.theModel();
   Sought sought{answer.kind, {.areConstraintsUrgent = question.meaning.reading == ConstraintReading::Urgent}};
+  sought.options.findsRaces = answer.kind == CheckKind::Race;
   StringRef property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
   if (answer.kind == CheckKind::Deadlock || property.empty())
     return sought;

@@ -98,6 +98,7 @@ void Machine::retest(Ways &ways) const {
       return;
     Ways more = std::move(again).runAll();
     llvm::move(more.done, std::back_inserter(ways.done));
+    append_range(ways.reads, more.reads);
     if (!ways.missing)
       ways.missing = more.missing;
     return;

@@ -7,6 +7,7 @@
 #include "Machine.h"
 
 #include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -125,6 +126,7 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
 
 /// "`cas(x, old, new)` stores `new` if x equals `old`, and says whether it has." The other two "give the old value".
 std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayRef<Datum> operands) {
+  SaveAndRestore atomically(isUpdating, true);
   std::optional<Datum> old = load(place);
   if (!old)
     return std::nullopt;

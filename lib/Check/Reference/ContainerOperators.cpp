@@ -195,6 +195,7 @@ void Machine::descend(Place &place, const ast::PathStep &step, const Datum &inde
   if (place.type->shape == Type::Shape::Plain || (value && value->has(Datum::Kind::Undefined)))
     value = nullptr;
   place.exists &= place.type->shape == Type::Shape::Plain || value;
+  place.isInContainer |= value && !hasFailed;
   auto enter = [&](size_t position, bool isThere) {
     if (!isThere)
       fail();

@@ -53,6 +53,7 @@ private:
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
     if (ways.missing)
       return prospect;
+    prospect.reads = std::move(ways.reads);
     prospect.mayShare = !scene.shared->empty();
     if (ways.usesShared)
       prospect.after = [this, state, &scene](const Memory &stored) { return prospectWith(stored, state, scene); };
@@ -143,6 +144,7 @@ private:
     Machine machine(instance, thread, memory ? memory : scene.shared);
     machine.surroundings = instance.component ? nullptr : scene.surroundings;
     machine.notesStatements = scene.notesStatements;
+    machine.notesAccesses = scene.notesAccesses;
     return machine;
   }
 
@@ -165,7 +167,8 @@ private:
             /*isCrash=*/false,
             failsLate,
             machine.isSelfRuled,
-            std::move(machine.duties)};
+            std::move(machine.duties),
+            std::move(machine.accesses)};
   }
 
   Outcomes outcomesOf(Ways ways) {

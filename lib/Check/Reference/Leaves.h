@@ -37,6 +37,7 @@ struct Outcome {
   bool isUnfair = false, isCrash = false;
   bool failsLate = false, isSelfRuled = false; ///< As in Machine.
   std::vector<Duty> duties = {};
+  std::vector<Access> accesses = {};
 };
 
 struct Outcomes {
@@ -68,6 +69,7 @@ struct Prospect {
   bool mayShare = false; ///< It is a component of a model with shared variables.
   /// The prospect after a partner has stored. This is null if shared variables have no say in the offers.
   std::function<Prospect(const Memory &)> after = {};
+  std::vector<Access> reads = {}; ///< As in Ways.
 };
 
 /// What a leaf may get to, in any state.
@@ -80,7 +82,7 @@ struct Profile {
 struct Scene {
   std::shared_ptr<Variables> shared;
   const Surroundings *surroundings = nullptr;
-  bool notesStatements = false;
+  bool notesStatements = false, notesAccesses = false;
 };
 
 class Leaf {

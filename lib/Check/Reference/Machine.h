@@ -33,6 +33,12 @@ struct Communication {
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
 
+/// A read or a write of a shared place.
+struct Access {
+  Cell cell;
+  bool isWrite = false, isAtomic = false;
+};
+
 /// No more ways than these are followed through one step.
 constexpr size_t MaxWays = size_t(1) << 18;
 
@@ -46,6 +52,7 @@ struct Ways {
   bool hasStopped = false;      ///< The thread is at STOP.
   bool accepts = false;         ///< It begins at an `accept`.
   bool usesShared = false;      ///< On some way, it reads or stores a shared variable.
+  std::vector<Access> reads;    ///< With `notesAccesses`, what any way reads before it waits or fails.
 };
 
 /// The variables of other components, which properties and conditions look at.
@@ -105,7 +112,7 @@ public:
   const Surroundings *oldSurroundings = nullptr;
   /// It knows the value of no variable, and so takes every way that constants leave open.
   bool isBlind = false;
-  bool notesStatements = false;
+  bool notesStatements = false, notesAccesses = false;
 
   Communication communication; ///< What it waits for.
   Datum result;                ///< Of answer() and test().
@@ -119,6 +126,7 @@ public:
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
   bool isSelfRuled = false;       ///< The step has no fairness but that of its duties.
   std::vector<Duty> duties;
+  std::vector<Access> accesses; ///< With `notesAccesses`, those of the step so far.
   /// Under a bound, a step goes on when a value has left its range. One that `failsLate` goes to ERROR unless the bound
   /// leaves it out.
   bool hasOverflown = false, failsLate = false;
@@ -136,6 +144,7 @@ private:
     Cell cell = {};
     const Type *type = nullptr;
     bool exists = true;
+    bool isInContainer = false; ///< The way to it has got to a list, an option or a union without a failure.
   };
 
   // Machine.cpp
@@ -309,6 +318,9 @@ private:
   bool releasesFirst(Exit exit);
   bool returnsUnderLock(const Datum &value);
 
+  // Races.cpp
+  void noteAccess(const Place &place, bool isWrite);
+
   // Sets.cpp
   Datum withMember(Datum set, const Datum &value, bool isMember);
   void setLiteral(Frame &frame, const ast::ListExpr &e);
@@ -410,6 +422,7 @@ private:
   bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
   bool isRuledOut = false;      ///< It is no way through the step, and goes on only to find the marks of the step.
   bool isAnswering = false;     ///< It runs an operation.
+  bool isUpdating = false;      ///< It runs `cas`, `exchange` or `fetchAdd`.
   bool wantsConstant = false;   ///< It gives up at the first variable.
   bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.

@@ -198,6 +198,7 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
 
 /// There is no value if the run needs an initial one that has not been chosen yet.
 std::optional<Datum> Machine::load(const Place &place) {
+  noteAccess(place, /*isWrite=*/false);
   if (place.cell.leaf == Cell::Shared)
     hasReadShared = found->usesShared = true;
   if (!place.exists || (isBlind && !place.variable->isConstant()))
@@ -223,6 +224,7 @@ void Machine::store(const Place &place, const Datum &value) {
     failsLate = hadFailed;
   if (!place.variable || isBlind)
     return;
+  noteAccess(place, /*isWrite=*/true);
   Variable *variable = place.variable;
   if (place.cell.leaf == Cell::Shared) {
     size_t number = findShared(place.cell.name->name) - shared->data();

@@ -5,6 +5,7 @@
 
 #include "ComposedFirst.h"
 #include "Conditions.h"
+#include "Races.h"
 #include "Rest.h"
 #include "Steps.h"
 
@@ -201,7 +202,7 @@ Error Interpreter::begin() {
   for (const Condition &condition : options.conditions)
     conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
   file.hasBound = any_of(options.restrictions, std::mem_fn(&ast::RestrictionDefinition::isBound));
-  scene = {file.shared, &present, options.notesStatements};
+  scene = {file.shared, &present, options.notesStatements, options.findsRaces};
   Row row;
   for (const std::unique_ptr<Leaf> &leaf : leaves) {
     Outcome first = leaf ? leaf->start(scene) : Outcome{0};
@@ -577,6 +578,7 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
       add(meeting, watcher, expansion, missing);
   if (missing)
     return choose(*missing);
+  expansion.hasRace = options.findsRaces && isRace(prospects, meetings.all);
   expansion.isPartial = meetings.isPartial || file.isPartial;
   if (!inputs && expansion.cutSteps.empty() && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
     expansion.mayBeDeadlock = isDeadlock(prospects, /*isSure=*/false);

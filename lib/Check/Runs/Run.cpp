@@ -151,8 +151,23 @@ static bool isOnlyHeld(const Run &run, const Run::Leaf &leaf) {
          any_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].resource == leaf.name; });
 }
 
+static std::vector<std::string> describeRace(const Run &run) {
+  std::vector<std::string> lines{"in the race:"};
+  for (const Run::Access &access : run.race) {
+    lines.push_back("  " + run.shown(access.thread) + (access.isWrite ? " writes " : " reads ") + access.place +
+                    (access.isAtomic ? " atomically" : "") + atPlace(access.source) +
+                    (access.statement.empty() ? "" : " in `" + access.statement + "`") + ", and holds " +
+                    (access.locks.empty() ? "no lock" : join(access.locks, ", ")));
+    for (const std::string &call : access.calls)
+      lines.push_back("    in " + call);
+  }
+  return lines;
+}
+
 std::vector<std::string> Run::describeEnding(bool complete) const {
   constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
+  if (!race.empty())
+    return describeRace(*this);
   if (failure)
     return {describeFailure(*failure)};
   if (condition)

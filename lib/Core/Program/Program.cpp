@@ -162,6 +162,15 @@ std::vector<VariableId> ProgramAction::variablesWritten() const {
   return ids;
 }
 
+void PlaceAccess::rewrite(llvm::function_ref<Term(Term)> replacement) {
+  condition = replacement(condition);
+  offset = replacement(offset);
+  for (StepChoice &index : indices) {
+    index.low = replacement(index.low);
+    index.high = replacement(index.high);
+  }
+}
+
 void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
   forEachTerm(*this, [&](Term &term) { term = replacement(term); });
   for (Term &argument : arguments)
@@ -171,6 +180,8 @@ void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
     if (cause.value)
       cause.value = replacement(cause.value);
   }
+  for (PlaceAccess &access : accesses)
+    access.rewrite(replacement);
   for (ProgramAction &half : halves)
     half.rewrite(replacement);
 }

@@ -133,6 +133,7 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   case ast::GoalDefinition::GoalKind::DeadlockFree:
   case ast::GoalDefinition::GoalKind::ErrorFree:
   case ast::GoalDefinition::GoalKind::StuckFree:
+  case ast::GoalDefinition::GoalKind::RaceFree:
     break;
   case ast::GoalDefinition::GoalKind::Contract:
     good = good && defineContract(definition, goal);

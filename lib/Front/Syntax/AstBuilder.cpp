@@ -184,6 +184,8 @@ static GoalDefinition::GoalKind goalKindOf(size_t word) {
     return GoalKind::ErrorFree;
   case TokenType::StuckFree:
     return GoalKind::StuckFree;
+  case TokenType::RaceFree:
+    return GoalKind::RaceFree;
   default:
     return GoalKind::DeadlockFree;
   }

@@ -204,7 +204,7 @@ bool SyntaxErrorReporter::conditionEnd() {
 
 /// Token `i` stands where the word that says what a check is about could.
 void SyntaxErrorReporter::reportGoalWord(size_t i) {
-  static constexpr llvm::StringRef Before[] = {"deadlockfree", "errorfree", "stuckfree"};
+  static constexpr llvm::StringRef Before[] = {"deadlockfree", "errorfree", "stuckfree", "racefree"};
   static constexpr llvm::StringRef Between[] = {"satisfies", "reaches", "refines", "simulates"};
   bool isFirst = i == first + 1;
   if (isFirst && llvm::is_contained(Between, text(i))) {
@@ -238,7 +238,7 @@ bool SyntaxErrorReporter::goalWords() {
     error(at, quoted(at) + " stands between the property and `expect`")
         .note("write `check S satisfies P fair weak using direct expect holds;`");
   } else if (type(first) == T::Check && at <= first + 2 && !isUpper(first + 1) &&
-             !is(first + 1, {T::DeadlockFree, T::ErrorFree, T::StuckFree})) {
+             !is(first + 1, {T::DeadlockFree, T::ErrorFree, T::StuckFree, T::RaceFree})) {
     if (!is(first + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates}))
       return false;
     reportGoalWord(first + 1);
@@ -265,7 +265,7 @@ bool SyntaxErrorReporter::goalWords() {
     Diagnostic &mistake = error(at, "this kind of goal has no `using`");
     if (readerHasCommandLine)
       mistake.note("`--method` chooses the method for all goals of a file");
-  } else if (is(at - 1, {T::For, T::Satisfies}) && is(at, {T::DeadlockFree, T::ErrorFree, T::StuckFree})) {
+  } else if (is(at - 1, {T::For, T::Satisfies}) && is(at, {T::DeadlockFree, T::ErrorFree, T::StuckFree, T::RaceFree})) {
     error(at, quoted(at) + " is a goal, and no property")
         .note("write `check " + text(at) + " " + text(at - 2) + ";`, which `tenon repair` also works for");
   } else if (type(at - 1) == T::Satisfies && type(at) == T::LeftBracket) {

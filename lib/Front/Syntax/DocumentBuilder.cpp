@@ -326,6 +326,7 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   case GoalDefinition::GoalKind::DeadlockFree:
   case GoalDefinition::GoalKind::ErrorFree:
   case GoalDefinition::GoalKind::StuckFree:
+  case GoalDefinition::GoalKind::RaceFree:
     if (goal.asksForAll) {
       header("check", goal.subject);
       break;
@@ -333,6 +334,7 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
     word("check");
     header(goal.goal == GoalDefinition::GoalKind::DeadlockFree ? "deadlockfree"
            : goal.goal == GoalDefinition::GoalKind::ErrorFree  ? "errorfree"
+           : goal.goal == GoalDefinition::GoalKind::RaceFree   ? "racefree"
                                                                : "stuckfree",
            goal.subject);
     break;

@@ -61,7 +61,7 @@ bool isGoalStart(const TokenBuffer &tokens, size_t i) {
   if (isUpperType(next.type) && (i == 0 || tokens.at(i - 1).type != TokenType::Arrow))
     return true;
   llvm::StringRef afterNext = tokens.spelling(tokens.at(i + 2));
-  return llvm::is_contained({"deadlockfree", "errorfree", "stuckfree"}, tokens.spelling(next)) ||
+  return llvm::is_contained({"deadlockfree", "errorfree", "stuckfree", "racefree"}, tokens.spelling(next)) ||
          llvm::is_contained({"satisfies", "refines", "simulates", "reaches", "in", "for"}, afterNext);
 }
 

@@ -204,6 +204,7 @@ void TokenBuffer::markGoalWords() {
                           .Case("deadlockfree", TokenType::DeadlockFree)
                           .Case("errorfree", TokenType::ErrorFree)
                           .Case("stuckfree", TokenType::StuckFree)
+                          .Case("racefree", TokenType::RaceFree)
                           .Case("reaches", TokenType::Reaches)
                           .Case("fair", TokenType::Fair)
                           .Case("satisfies", TokenType::Satisfies)

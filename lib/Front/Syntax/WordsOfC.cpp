@@ -188,8 +188,8 @@ private:
              !is(i + 1, {T::Colon, T::ColonColon, T::LeftBracket}) &&
              (type(i + 1) != T::Dot || i + 2 >= tokens.last() || !touchesPrevious(i + 2));
     return around.empty() && (subjects.contains(text(i)) || (includesFile && type(i + 1) == T::Semicolon)) &&
-           says(i - 1, {"check", "deadlockfree", "errorfree", "stuckfree", "satisfies", "refines", "simulates",
-                        "interface", "repair", "in", "for", "contract"}) &&
+           says(i - 1, {"check", "deadlockfree", "errorfree", "stuckfree", "racefree", "satisfies", "refines",
+                        "simulates", "interface", "repair", "in", "for", "contract"}) &&
            (text(i - 1) != "in" || says(i - 3, {"repair"}));
   }
 

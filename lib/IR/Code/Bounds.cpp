@@ -276,7 +276,7 @@ bool failsByItself(const Expr &e) {
   case Op::Present:
     return mayLackValue(e.operand(0));
   default:
-    return e.op == Op::Fail || e.function || e.body || e.name;
+    return e.op == Op::Fail || e.function || e.body || e.name || e.site;
   }
 }
 

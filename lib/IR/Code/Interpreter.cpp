@@ -26,7 +26,8 @@ public:
       return values.lookup(e.variable.get());
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
-    if (e.name || e.body || is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple, Op::Sorts, Op::NeedsOrder}, e.op))
+    if (e.name || e.body || e.site ||
+        is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple, Op::Sorts, Op::NeedsOrder}, e.op))
       return nullptr;
     SmallVector<ConstantRef, 3> operands;
     for (const ExprRef &operand : e.operands) {

@@ -80,6 +80,7 @@ NodeShape shapeOf(Op op) {
                                      {"inlined", Any, 0, Stage::Inline, Stage::Unroll},
                                      until(Stage::Unroll, "invoke", Any),
                                      {"do", 1, 0, Stage::Order},
+                                     {"touch", 1, 0, Stage::Restart},
                                      {"tuple", Any}};
   static_assert(std::size(Shapes) == static_cast<size_t>(Op::Tuple) + 1, "each operator has a row");
   return Shapes[static_cast<size_t>(op)];

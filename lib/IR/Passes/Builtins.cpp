@@ -119,7 +119,9 @@ ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   ExprRef target = (isShared ? reading : writing).place(place), old = temporary("old", storedType(*place), range);
   StmtRef load = assign(old, isShared ? writing.value(target) : target, range);
   StmtRef store = assign(target, binary(op, old, converted(number(1), old->type), range), range);
-  ExprRef write = writing.finish({atomic(range, {load, store, writing.returns(givesOld ? old : target)})});
+  Stmt step = *atomic(range, {load, store, writing.returns(givesOld ? old : target)});
+  step.isPlain = true;
+  ExprRef write = writing.finish({make(std::move(step))});
   return isShared ? reading.finish({reading.returns(write)}) : write;
 }
 

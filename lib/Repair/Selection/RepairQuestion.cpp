@@ -25,6 +25,8 @@ std::string RepairQuestion::aim() const {
     return "errorfree";
   case Goal::Kind::StuckFree:
     return "stuckfree";
+  case Goal::Kind::RaceFree:
+    return "racefree";
   case Goal::Kind::Refines:
     return "refines " + property;
   case Goal::Kind::Simulates:
@@ -41,6 +43,8 @@ std::string RepairQuestion::statement() const {
     return system + " keeps its " + property;
   if (kind == Goal::Kind::StuckFree)
     return system + " has no stuck thread";
+  if (kind == Goal::Kind::RaceFree)
+    return system + " has no data race";
   if (kind == Goal::Kind::ErrorFree ||
       (kind == Goal::Kind::Satisfies && (property.empty() || property == DefaultProgress)))
     return system + (property.empty() ? " never comes to ERROR" : " makes progress");

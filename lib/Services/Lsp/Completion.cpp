@@ -442,7 +442,7 @@ void Completer::offerGoal() {
   if (last == "check" || last == "repair" || last == "interface" || last == "contract" || goalKindNamed(last) ||
       last == "in" || last == "refines" || last == "simulates") {
     if (last == "check")
-      addWords({"deadlockfree", "errorfree", "stuckfree"});
+      addWords({"deadlockfree", "errorfree", "stuckfree", "racefree"});
     return systems();
   }
   if (last == "satisfies" || last == "for")

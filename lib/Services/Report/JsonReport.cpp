@@ -108,6 +108,17 @@ static void writeWaits(json::OStream &json, const Run &run) {
     json.attribute("wait_cycle", json::Array(run.waitCycle));
 }
 
+static json::Value accessJson(const Run::Access &access) {
+  return withPlace(json::Object{{"thread", utf8(access.thread)},
+                                {"place", utf8(access.place)},
+                                {"write", access.isWrite},
+                                {"atomic", access.isAtomic},
+                                {"statement", utf8(access.statement)},
+                                {"calls", json::Array(map_range(access.calls, utf8))},
+                                {"locks", json::Array(map_range(access.locks, utf8))}},
+                   access.source);
+}
+
 /// The names and values in the words of the source.
 static void writeWrittenForms(json::OStream &json, const Run &run) {
   json::Object names;
@@ -158,6 +169,8 @@ void writeEnding(json::OStream &json, const Run &run) {
                                                        {"values", std::move(values)}},
                                           condition->source));
   }
+  if (!run.race.empty())
+    json.attribute("race", json::Array(map_range(run.race, accessJson)));
   json::Array leaves;
   for (const Run::Leaf &leaf : run.leaves) {
     json::Object entry{{"component", utf8(leaf.name)},

@@ -35,6 +35,8 @@ static std::string question(const Answer &result) {
     return text + " " + result.property + (result.fairness.empty() ? "" : " fair " + result.fairness);
   case CheckKind::Stuck:
     return "no stuck thread";
+  case CheckKind::Race:
+    return "no race";
   case CheckKind::Equivalence:
     return (result.method + " equivalence to " + result.property);
   case CheckKind::Controller:
@@ -289,7 +291,7 @@ static void writeRun(const Run &run, const Twine &title, const Answer *earlier, 
       os << "  then for ever:\n";
       writeSteps(run, run.cycle, options, os);
     }
-    if (isAboutEnd || run.failure || run.condition)
+    if (isAboutEnd || run.failure || run.condition || !run.race.empty())
       for (const std::string &line : run.describeEnding(options.verbose))
         writeWrapped("  " + line, /*indentation=*/6, os);
   }
@@ -388,6 +390,7 @@ static void writeCounterexample(const Answer &result, PrintedRuns &printed, cons
   const Run &counterexample = *result.counterexample;
   std::string title = result.kind == CheckKind::Deadlock       ? "trace to deadlock"
                       : result.kind == CheckKind::Stuck        ? "trace to a stuck thread"
+                      : result.kind == CheckKind::Race         ? "trace to a data race"
                       : result.kind == CheckKind::Reachability ? "a run that gets there"
                       : result.kind == CheckKind::Safety || result.kind == CheckKind::Invariant ||
                               result.kind == CheckKind::Repair || result.kind == CheckKind::Interface ||

@@ -39,7 +39,8 @@ enum class CheckKind {
   Reachability,
   Stuck,
   Invariant,
-  Contract
+  Contract,
+  Race
 };
 
 /// What a goal in the model expects; without an expectation a goal should hold.

@@ -144,6 +144,9 @@ private:
   Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
                         size_t number) const;
 
+  // RaceChecks.cpp
+  void checkRaces(const Question &question, std::optional<DefinitionRef> definition);
+
   // StuckChecks.cpp
   void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
 

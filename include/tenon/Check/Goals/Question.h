@@ -79,7 +79,7 @@ struct Question {
 /// The closed system that a goal is about; empty for interfaces, simulations and contracts.
 llvm::StringRef systemOf(const Goal &goal);
 
-/// The kind of goal that `deadlockfree`, `errorfree` or `stuckfree` stands for, where a property could be named.
+/// The kind of goal that a word such as `deadlockfree` or `racefree` stands for, where a property could be named.
 std::optional<Goal::Kind> goalKindNamed(llvm::StringRef word);
 
 /// Whether a goal of the model about this system and property says `expect vacuous`.

@@ -40,6 +40,7 @@ struct SystemOptions {
   bool choosesAtOnce = false;
   bool notesStatements = false;                                      ///< Steps say what they have run.
   std::vector<const ast::RestrictionDefinition *> restrictions = {}; ///< Those whose variables the system has.
+  bool findsRaces = false;                                           ///< Each state says whether it is a data race.
 };
 
 /// What one `weak` or `strong` statement of a leaf asks for one row of values.
@@ -84,6 +85,7 @@ struct Expansion {
   bool isPartial = false;
   /// There is no step, and that is no proper end. It `mayBeDeadlock` if only the doubts of the manual could excuse it.
   bool isDeadlock = false, mayBeDeadlock = false;
+  bool hasRace = false; ///< It is set only with `findsRaces`.
   bool allAccept = true;
   bool watcherFails = false;  ///< It is in ERROR, or it rejects.
   llvm::BitVector conditions; ///< Those that hold. An undefined one does not.

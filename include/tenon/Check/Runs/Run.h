@@ -183,6 +183,16 @@ struct Run {
     std::string describe() const;
   };
 
+  /// What one of the two threads in a data race can do next.
+  struct Access {
+    std::string thread, place;
+    bool isWrite = false, isAtomic = false;
+    std::string statement;
+    SourcePlace source;
+    /// The innermost call comes first, as in `add, called at line 12`. The locks are those that the thread holds.
+    std::vector<std::string> calls, locks;
+  };
+
   std::vector<Step> trace;
   std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
@@ -192,6 +202,7 @@ struct Run {
   std::vector<std::string> otherCulprits = {}; ///< They go to ERROR in the same step.
   std::optional<Failure> failure;
   std::optional<Condition> condition = {};
+  std::vector<Access> race = {}; ///< There are two if the run ends in a data race, and otherwise none.
   std::vector<Leaf> leaves;
   ConcreteState stateOfLeaves = {}; ///< With leaves and programs, this is the state after the trace.
   std::vector<Wait> waits = {};     ///< locate() finds them for the leaves.

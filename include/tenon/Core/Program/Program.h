@@ -14,6 +14,7 @@
 
 #include "llvm/Support/SMLoc.h"
 
+#include "tenon/IR/Code/Forward.h"
 #include "tenon/IR/Types/MessageType.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/IR/Types/VariableModel.h"
@@ -116,6 +117,18 @@ struct StepDuty {
   friend bool operator==(const StepDuty &, const StepDuty &) = default;
 };
 
+/// A read or a write of a shared place, as the source has it. Only the search for data races asks for these.
+struct PlaceAccess {
+  std::shared_ptr<const ir::AccessSite> site;
+  bool isWrite = false;
+  Term condition = nullptr;
+  Term offset = nullptr;                ///< The position of its first scalar within the variable.
+  std::vector<StepChoice> indices = {}; ///< It happens for each value of these, which are free in its terms.
+  friend bool operator==(const PlaceAccess &, const PlaceAccess &) = default;
+
+  void rewrite(llvm::function_ref<Term(Term)> replacement);
+};
+
 /// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
 /// values are substituted into the later parts of the step, so every term is over the variables before the step, and
 /// from the communication on also over the inputs. A condition that is null holds.
@@ -161,6 +174,7 @@ struct ProgramAction {
   std::vector<StepDuty> duties = {};
   /// In a system with a bound, this has the tests of ranges. They count only for a step that stays within the bound.
   Term fits = nullptr;
+  std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
 
   // The actions of the paper. `type` is the channel's.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
@@ -233,6 +247,8 @@ struct ProgramLocation {
   bool end = false; ///< Successful termination.
   llvm::SMRange range;
   bool idle = false; ///< Waiting here for ever is fine.
+  /// What the steps from here read before they wait, fail or meet a partner.
+  std::vector<PlaceAccess> reads = {};
 };
 
 /// An automaton. Transitions are sorted by `from`, and as written within it.

@@ -29,6 +29,7 @@ namespace tenon {
 
 struct ComponentModel;
 namespace ir {
+class Ports;
 struct ThreadLinks;
 } // namespace ir
 
@@ -84,6 +85,7 @@ struct ComponentModel {
 
   /// Its code as Sema has made it, and after all passes.
   std::shared_ptr<const ir::Unit> checked, code;
+  std::shared_ptr<ir::Ports> ports; ///< With shared variables, it keeps what the passes need to run once more.
   bool isAutomaton = false;
   bool rejects = false; ///< Some place of it does not accept.
   /// It accepts only at its marks. In the automaton form, this only says so of the place behind a crash.

@@ -409,7 +409,8 @@ struct Goal {
     Reaches,
     ErrorFree,
     StuckFree,
-    Contract
+    Contract,
+    RaceFree
   };
   enum class Fairness { Default, On, Off, Weak };
   enum class Expectation { None, Holds, Violated, Vacuous };

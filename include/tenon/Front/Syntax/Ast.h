@@ -300,7 +300,7 @@ public:
 /// A goal, which ends in `;`:
 ///   check S satisfies P [fair weak] [using METHOD];   check S reaches TARGET [using METHOD];
 ///   check deadlockfree S;   check errorfree S [using METHOD];   check stuckfree S [using METHOD];
-///   check P refines Q;      check Q simulates P;
+///   check P refines Q;      check Q simulates P;                check racefree S [using METHOD];
 ///   interface M for P;      repair M in S for P [using METHOD];
 ///   contract M[(I=1)] [assumes A, B(I)] guarantees G, H(I+1);
 /// each with an optional `expect holds`, `expect violated` or `expect vacuous` before the semicolon.
@@ -316,7 +316,8 @@ public:
     Reaches,
     ErrorFree,
     StuckFree,
-    Contract
+    Contract,
+    RaceFree
   };
   enum class Expectation { None, Holds, Violated, Vacuous };
   GoalDefinition(llvm::SMRange range, GoalKind goal) : Definition(Kind::Goal, range, Identifier()), goal(goal) {}

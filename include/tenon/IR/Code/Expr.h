@@ -153,6 +153,7 @@ enum class Op : uint8_t {
   Inlined, ///< The same, with a `body` of its own.
   Invoke,  ///< A call of the operation `name`.
   Do,      ///< a, after `body` has run. That changes only temporaries of its own, and neither waits nor chooses.
+  Touch,   ///< It is true, and says that the `site` is read from its scalar a on, or written if `field` is 1.
   Tuple,   ///< Several values or places side by side. Its type means nothing.
 };
 
@@ -197,6 +198,9 @@ struct Expr {
   bool isLazy = false;
   bool mayBeAbsent = false; ///< This Member fails unless the variant of a has it.
   bool isFromEnd = false;   ///< This Element is the last one of a list.
+  /// Passes/AccessSites.h gives one to a Variable or a Touch. The node then counts as one that may fail, so that the
+  /// passes evaluate it exactly where the source does.
+  std::shared_ptr<const AccessSite> site = {};
 
   // The attributes follow from the rest, except for the value of a Constant.
   ConstantRef constant = {};           ///< Its value, if it is constant as docs/semantics.md defines that.

@@ -8,6 +8,7 @@
 
 namespace tenon::ir {
 
+struct AccessSite;
 struct Expr;
 struct Function;
 struct Name;

@@ -1,0 +1,74 @@
+//===- Races.cpp - Data races ---------------------------------------------===//
+//
+// The comments quote docs/semantics.md.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Races.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "A set, a list, an option or a union is one place."
+static Cell withoutPartsOfContainers(Cell cell) {
+  size_t depth = 0;
+  for (const Type *type = cell.type; depth < cell.path.size() && type->shape == Type::Shape::Plain; ++depth)
+    type = &type->part(cell.path[depth]);
+  cell.path.resize(depth);
+  return cell;
+}
+
+void Machine::noteAccess(const Place &place, bool isWrite) {
+  if (!notesAccesses || place.cell.leaf != Cell::Shared || isRuledOut || (hasFailed && !place.isInContainer))
+    return;
+  // "Mutexes, condition variables, shared channels, `spawn` and the joins never race."
+  const ast::Identifier &variable = *place.cell.name;
+  if (file().isMutex(variable.name) || &place.cell.type->innermost() == &file().condType() ||
+      file().queues.contains(variable.name) || !variable.range.isValid())
+    return;
+  accesses.push_back({withoutPartsOfContainers(place.cell), isWrite, isAtomic() || isUpdating});
+  if (!isWrite && !hasOverflown)
+    found->reads.push_back(accesses.back());
+}
+
+static bool areInConflict(const Access &a, const Access &b) {
+  return a.cell.name == b.cell.name && (a.isWrite || b.isWrite) && !(a.isAtomic && b.isAtomic) &&
+         all_of(zip(a.cell.path, b.cell.path), [](auto pair) { return std::get<0>(pair) == std::get<1>(pair); });
+}
+
+namespace {
+
+/// The accesses that some leaves can make next, together.
+struct NextAccesses {
+  SmallVector<uint32_t, 2> leaves;
+  std::vector<Access> accesses;
+
+  bool raceWith(const NextAccesses &other) const {
+    return std::ranges::find_first_of(leaves, other.leaves) == leaves.end() &&
+           std::ranges::find_first_of(accesses, other.accesses, areInConflict) != accesses.end();
+  }
+};
+
+} // namespace
+
+/// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
+/// before it has to wait, fails or meets a partner".
+bool isRace(ArrayRef<Prospect> prospects, ArrayRef<Meeting> meetings) {
+  std::vector<NextAccesses> all;
+  for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
+    all.push_back({{leaf}, prospects[leaf].reads});
+  auto fails = [](const Meeting::Part &part) { return part.outcome.state == ErrorState || part.outcome.failsLate; };
+  for (const Meeting &meeting : meetings) {
+    if (any_of(meeting.parts, fails))
+      continue;
+    NextAccesses &next = all.emplace_back();
+    for (const Meeting::Part &part : meeting.parts) {
+      next.leaves.push_back(part.leaf);
+      append_range(next.accesses, part.outcome.accesses);
+    }
+  }
+  return std::ranges::find_first_of(all, all, &NextAccesses::raceWith) != all.end();
+}
+
+} // namespace tenon::reference
