@@ -2,11 +2,11 @@
 // whatever the file's encoding is. A line that ends in a backslash has been joined with the next.
 //
 // The token buffer reads directives and puts the text of macros in place; where an identifier names a type, it has the
-// type TypeName.
+// type TypeName. It also finds the words that only programs with threads can have.
 
 lexer grammar TenonCLexer;
 
-tokens { TypeName }
+tokens { TypeName, Atomic, AtomicOf, ThreadLocal, Typeof }
 
 Auto     : 'auto' ;
 Break    : 'break' ;

@@ -38,7 +38,8 @@ specifiers : items+=specifier+ ;
 
 specifier
   : word=( Typedef | Extern | Static | Auto | Register | Inline | Const | Volatile | Restrict | Void | Char | Short
-         | Int | Long | Signed | Unsigned | Bool | Float | Double | TypeName )
+         | Int | Long | Signed | Unsigned | Bool | Float | Double | TypeName | Atomic | ThreadLocal )
+  | kind=(AtomicOf | Typeof) LeftParen (type=typeName | value=expression) RightParen
   | kind=(Struct | Union) tag=Identifier? open=LeftBrace members+=member* RightBrace
   | kind=Enum tag=Identifier? open=LeftBrace constants+=enumerator (Comma constants+=enumerator)* Comma? RightBrace
   | kind=(Struct | Union | Enum) tag=Identifier
@@ -54,7 +55,7 @@ member
 memberDeclarator : name=declarator (Colon bits=conditional)? | Colon bits=conditional ;
 
 declarator
-  : (stars+=Star (Const | Volatile | Restrict)*)* (name=Identifier | LeftParen inner=declarator RightParen)
+  : (stars+=Star (Const | Volatile | Restrict | atomics+=Atomic)*)* (name=Identifier | LeftParen inner=declarator RightParen)
     suffixes+=declaratorSuffix*
   ;
 
@@ -67,9 +68,9 @@ declaratorSuffix
 parameter : specs=specifiers (name=declarator | abstract=abstractDeclarator)? ;
 
 abstractDeclarator
-  : (stars+=Star (Const | Volatile | Restrict)*)+ suffixes+=declaratorSuffix*
+  : (stars+=Star (Const | Volatile | Restrict | atomics+=Atomic)*)+ suffixes+=declaratorSuffix*
   | suffixes+=declaratorSuffix+
-  | (stars+=Star (Const | Volatile | Restrict)*)* LeftParen inner=abstractDeclarator RightParen suffixes+=declaratorSuffix*
+  | (stars+=Star (Const | Volatile | Restrict | atomics+=Atomic)*)* LeftParen inner=abstractDeclarator RightParen suffixes+=declaratorSuffix*
   ;
 
 typeName : specs=specifiers abstract=abstractDeclarator? ;

@@ -48,18 +48,16 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
 /// Files in C are one program.
 static bool checkProgram(Session &session, ArrayRef<std::string> files, FileReport &report) {
   report.file = join(files, " ");
-  if (session.options().coverage) {
-    session.fail(createStringError("--coverage is for models, and " + files.front() + " is a C program"));
-    return false;
-  }
   CFrontend frontend(session.options().definitions, session.options().headerFolders);
   const seq::Program *program = session.load(frontend, files);
   if (!program)
     return false;
-  session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "", "bounded");
-  seq::BoundedOptions options{session.options().unwind, session.options().checkBounds, session.options().certify,
-                              session.options().checkUndefined};
-  report.results.push_back(checkBounded(*program, frontend.sourceManager(), options, session.budget()));
+  session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
+                        program->hasThreads ? "" : "bounded");
+  seq::ProgramAnswers found =
+      checkGoals(*program, frontend.sourceManager(), session.programOptions(), session.budget());
+  report.results = std::move(found.answers);
+  report.coverage = std::move(found.coverage);
   return true;
 }
 

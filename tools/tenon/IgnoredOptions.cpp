@@ -59,16 +59,26 @@ static void remarkOnOptionsOfAnalysis(const Session &session) {
 void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> files) {
   Command command = session.options().command;
   if (none_of(files, isCFile)) {
-    remarkIfGiven(session, {"unwind", "int", "check-bounds", "undefined", "I", "localization", "replay"},
+    remarkIfGiven(session,
+                  {"unwind", "int", "check-bounds", "undefined", "I", "localization", "replay", "max-threads",
+                   "max-blocks", "no-spurious"},
                   "it is for C programs");
   } else if (all_of(files, isCFile)) {
-    remarkIfGiven(session, {"system", "each", "without", "constraints", "fair", "learner", "compat", "max-states"},
+    remarkIfGiven(session, {"system", "each", "without", "constraints", "fair", "learner", "compat"},
                   "it is for models, and not for C programs");
     if (command != Command::Repair)
       remarkIfGiven(session, {"method", "seed"}, "it is for models, and not for C programs");
     if (command != Command::Test)
       remarkIfGiven(session, {"jobs"}, "one thread works on a C program");
   }
+}
+
+void remarkOnOptionsOfProgram(const Session &session, bool hasThreads) {
+  if (hasThreads)
+    return remarkIfGiven(session, {"unwind"}, "the loops of a program with threads are followed to their ends");
+  remarkIfGiven(session, {"max-states", "max-threads", "max-blocks", "no-spurious"}, "the program has no threads");
+  if (!session.options().programArguments.empty())
+    session.remark(Warning::IgnoredOption, "the words after -- have no effect here: the program has no threads");
 }
 
 static void remarkOnOptionsOfRules(const Session &session) {

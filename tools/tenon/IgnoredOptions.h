@@ -21,6 +21,9 @@ void remarkOnOptionsOfOtherInputs(const Session &session, llvm::ArrayRef<std::st
 /// Remarks on those of the options that were given. This is for what a command knows only when it has read its input.
 void remarkIfGiven(const Session &session, std::initializer_list<llvm::StringRef> names, const llvm::Twine &why);
 
+/// Remarks on the options that only C programs with threads, or only those without, have a use for.
+void remarkOnOptionsOfProgram(const Session &session, bool hasThreads);
+
 } // namespace tenon::driver
 
 #endif // TENON_TOOLS_TENON_IGNOREDOPTIONS_H

@@ -7,6 +7,7 @@
 #include "Session.h"
 #include "Version.h"
 
+#include "tenon/C/Read/ThreadPrimitives.h"
 #include "tenon/Config/Version.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Services/Grade/Grade.h"
@@ -21,6 +22,7 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/CommandLine.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/raw_ostream.h"
 
 #include <algorithm>
@@ -220,6 +222,18 @@ cl::opt<unsigned>
                     "check and test run a program without input beyond that (default: 5)"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
+cl::opt<unsigned> maxThreads("max-threads", cl::desc("C: follow runs with up to N threads at once (default: 128)"),
+                             cl::value_desc("N"), cl::init(seq::ThreadOptions().maxThreads), cl::sub(checkingCommands),
+                             cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<unsigned>
+    maxBlocks("max-blocks",
+              cl::desc("C: let each thread have up to N allocated blocks of each type at once (default: 65536)"),
+              cl::value_desc("N"), cl::init(seq::ThreadOptions().maxBlocks), cl::sub(checkingCommands),
+              cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool>
+    noSpurious("no-spurious",
+               cl::desc("C: assume that no wait ends without a signal, and that a weak compare-exchange is strong"),
+               cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 enum class Integers { Words, Math };
 ChoiceOption<Integers>
     integers("int", cl::desc("C: how integers behave"), cl::init(Integers::Words),
@@ -665,6 +679,9 @@ static void readCheckOptions(Options &options) {
   options.checkBounds = checkBounds;
   options.checkUndefined = undefinedBehavior == UndefinedBehavior::Error;
   options.headerFolders = headerFolders;
+  options.maxThreads = maxThreads;
+  options.maxBlocks = maxBlocks;
+  options.hasSpurious = !noSpurious;
   if (testFolder.getNumOccurrences())
     options.tests = testFolder;
   if (reference.getNumOccurrences())
@@ -792,6 +809,8 @@ static bool checkNumbers() {
     return usageError("--timeout, --max-memory and --jobs take positive numbers");
   if (unwind == 0 || maxStates == 0)
     return usageError(maxStates == 0 ? "--max-states takes a positive number" : "--unwind takes a positive number");
+  if (maxThreads == 0 || maxThreads > seq::MostThreads)
+    return usageError("--max-threads takes a number from 1 to " + Twine(seq::MostThreads));
   if (junit.getNumOccurrences() && junit.empty())
     return usageError("--junit takes the name of a file");
   if (alternatives == 0)
@@ -799,6 +818,22 @@ static bool checkNumbers() {
   if (allRepairs && maxSize.getNumOccurrences())
     return usageError("--all and --max-size exclude each other");
   return maxSize == 0 ? usageError("--max-size is at least 1") : true;
+}
+
+/// After a C file, the words behind `--` are the arguments of its program. They stay files if all are sources or
+/// folders.
+static void readProgramArguments(ArrayRef<char *> words, Options &options) {
+  ArrayRef<char *> rest = words.drop_until([](StringRef word) { return word == "--"; });
+  rest = rest.drop_front(!rest.empty());
+  auto isInputFile = [](StringRef word) {
+    return isCFile(word) || word.ends_with(".fsp") || word.ends_with(".lts") || sys::fs::is_directory(word);
+  };
+  if (!is_contained({Command::Check, Command::Test, Command::Repair, Command::View}, options.command) ||
+      rest.size() >= options.arguments.size() || all_of(rest, isInputFile) ||
+      none_of(drop_end(options.arguments, rest.size()), isCFile))
+    return;
+  options.programArguments.assign(rest.begin(), rest.end());
+  options.arguments.resize(options.arguments.size() - rest.size());
 }
 
 std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
@@ -816,6 +851,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
     return std::nullopt;
   Options options;
   readCommonOptions(options);
+  readProgramArguments(ArrayRef(argv, argc), options);
   readCheckOptions(options);
   readProofOptions(options);
   readRepairOptions(options);

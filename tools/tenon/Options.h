@@ -76,6 +76,9 @@ struct Options {
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
+  unsigned maxThreads = 0, maxBlocks = 0;
+  bool hasSpurious = true;
+  std::vector<std::string> programArguments; ///< C: the words after `--`.
   std::vector<std::string> headerFolders;
   std::optional<std::string> tests;     ///< The folder.
   std::optional<std::string> reference; ///< The file of a correct program.

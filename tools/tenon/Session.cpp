@@ -217,6 +217,14 @@ WorkspaceOptions Session::workspaceOptions() const {
   return how;
 }
 
+seq::ProgramOptions Session::programOptions() const {
+  return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined},
+          {settings.checkUndefined, settings.checkBounds, settings.maxThreads, settings.maxBlocks, settings.hasSpurious,
+           settings.coverage},
+          workspaceOptions().check,
+          settings.timeout > 0};
+}
+
 void Session::reportUnread(StringRef file, const Workspace &workspace) const {
   if (isCFile(file))
     fail(problem("'" + file + "' is a C program, and a model is needed here; check, test, repair and view read C"));
@@ -252,8 +260,11 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   known.beginInput(join(files, " "), frontend.diagnosticEngine());
   for (const std::string &file : files)
     frontend.parse(file);
+  frontend.arguments = settings.programArguments;
   const seq::Program *program = frontend.analyze(settings.isMath);
-  if (program && !settings.tests &&
+  if (program && settings.command != Command::Test)
+    remarkOnOptionsOfProgram(*this, program->hasThreads);
+  if (program && !program->hasThreads && !settings.tests &&
       seq::refuseFloating(*program, settings.command == Command::Repair, settings.checkUndefined,
                           frontend.diagnosticEngine()))
     program = nullptr;

@@ -6,6 +6,7 @@
 #include "Options.h"
 #include "Outcome.h"
 
+#include "tenon/C/Check/ProgramCheck.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Services/Workspace/GivenNames.h"
@@ -24,6 +25,7 @@ public:
   const Budget &budget() const { return limits; }
   /// What the command line says of reading and asking.
   WorkspaceOptions workspaceOptions() const;
+  seq::ProgramOptions programOptions() const;
   double seconds() const { return watch.seconds(); }
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }

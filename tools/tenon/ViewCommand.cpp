@@ -37,7 +37,7 @@ static ExitCode viewProgram(const Session &session) {
   CFrontend frontend(options.definitions, options.headerFolders);
   if (!session.load(frontend, options.arguments))
     return ExitCode::BadInput;
-  ProgramPageOptions page{{options.unwind, options.checkBounds, false, options.checkUndefined}, options.mutation};
+  ProgramPageOptions page{session.programOptions(), options.mutation};
   return write(session, programPage(frontend, options.arguments, page, session.budget()));
 }
 

@@ -84,6 +84,12 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
   case CTokenType::Const:
     result.isConst = true;
     return;
+  case CTokenType::Atomic:
+    result.isAtomic = true;
+    return;
+  case CTokenType::ThreadLocal:
+    result.isThreadLocal = true;
+    return;
   case CTokenType::Volatile:
     diagnostics
         .warning(Warning::IgnoredConstruct, word.source.range,
@@ -167,6 +173,8 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool
   for (P::SpecifierContext *item : rule->items) {
     if (item->word) {
       addWord(token(item->word), result, counts);
+    } else if (item->type || item->value) {
+      typeInParentheses(item, result);
     } else if (token(item->kind).type == CTokenType::Enum) {
       enumeration(item, result);
     } else if (token(item->kind).type == CTokenType::Struct) {
@@ -186,7 +194,28 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool
       diagnostics.warning(Warning::IgnoredConstruct, range(rule), "`long double` has the precision of `double` here");
   }
   result.type.isConst |= result.isConst;
+  result.type.isAtomic |= result.isAtomic;
   return result;
+}
+
+/// Reads `_Atomic(T)` and `typeof(…)`.
+void CAstBuilder::typeInParentheses(P::SpecifierContext *rule, Specifiers &result) {
+  result.isAtomic |= token(rule->kind).type == CTokenType::AtomicOf;
+  if (rule->type) {
+    result.type = typeName(rule->type);
+    return;
+  }
+  result.type.kind = CType::Kind::Typeof;
+  result.type.size = expression(rule->value);
+}
+
+/// The parameters are no part of the type, since a call converts its arguments for the function that it gets to.
+CType CAstBuilder::functionType(const CType &result, llvm::SMRange where) {
+  CType type;
+  type.kind = CType::Kind::Function;
+  type.range = where;
+  type.inner = context.create<CType>(result);
+  return type;
 }
 
 void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool isAlone) {
@@ -231,10 +260,8 @@ CType CAstBuilder::typeName(P::TypeNameContext *rule) {
 template <typename Declarator> CAstBuilder::Shape CAstBuilder::shape(const Specifiers &specs, Declarator *rule) {
   Shape result{{}, specs.type};
   auto derive = [&](CType::Kind kind, const CExpr *size) {
-    if (std::exchange(result.function, nullptr)) {
-      refuse(span(rule), "pointers to functions are");
-      result.type.kind = CType::Kind::Bad;
-    }
+    if (std::exchange(result.function, nullptr))
+      result.type = functionType(result.type, range(rule));
     if (result.type.kind == CType::Kind::Bad)
       return;
     CType outer;
@@ -246,8 +273,12 @@ template <typename Declarator> CAstBuilder::Shape CAstBuilder::shape(const Speci
     result.type = outer;
   };
   for (Declarator *part = rule; part; part = part->inner) {
-    for (size_t i = 0; i < part->stars.size(); ++i)
+    for (size_t i = 0; i < part->stars.size(); ++i) {
       derive(CType::Kind::Pointer, nullptr);
+      size_t next = i + 1 < part->stars.size() ? token(part->stars[i + 1]).index : SIZE_MAX;
+      for (const antlr4::Token *word : part->atomics)
+        result.type.isAtomic |= token(word).index > token(part->stars[i]).index && token(word).index < next;
+    }
     for (P::DeclaratorSuffixContext *suffix : llvm::reverse(part->suffixes))
       if (suffix->open)
         derive(CType::Kind::Array, suffix->size ? assignment(suffix->size) : nullptr);
@@ -286,10 +317,8 @@ CInitializer *CAstBuilder::initializer(P::InitializerContext *rule) {
 
 CDeclarator CAstBuilder::declared(const Shape &shape, P::InitializerContext *initial) {
   CDeclarator result{shape.name, shape.type, initial ? initializer(initial) : nullptr};
-  if (shape.function) {
-    refuse(span(shape.function), "pointers to functions are");
-    result.type.kind = CType::Kind::Bad;
-  }
+  if (shape.function)
+    result.type = functionType(shape.type, range(shape.function));
   return result;
 }
 
@@ -311,8 +340,15 @@ CDeclaration CAstBuilder::declaration(const Specifiers &specs, llvm::ArrayRef<In
       items.push_back(declared(form, initial));
     }
   }
-  return {where,      context.copy(items),    specs.isExtern,         specs.isStatic,
-          specs.type, context.copy(typedefs), context.copy(functions)};
+  return {where,
+          context.copy(items),
+          specs.isExtern,
+          specs.isStatic,
+          specs.type,
+          context.copy(typedefs),
+          context.copy(functions),
+          {},
+          specs.isThreadLocal};
 }
 
 CDeclaration CAstBuilder::assertion(P::StaticAssertionContext *rule) {
@@ -760,9 +796,8 @@ const CExpr *CAstBuilder::postfixed(const CExpr *result, llvm::ArrayRef<P::Suffi
         call->name = result->name;
         result = call;
       } else {
-        if (result->kind != Kind::Bad)
-          refuse(span(suffix), "calls of what is not the name of a function are");
-        result = bad(source);
+        arguments.insert(arguments.begin(), result);
+        result = make(Kind::CallThrough, source, span(suffix), arguments);
       }
     } else if (suffix->access) {
       if (token(suffix->access).type == CTokenType::Arrow)

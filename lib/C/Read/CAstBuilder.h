@@ -32,7 +32,8 @@ private:
   /// What the specifiers of a declaration say.
   struct Specifiers {
     ast::CType type;
-    bool isTypedef = false, isExtern = false, isStatic = false, isConst = false;
+    bool isTypedef = false, isExtern = false, isStatic = false, isConst = false, isAtomic = false,
+         isThreadLocal = false;
   };
   /// What a declarator makes of them.
   struct Shape {
@@ -62,6 +63,8 @@ private:
   void addWord(const CToken &word, Specifiers &result, unsigned (&counts)[8]);
   void finishType(Specifiers &result, const unsigned (&counts)[8]);
   void namedType(const CToken &word, Specifiers &result);
+  void typeInParentheses(P::SpecifierContext *rule, Specifiers &result);
+  ast::CType functionType(const ast::CType &result, llvm::SMRange where);
   void structure(P::SpecifierContext *rule, Specifiers &result, bool isAlone);
   template <typename Declarator> Shape shape(const Specifiers &specs, Declarator *rule);
   ast::CDeclarator declared(const Shape &shape, P::InitializerContext *initial = nullptr);

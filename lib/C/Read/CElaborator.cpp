@@ -29,6 +29,8 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
     if (auto found = statics[file].find(name); found != statics[file].end())
       return &found->second;
   auto found = globals.find(name);
+  if (found == globals.end() && name == "errno" && program.hasThreads)
+    return &libraryGlobals[name];
   return found == globals.end() ? nullptr : &found->second;
 }
 
@@ -75,6 +77,7 @@ void CElaborator::setType(VarId id, TypeId type) {
   Variable &variable = program.variables[id];
   const ObjectType &info = program.types[type];
   variable.type = valueType(program.innermost(type));
+  variable.isAtomic = info.isAtomic;
   if (info.kind == TypeKind::Scalar)
     return;
   variable.layout = type;
@@ -156,6 +159,7 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     symbol.id = addVariable(type, item.name);
     bind(scope, item.name, symbol);
   }
+  program.variables[symbol.id].isThreadLocal |= declaration.isThreadLocal;
   isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
   initializeStatic(symbol.id, item.initial);
   if (outer.get() == None && !isLibrary)
@@ -335,6 +339,7 @@ void CElaborator::defineFunction(uint32_t number) {
   Function &result = program.functions[function];
   result.name = declared.name.name.str();
   result.isLibrary = isLibrary;
+  result.isAtomic = !isLibrary && declared.name.name.starts_with("__VERIFIER_atomic_");
   result.range = shown(declared.name.source).range;
   result.declared = callable.declared;
   if (callable.result != None && !is(callable.result, TypeKind::Void)) {
@@ -395,6 +400,11 @@ void CElaborator::makeEntry(Callable &callable) {
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
+  if (program.hasThreads && callable.declaration.name.name == "main") {
+    items.push_back(passArguments(parameters));
+    program.start = sequence(std::move(items));
+    return;
+  }
   for (auto [formal, id] : llvm::zip(callable.declaration.parameters, parameters)) {
     ScalarType type = program.variables[id].type;
     if (!type.isPointer()) {
@@ -439,7 +449,10 @@ void CElaborator::chooseEntry() {
                           candidates[0]->declaration.name.name + "` or `" + candidates[1]->declaration.name.name + "`");
 }
 
-void CElaborator::run(const std::deque<ast::CFile> &files) {
+void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments) {
+  programArguments = arguments;
+  if (program.hasThreads)
+    declareThreadLibrary();
   for (const ast::CFile &source : files) {
     file = statics.size();
     declareAll(source);
@@ -454,6 +467,8 @@ void CElaborator::run(const std::deque<ast::CFile> &files) {
     if (callables[i].isDefined)
       defineFunction(i);
   checkGlobalSizes();
+  for (FunctionId &pointed : program.pointedFunctions)
+    pointed = callables[pointed].id;
   if (wideToVoid.isValid() && voidToBytes.isValid())
     diagnostics.error(ErrorCause::OutsideSubset, voidToBytes, "the bytes of other types are outside the subset of C")
         .note(wideToVoid, "a `void *` may come from here");
@@ -510,6 +525,9 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
       items.push_back(made);
   }
   scopes.pop_back();
+  for (const ast::CStmt *item : stmt->items)
+    if (item->kind == ast::CStmt::Kind::Label)
+      labelsAhead.erase(item->label);
   // A variable exists even if a jump passes its declaration.
   auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
   auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
@@ -594,7 +612,7 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
     return id;
   }
   case ast::CStmt::Kind::Expression:
-    return expressionStatement(stmt->expr, stmt->range);
+    return stmt == valued ? keepValue(stmt) : expressionStatement(stmt->expr, stmt->range);
   case ast::CStmt::Kind::If: {
     StmtId id = add(StmtKind::If, stmt->expr->source.range);
     ExprId test = condition(stmt->expr, UnitKind::Condition);
@@ -616,11 +634,13 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
     if (labelsAhead.contains(stmt->label))
       return goTo(labelsAhead[stmt->label], stmt->range);
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
-                      "this `goto` is outside the subset of C: its label has to come later, in a block around it");
+                      "this `goto` is outside the subset of C: its label has to " +
+                          llvm::Twine(program.hasThreads ? "stand" : "come later,") + " in a block around it");
     return None;
   case ast::CStmt::Kind::Case:
   case ast::CStmt::Kind::Label:
-    labelsAhead.erase(stmt->label);
+    if (!program.hasThreads)
+      labelsAhead.erase(stmt->label);
     if (cases.nodes.contains(stmt))
       evaluateCase(stmt);
     if (labels.contains(stmt))
@@ -681,7 +701,8 @@ StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
   VarId place = program.functions[function].resultVariable;
   if (!stmt->expr || callables[caller].result == None)
     return id;
-  if (place == None && (stmt->expr->kind == ast::CExpr::Kind::Call || program.functions[function].name == "main"))
+  if (place == None &&
+      (stmt->expr->kind == ast::CExpr::Kind::Call || program.hasThreads || program.functions[function].name == "main"))
     return sequence({expressionStatement(stmt->expr, stmt->range), id});
   if (place == None) {
     diagnostics.error(stmt->expr->source.range,
@@ -829,6 +850,7 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   // The name is known in its own initial value, as in C.
   bind(scopes.back(), item.name, symbol);
   if (declaration.isStatic) {
+    program.variables[id].isThreadLocal = declaration.isThreadLocal;
     program.variables[id].owner = std::exchange(program.variables[id].function, None);
     return initializeStatic(id, item.initial);
   }
@@ -955,8 +977,9 @@ bool CElaborator::hasCall(const ast::CExpr *expr) {
 }
 
 bool CElaborator::hasEffect(const ast::CExpr *expr) {
-  return expr->kind == Kind::Call || expr->kind == Kind::Assign || expr->kind == Kind::Step ||
-         expr->kind == Kind::Literal || llvm::any_of(expr->operands, hasEffect);
+  return expr->kind == Kind::Call || expr->kind == Kind::CallThrough || expr->kind == Kind::Block ||
+         expr->kind == Kind::Assign || expr->kind == Kind::Step || expr->kind == Kind::Literal ||
+         llvm::any_of(expr->operands, hasEffect);
 }
 
 UnitId CElaborator::newUnit(UnitKind kind, llvm::SMRange range, bool isFixed) {
@@ -973,8 +996,11 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   case Kind::Bad:
     return None;
   case Kind::Block:
-    refuse(expr, "the value of statements within an expression is outside the subset of C");
-    return None;
+    return statementsAsValue(expr);
+  case Kind::CallThrough:
+    if (!requireThreads(expr->mark.range, "calls of what is not the name of a function are outside the subset of C"))
+      return None;
+    return callThrough(expr, expr->operands[0], expr->operands.drop_front());
   case Kind::Integer:
     return integerLiteral(expr);
   case Kind::Floating:
@@ -1032,6 +1058,8 @@ ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
 
 ExprId CElaborator::name(const ast::CExpr *expr) {
   Symbol *symbol = find(expr->name);
+  if (!symbol && program.hasThreads && !(libraryText(expr->name) + threadLibraryText(expr->name)).empty())
+    return functionPointer(expr);
   if (!symbol) {
     if (undeclared.insert(expr->name).second) {
       llvm::StringRef near = suggestion(expr->name);
@@ -1047,8 +1075,7 @@ ExprId CElaborator::name(const ast::CExpr *expr) {
   case Symbol::Kind::Constant:
     return number(symbol->value, symbol->type, expr, false);
   case Symbol::Kind::Function:
-    refuse(expr, "pointers to functions are outside the subset of C: `" + expr->name + "` is a function");
-    return None;
+    return functionPointer(expr);
   case Symbol::Kind::Variable:
     break;
   }
@@ -1332,6 +1359,12 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   Symbol *symbol = find(expr->name);
   if (symbol && symbol->kind == Symbol::Kind::Bad)
     return None;
+  if (symbol && symbol->kind == Symbol::Kind::Variable && program.hasThreads) {
+    ast::CExpr pointer = *expr;
+    pointer.kind = Kind::Name;
+    pointer.source = expr->mark;
+    return callThrough(expr, &pointer, expr->operands);
+  }
   if (symbol && symbol->kind != Symbol::Kind::Function) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` is no function")
         .note(symbol->range, "it is declared here");
@@ -1343,13 +1376,15 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   }
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
-  if (llvm::StringRef what = refusedLibrary(expr->name); !what.empty()) {
+  if (llvm::StringRef what = refusedLibrary(expr->name, program.hasThreads); !what.empty()) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
                       what + " outside the subset of C: `" + expr->name + "`");
     return None;
   }
   bool isClaim =
       llvm::is_contained({"assert", "assume", "__CPROVER_assume", "__CPROVER_assert", "__VERIFIER_assume"}, expr->name);
+  if (isClaim && program.hasThreads && discarded.contains(expr))
+    return running(expressionStatement(expr, expr->source.range), expr);
   if (isClaim) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` is a statement: it has no value");
     return None;
@@ -1493,8 +1528,9 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   case Op::Conditional:
     return operands[0] ? operands[1] : operands[2];
   case Op::Address:
-    return program.variables[expr.variable].function == None ? std::optional(pointerTo(expr.variable + 1))
-                                                             : std::nullopt;
+    return program.variables[expr.variable].function == None && !program.variables[expr.variable].isThreadLocal
+               ? std::optional(pointerTo(expr.variable + 1))
+               : std::nullopt;
   case Op::Offset:
     if (operands[1] < 0 || operands[1] > MostCells / std::abs(expr.constant))
       return std::nullopt;

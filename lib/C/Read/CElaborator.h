@@ -23,7 +23,7 @@ public:
   CElaborator(seq::Program &result, DiagnosticEngine &diagnosticEngine)
       : program(result), diagnostics(diagnosticEngine) {}
 
-  void run(const std::deque<ast::CFile> &files);
+  void run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments);
 
 private:
   using ExprId = seq::ExprId;
@@ -77,6 +77,7 @@ private:
   // Types (CObjects.cpp). Where an error was reported, they are None.
   /// Lengths that are not constant are computed by statements in `items`; without it they are errors.
   TypeId resolve(const ast::CType &type, std::vector<StmtId> *items = nullptr);
+  TypeId resolvePlain(const ast::CType &type, std::vector<StmtId> *items);
   TypeId resolveArray(const ast::CType &type, std::vector<StmtId> *items);
   TypeId declaredType(const ast::CDeclarator &item, std::vector<StmtId> *items = nullptr);
   TypeId parameterType(const ast::CType &type, std::vector<StmtId> *items);
@@ -221,6 +222,23 @@ private:
   uint32_t callableOfLibrary(llvm::StringRef text, const Instance &wanted);
   bool checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
 
+  // What only programs with threads have (CThreadConstructs.cpp).
+  /// Returns whether the program has threads, and else refuses the construct.
+  bool requireThreads(llvm::SMRange where, const llvm::Twine &message);
+  TypeId withAtomic(TypeId type, bool isAtomic);
+  TypeId functionType(TypeId result);
+  bool pointsToFunction(ExprId id) const;
+  ExprId functionPointer(const ast::CExpr *name);
+  ExprId callThrough(const ast::CExpr *expr, const ast::CExpr *callee, llvm::ArrayRef<const ast::CExpr *> arguments);
+  ExprId statementsAsValue(const ast::CExpr *expr);
+  ExprId running(StmtId statement, const ast::CExpr *expr);
+  StmtId keepValue(const ast::CStmt *last);
+  std::optional<ExprId> threadCall(const ast::CExpr *expr);
+  void remarkOnOrders(const ast::CExpr *call, const ast::CFunction &declared);
+  void declareThreadLibrary();
+  bool isAllZero(const ast::CInitializer *initial);
+  StmtId passArguments(llvm::ArrayRef<VarId> parameters);
+
   ExprId make(Op op, seq::ScalarType type, const SourceSpan &source, const SourceSpan &mark,
               llvm::ArrayRef<ExprId> operands = {});
   ExprId number(int64_t value, seq::ScalarType type, const ast::CExpr *expr, bool isImplicit);
@@ -307,7 +325,10 @@ private:
   Scope libraryGlobals;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;
   Instance instance; ///< Of the function at work.
-  bool isOutputSeen = false;
+  bool isOutputSeen = false, hasWeakOrder = false;
+  llvm::ArrayRef<std::string> programArguments;
+  const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is wanted,
+  VarId keptValue = None;             ///< and the variable that has got it.
   /// Objects have cells and no bytes, so a program must not do both of these.
   llvm::SMRange wideToVoid, voidToBytes;
   llvm::SMRange readsStrings; ///< Where a parameter like `argv` is looked into.

@@ -20,7 +20,7 @@ enum class Place {
 
 static Place placeOf(llvm::StringRef word) {
   return WordSwitch<Place>(word)
-      .on({"_Thread_local", "_Atomic", "_Alignas", "_Complex", "__declspec", "__thread"}, Place::Nothing)
+      .on({"_Alignas", "_Complex", "__declspec"}, Place::Nothing)
       .on({"asm", "__asm__", "__asm"}, Place::Statement)
       .on({"_Alignof", "__alignof__", "_Generic", "__builtin_offsetof"}, Place::Number)
       .on({"typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64"}, Place::Type)
@@ -66,18 +66,62 @@ static bool isHarmlessAttribute(llvm::StringRef name) {
 }
 
 /// Reports what is not harmless in `((a, b(…)))`.
-static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &diagnostics) {
+static void checkAttributes(llvm::ArrayRef<CToken *> list, bool hasThreads, DiagnosticEngine &diagnostics) {
   size_t depth = 0;
   for (const CToken *token : list)
     if (token->type == CTokenType::LeftParen)
       ++depth;
     else if (token->type == CTokenType::RightParen)
       --depth;
-    else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text))
+    else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text) &&
+             !(hasThreads && token->text.trim('_') == "aligned"))
       diagnostics.error(token->source.range, "the attribute `" + token->text + "` is outside the subset of C");
 }
 
-std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, DiagnosticEngine &diagnostics) {
+/// How many tokens at the front make a `_Pragma("…")`.
+static size_t skipPragma(llvm::ArrayRef<CToken *> rest, DiagnosticEngine &diagnostics) {
+  if (rest.size() < 4 || rest[0]->text != "_Pragma" || rest[2]->type != CTokenType::String ||
+      endOfParentheses(rest, 1) != 4)
+    return 0;
+  llvm::StringRef word = rest[2]->text.ltrim("\" ").take_while([](char c) { return llvm::isAlpha(c) || c == '_'; });
+  if (word == "pack" || word == "pop_macro")
+    diagnostics.error(rest[0]->source.range, "`#pragma " + word + "` is outside the subset of C");
+  return 4;
+}
+
+/// How many tokens at the front only speak of caches or of the order of accesses, which makes no difference under
+/// sequential consistency: `volatile`, an alignment, or assembler that is a fence or a pause.
+static size_t skipHardwareHint(llvm::ArrayRef<CToken *> rest) {
+  if (rest[0]->type == CTokenType::Volatile)
+    return 1;
+  bool isAssembler = rest[0]->type == CTokenType::Identifier && placeOf(rest[0]->text) == Place::Statement;
+  if (!isAssembler && rest[0]->text != "_Alignas")
+    return 0;
+  size_t open = rest[1]->type == CTokenType::Volatile ? 2 : 1;
+  if (rest[open]->type != CTokenType::LeftParen)
+    return 0;
+  size_t end = endOfParentheses(rest, open);
+  for (size_t i = open + 1; isAssembler && i + 1 < end; ++i) {
+    llvm::SmallVector<llvm::StringRef> words;
+    llvm::SplitString(rest[i]->text, words, "\":;, \\");
+    for (llvm::StringRef word : words)
+      if (!llvm::is_contained({"mfence", "lfence", "sfence", "pause", "rep", "nop", "memory", "cc", "n", "t"}, word))
+        return 0;
+  }
+  return end;
+}
+
+static void markWordOfThreads(CToken &token, bool isBeforeParenthesis) {
+  if (token.text == "_Atomic")
+    token.type = isBeforeParenthesis ? CTokenType::AtomicOf : CTokenType::Atomic;
+  else if (token.text == "_Thread_local" || token.text == "__thread")
+    token.type = CTokenType::ThreadLocal;
+  else if (token.text.trim('_') == "typeof" && isBeforeParenthesis)
+    token.type = CTokenType::Typeof;
+}
+
+std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, bool hasThreads,
+                                          DiagnosticEngine &diagnostics) {
   std::vector<CToken *> result;
   auto typeAt = [&](size_t i) { return i < tokens.size() ? tokens[i]->type : antlr4::Token::EOF; };
   auto refuse = [&](const CToken &token, const llvm::Twine &what) {
@@ -88,11 +132,18 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, D
   size_t depth = 0;
   for (size_t i = 0; i < tokens.size(); ++i) {
     CToken &token = *tokens[i];
+    llvm::ArrayRef rest = llvm::ArrayRef(tokens).drop_front(i);
+    if (size_t skipped = std::max(skipPragma(rest, diagnostics), hasThreads ? skipHardwareHint(rest) : 0)) {
+      i += skipped - 1;
+      continue;
+    }
+    if (hasThreads)
+      markWordOfThreads(token, typeAt(i + 1) == CTokenType::LeftParen);
     if (token.text == "__extension__" || token.text == "_Noreturn")
       continue;
     if ((token.text == "__attribute__" || token.text == "__attribute") && typeAt(i + 1) == CTokenType::LeftParen) {
       size_t end = endOfParentheses(tokens, i + 1);
-      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), diagnostics);
+      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), hasThreads, diagnostics);
       i = end - 1;
       continue;
     }

@@ -79,7 +79,7 @@ static std::string wrongArgument(size_t position, FormatArgument given, FormatAr
 }
 
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath) {
+                             bool isMath, bool hasThreads) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -116,6 +116,9 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
         body += llvm::formatv("if (__is_overlong(size{0}, {1}, {2})) __put_overlong(size{0}, {3}); else ", number,
                               c.base(), c.bits, style);
       body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
+    } else if (c.is('p') && hasThreads) {
+      addParameter(result, "void *", 0);
+      body += "__unsupported();"; // An address has no digits, which matters only if the program looks at the text.
     } else if (c.is('c')) {
       body += llvm::formatv("__pad({0}, 1, ' '); __put({1}); __pad(-({0}), 1, ' ');", width,
                             addParameter(result, "int", 32));
@@ -131,7 +134,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
   // An argument that is too wide only loses its upper half, but that of a narrow one is whatever the register held.
   for (auto [i, pair] : llvm::enumerate(llvm::zip(given, result.wanted)))
     if (auto [has, wanted] = pair; has.isFloat != wanted.isFloat || (has.bits == 128) != (wanted.bits == 128) ||
-                                   (!has.isFloat && wanted.bits == 64 && has.bits < 64))
+                                   (!has.isFloat && wanted.bits == 64 && has.bits < 64 && !has.isPointer))
       result.text += wrongArgument(i + 1, has, wanted);
   if (isToString || name == "eprintf") {
     if (!isToString)

@@ -74,8 +74,9 @@ const seq::Program *CFrontend::analyze(bool isMath) {
     StringRef text = sources.getMemoryBuffer(file.bufferId)->getBuffer();
     analyzed->files.emplace_back(SMLoc::getFromPointer(text.begin()), SMLoc::getFromPointer(text.end()));
   }
+  analyzed->hasThreads = any_of(parsed, std::mem_fn(&ast::CFile::hasThreads));
   size_t mark = diagnostics.all().size();
-  seq::CElaborator(*analyzed, diagnostics).run(parsed);
+  seq::CElaborator(*analyzed, diagnostics).run(parsed, arguments);
   if (any_of(parsed, [](const ast::CFile &file) { return file.hasSyntaxErrors; })) {
     // Parts are missing. What is outside of the subset is so whatever they say; other mistakes may come from that.
     for (const Diagnostic &diagnostic : diagnostics.takeSince(mark))

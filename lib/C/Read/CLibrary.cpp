@@ -309,17 +309,19 @@ llvm::StringRef libraryVariables() {
          "long __room = -1; size_t __number;";
 }
 
+llvm::StringMap<std::string> functionsOf(llvm::StringRef source) {
+  llvm::StringMap<std::string> result;
+  llvm::StringRef current;
+  for (llvm::StringRef line : llvm::split(source, '\n')) {
+    if (!line.empty() && llvm::isAlpha(line.front()))
+      current = line.split('(').first.rsplit(' ').second.ltrim('*');
+    result[current] += line;
+  }
+  return result;
+}
+
 std::string libraryText(llvm::StringRef name) {
-  static const llvm::StringMap<std::string> texts = [] {
-    llvm::StringMap<std::string> result;
-    llvm::StringRef current;
-    for (llvm::StringRef line : llvm::split(CLibrarySource, '\n')) {
-      if (!line.empty() && llvm::isAlpha(line.front()))
-        current = line.split('(').first.rsplit(' ').second.ltrim('*');
-      result[current] += line;
-    }
-    return result;
-  }();
+  static const llvm::StringMap<std::string> texts = functionsOf(CLibrarySource);
   return texts.lookup(name);
 }
 
@@ -361,7 +363,8 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
      "iswxdigit mblen mbrlen mbrtoc16 mbrtoc32 mbrtowc mbsinit mbsrtowcs mbstowcs mbtowc putwc putwchar swprintf"
      " swscanf towctrans towlower towupper ungetwc vfwprintf vfwscanf vswprintf vswscanf vwprintf vwscanf "
      "wcrtomb wcs* wctob wctomb wctrans wctype wcwidth wmem* wprintf wscanf"},
-    {"threads are", "atomic_flag_* atomic_signal_fence atomic_thread_fence call_once cnd_* mtx_* thrd_* tss_*"},
+    {"this part of threads is",
+     "atomic_flag_* atomic_signal_fence atomic_thread_fence call_once cnd_* mtx_* thrd_* tss_*"},
     {"this function is",
      "_Exit _tolower _toupper __builtin_* aligned_alloc bcmp bsearch div ffs ffsl ffsll getline htonl htons "
      "imaxdiv ldiv lldiv memchr ntohl ntohs quick_exit strcasecmp strcoll strerror strncasecmp strndup strtoimax"
@@ -373,7 +376,14 @@ static constexpr llvm::StringLiteral MathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
     "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
-llvm::StringRef refusedLibrary(llvm::StringRef name) {
+llvm::StringRef refusedLibrary(llvm::StringRef name, bool hasThreads) {
+  for (llvm::StringRef family : {"pthread_", "sem_", "sched_", "atomic_", "__atomic_", "__sync_"})
+    if (hasThreads && name.starts_with(family))
+      return "this part of threads is";
+  if (hasThreads && llvm::is_contained({"fork", "wait", "waitpid", "kill", "pipe", "open", "close", "read", "write",
+                                        "mmap", "syscall", "alarm", "sigaction", "getopt"},
+                                       name))
+    return "calls of the operating system are";
   for (auto [reason, names] : RefusedFunctions)
     for (llvm::StringRef known : llvm::split(names, ' '))
       if (known.consume_back("*") ? name.starts_with(known) : name == known)

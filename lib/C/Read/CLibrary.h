@@ -30,11 +30,17 @@ struct FormatFunction {
 };
 /// `eprintf` is `fprintf` to the standard error, which nobody sees.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath);
+                             bool isMath, bool hasThreads);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
 /// Why a function cannot be used: `files are`; empty if it is unknown.
-llvm::StringRef refusedLibrary(llvm::StringRef name);
+llvm::StringRef refusedLibrary(llvm::StringRef name, bool hasThreads);
+
+/// The functions in a text, by their names. Each begins at the start of a line.
+llvm::StringMap<std::string> functionsOf(llvm::StringRef source);
+/// As libraryText() and libraryVariables(), for what only programs with threads can use (CThreadLibrary.cpp).
+std::string threadLibraryText(llvm::StringRef name);
+std::string threadLibraryVariables();
 
 } // namespace tenon
 

@@ -22,7 +22,7 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wa
     for (const ast::CExternal &item : parseLibrary(libraryVariables()))
       declareGlobals(item.declaration.value_or(ast::CDeclaration()));
   Callable &callable = callables.emplace_back();
-  callable.declaration = parseLibrary(text).front().function.value_or(ast::CFunction());
+  callable.declaration = parseLibrary(text).back().function.value_or(ast::CFunction());
   callable.isDefined = callable.isLibrary = true;
   callable.instance = wanted;
   resolveSignature(callable);
@@ -90,7 +90,8 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
 
 /// The library has the standard streams only, so its functions have no parameter for one.
 bool CElaborator::dropStream(ast::CExpr &call) {
-  bool isIdle = call.name == "fflush" || call.name == "setbuf"; // Buffers change nothing in what is written.
+  bool isIdle = call.name == "fflush" || call.name == "setbuf" ||
+                call.name == "setvbuf"; // Buffers change nothing in what is written.
   bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
   if ((!isRead && !isIdle && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc"}, call.name)) ||
       call.operands.empty())
@@ -133,7 +134,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
     given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
   }
   FormatFunction made = isScan ? scanFunction(call->name, format->text, given)
-                               : printFunction(call->name, format->text, given, program.isMath);
+                               : printFunction(call->name, format->text, given, program.isMath, program.hasThreads);
   if (!made.refused.empty()) {
     llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
     refuse(format, "the conversion `" + shown + "` is outside the subset of C" +
@@ -230,6 +231,8 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
 
 std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
   if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
+    return made;
+  if (std::optional<ExprId> made = program.hasThreads ? threadCall(expr) : std::nullopt)
     return made;
   if (std::optional<ExprId> made = mathCall(expr))
     return made;

@@ -12,7 +12,9 @@ using TypeKind = ObjectType::Kind;
 //===----------------------------------------------------------------------===//
 
 TypeId CElaborator::intern(const ObjectType &type) {
-  auto key = [](const ObjectType &t) { return std::tie(t.kind, t.scalar, t.element, t.length, t.lengthVariable); };
+  auto key = [](const ObjectType &t) {
+    return std::tie(t.kind, t.scalar, t.isAtomic, t.element, t.length, t.lengthVariable);
+  };
   for (TypeId id = 0; id < program.types.size() && type.kind != TypeKind::Struct; ++id)
     if (key(program.types[id]) == key(type))
       return id;
@@ -49,6 +51,7 @@ TypeId CElaborator::structFor(const ast::CStruct *record) {
     ObjectType type;
     type.kind = TypeKind::Struct;
     type.tag = record->tag.str();
+    type.isOpaque = !record->members.empty() && record->members.front().name.name == "__opaque";
     entry->second = intern(type);
   }
   return entry->second;
@@ -112,6 +115,16 @@ void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<
 }
 
 TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) {
+  TypeId plain = resolvePlain(type, items);
+  if (!type.isAtomic || plain == None)
+    return plain;
+  if (is(plain, TypeKind::Scalar))
+    return withAtomic(plain, true);
+  diagnostics.error(ErrorCause::OutsideSubset, type.range, "atomic structs are outside the subset of C");
+  return None;
+}
+
+TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *items) {
   if (auto known = aliases.find(type.alias); type.inner && known != aliases.end())
     return known->second;
   if (type.isDefinition && type.record)
@@ -125,6 +138,12 @@ TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) 
     return intern({});
   case ast::CType::Kind::Struct:
     return isLibrary ? instance.element : structFor(type.record);
+  case ast::CType::Kind::Typeof:
+    return typeOf(type.size);
+  case ast::CType::Kind::Function:
+    return requireThreads(type.range, "pointers to functions are outside the subset of C")
+               ? functionType(resolve(*type.inner))
+               : None;
   case ast::CType::Kind::Array:
     return resolveArray(type, items);
   case ast::CType::Kind::Pointer: {
@@ -180,9 +199,9 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
 
 /// Without `items` it is the type for callers, who need not know the lengths of rows.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
-  if (type.alias) {
+  if (type.alias || type.kind == ast::CType::Kind::Function) {
     TypeId named = resolve(type);
-    return is(named, TypeKind::Array) ? typeFor(valueType(named)) : named;
+    return is(named, TypeKind::Array) || is(named, TypeKind::Function) ? typeFor(valueType(named)) : named;
   }
   ast::CType pointer = type;
   if (type.inner)
@@ -205,6 +224,8 @@ TypeId CElaborator::typeOf(const ast::CExpr *expr) {
 ScalarType CElaborator::valueType(TypeId type) const {
   if (is(type, TypeKind::Struct))
     return {64, true, true, false, type};
+  if (is(type, TypeKind::Function))
+    return ScalarType::pointer(type);
   return is(type, TypeKind::Array) ? ScalarType::pointer(program.types[type].element) : program.types[type].scalar;
 }
 
@@ -248,6 +269,10 @@ std::string CElaborator::spell(TypeId type) const {
   const ObjectType &info = program.types[type];
   if (info.kind == TypeKind::Void)
     return "void";
+  if (info.kind == TypeKind::Function)
+    return spell(info.element) + " ()";
+  if (info.isOpaque)
+    return info.tag;
   if (info.kind == TypeKind::Struct)
     return info.tag.empty() ? "struct" : "struct " + info.tag;
   if (info.kind == TypeKind::Array)
@@ -276,7 +301,7 @@ bool CElaborator::isPlace(const ast::CExpr *expr) {
 
 CElaborator::Place CElaborator::whole(VarId variable) {
   const Variable &info = program.variables[variable];
-  return {info.isScalar() ? typeFor(info.type) : info.layout, variable};
+  return {info.isScalar() ? withAtomic(typeFor(info.type), info.isAtomic) : info.layout, variable};
 }
 
 std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, bool mayBeEnd) {
@@ -284,7 +309,9 @@ std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, boo
   case Kind::Name:
     if (Symbol *symbol = find(expr->name); symbol && symbol->kind == Symbol::Kind::Variable)
       return whole(symbol->id);
-    if (name(expr) != None)
+    if (ExprId id = name(expr); pointsToFunction(id))
+      return pointedTo(id, expr);
+    else if (id != None)
       error(expr, "`" + expr->name + "` is a constant");
     return std::nullopt;
   case Kind::Element:
@@ -305,6 +332,10 @@ std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, boo
 
 std::optional<CElaborator::Place> CElaborator::target(const ast::CExpr *expr) {
   std::optional<Place> result = place(expr);
+  if (result && is(result->type, TypeKind::Function)) {
+    error(expr, "a function cannot be changed");
+    return std::nullopt;
+  }
   if (result && is(result->type, TypeKind::Array)) {
     error(expr, "an array cannot be changed as a whole");
     return std::nullopt;
@@ -325,7 +356,7 @@ std::optional<CElaborator::Place> CElaborator::pointedTo(ExprId pointer, const a
     error(expr, (expr->kind == Kind::Name ? "`" + expr->name.str() + "`" : "this") + " is no array and no pointer");
     return std::nullopt;
   }
-  if (!hasSize(type.pointee, expr->source.range))
+  if (!pointsToFunction(pointer) && !hasSize(type.pointee, expr->source.range))
     return std::nullopt;
   if (!isLibrary && !readsStrings.isValid() && node(pointer).op != Op::Address && spell(type.pointee) == "char *")
     readsStrings = expr->source.range;
@@ -419,11 +450,11 @@ ExprId CElaborator::read(const Place &place, const ast::CExpr *expr) {
   ScalarType type = valueType(place.type);
   if (!is(place.type, TypeKind::Scalar))
     return address(place, type, expr);
-  if (place.address != None)
-    return make(Op::Load, type, expr->source, expr->mark, place.address);
-  ExprId id = place.index == None ? make(Op::Variable, type, expr->source, expr->mark)
-                                  : make(Op::Element, type, expr->source, expr->mark, place.index);
+  ExprId id = place.address != None ? make(Op::Load, type, expr->source, expr->mark, place.address)
+              : place.index == None ? make(Op::Variable, type, expr->source, expr->mark)
+                                    : make(Op::Element, type, expr->source, expr->mark, place.index);
   program.exprs[id].variable = place.variable;
+  program.exprs[id].isAtomic = program.types[place.type].isAtomic;
   return id;
 }
 
@@ -437,6 +468,7 @@ ExprId CElaborator::assign(const Place &place, ExprId value, const ast::CExpr *e
                      {address(place, type, &nowhere), value, size(place.type, &ObjectType::cells)}, expr);
   ExprId id = make(place.address != None ? Op::Store : Op::Assign, type, expr->source, expr->mark, value);
   program.exprs[id].variable = place.variable;
+  program.exprs[id].isAtomic = program.types[place.type].isAtomic;
   if (ExprId way = place.address != None ? place.address : place.index; way != None)
     program.exprs[id].operands.push_back(way);
   while (node(value).op == Op::Convert)
@@ -508,6 +540,9 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
     return convert(truth(id), type);
   if (type.isPointer() && !type.isStruct && !from.isFloat && fold(id) == 0)
     return convert(id, type);
+  // The search of threads sees at each access what a pointer really points to.
+  if (program.hasThreads && !from.isStruct && !type.isStruct && !from.isFloat && !type.isFloat)
+    return convert(integer(id), type);
   if (from.isPointer() && type.isPointer() && from.isStruct == type.isStruct) {
     TypeId a = program.innermost(from.pointee), b = program.innermost(type.pointee);
     if (isCompatible(a, b))
@@ -553,6 +588,9 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   }
   if (!first->value) {
     rest = rest.drop_front();
+    // A preprocessed file has the initializer for the members of its own system.
+    if (info.isOpaque && isAllZero(first))
+      return 1;
     Initializers items = first->items;
     int64_t count = flattenItems(type, cell, items, true, parts);
     if (!items.empty())

@@ -167,6 +167,7 @@ ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurr
     return file;
   }
   CTokenBuffer tokens(text, surroundings, context, diagnostics);
+  file.hasThreads = tokens.hasThreads();
   file.hasSyntaxErrors = tokens.hasErrors() || nestsTooDeep(tokens, diagnostics);
   if (!file.hasSyntaxErrors)
     CFileParser(tokens, context, diagnostics, file).run();

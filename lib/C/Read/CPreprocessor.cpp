@@ -1,6 +1,7 @@
 //===- CPreprocessor.cpp - Directives and macros of C ---------------------===//
 
 #include "CPreprocessor.h"
+#include "CThreadHeaders.h"
 
 #include "tenon/Front/Syntax/ByteStream.h"
 
@@ -17,8 +18,8 @@ namespace {
 class CPreprocessor {
 public:
   CPreprocessor(const CSurroundings &outside, ast::AstContext &astContext, DiagnosticEngine &engine,
-                std::deque<CToken> &result)
-      : surroundings(outside), context(astContext), diagnostics(engine), output(result) {}
+                std::deque<CToken> &result, llvm::StringSet<> &included)
+      : surroundings(outside), context(astContext), diagnostics(engine), output(result), headers(included) {}
 
   bool run(llvm::StringRef text);
 
@@ -87,6 +88,7 @@ private:
   ast::AstContext &context;
   DiagnosticEngine &diagnostics;
   std::deque<CToken> &output;
+  llvm::StringSet<> &headers;
   llvm::StringMap<Macro> macros;
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
@@ -333,9 +335,20 @@ void CPreprocessor::define(llvm::ArrayRef<Word> words) {
 
 bool CPreprocessor::includeStandard(llvm::StringRef header) {
   const std::vector<std::string> *definitions = standardMacros(header);
-  if (!definitions)
+  const ThreadHeader *more = findThreadHeader(header);
+  if (!definitions && !more)
     return false;
-  for (llvm::StringRef text : *definitions)
+  headers.insert(header);
+  llvm::SmallVector<llvm::StringRef> texts, others;
+  if (definitions)
+    llvm::append_range(texts, *definitions);
+  if (more) {
+    llvm::SplitString(more->macros, texts, "\n");
+    llvm::SplitString(more->includes, others);
+  }
+  for (llvm::StringRef other : others)
+    includeStandard(other);
+  for (llvm::StringRef text : texts)
     if (auto [entry, isNew] = macros.try_emplace(text.take_front(text.find_first_of(" ("))); isNew)
       entry->second.unread = text;
   return true;
@@ -349,7 +362,7 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   if (end == 0 || end == llvm::StringRef::npos)
     return fail(where, "`#include` needs \"FILE\" or <FILE>");
   name = name.take_front(end);
-  if (!isOwn && includeStandard(name))
+  if (!isOwn && standardMacros(name) && includeStandard(name))
     return;
   std::optional<llvm::StringRef> text = surroundings.header ? surroundings.header(name, where.Start) : std::nullopt;
   if (!text && !includeStandard(name))
@@ -547,8 +560,8 @@ CPreprocessor::Words CPreprocessor::substitute(const Macro &macro, llvm::ArrayRe
 }
 
 bool preprocess(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
-                DiagnosticEngine &diagnostics, std::deque<CToken> &tokens) {
-  return CPreprocessor(surroundings, context, diagnostics, tokens).run(text);
+                DiagnosticEngine &diagnostics, std::deque<CToken> &tokens, llvm::StringSet<> &headers) {
+  return CPreprocessor(surroundings, context, diagnostics, tokens, headers).run(text);
 }
 
 } // namespace tenon

@@ -10,11 +10,14 @@
 
 #include "CTokenBuffer.h"
 
+#include "llvm/ADT/StringSet.h"
+
 namespace tenon {
 
 /// Appends the tokens of a file and its headers. False if some are missing because of an error, which is reported.
+/// `headers` gets the names of the standard headers that are included.
 bool preprocess(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
-                DiagnosticEngine &diagnostics, std::deque<CToken> &tokens);
+                DiagnosticEngine &diagnostics, std::deque<CToken> &tokens, llvm::StringSet<> &headers);
 
 /// Whether the expression of an `#if` is true, whose macros are in place. Errors are reported, at `where` if it ends
 /// early.

@@ -4,18 +4,32 @@
 
 #include "CForeignWords.h"
 #include "CPreprocessor.h"
+#include "CThreadHeaders.h"
 #include "CTypeNames.h"
 
 namespace tenon {
 
 CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                            DiagnosticEngine &diagnostics) {
-  isIncomplete = !preprocess(text, surroundings, context, diagnostics, storage);
+  llvm::StringSet<> headers;
+  isIncomplete = !preprocess(text, surroundings, context, diagnostics, storage, headers);
   for (CToken &token : storage)
     tokens.push_back(&token);
+  usesThreads = speaksOfThreads(headers, tokens);
+  if (usesThreads) {
+    dropExpandedHeaders(tokens, headers);
+    size_t own = storage.size();
+    preprocess(context.copy(llvm::StringRef(threadDeclarations(headers))), {}, context, diagnostics, storage, headers);
+    std::vector<CToken *> declarations;
+    for (CToken &token : llvm::drop_begin(storage, own)) {
+      token.source = {};
+      declarations.push_back(&token);
+    }
+    tokens.insert(tokens.begin(), declarations.begin(), declarations.end());
+  }
   llvm::StringRef end = text.substr(text.size());
   tokens.push_back(&storage.emplace_back(antlr4::Token::EOF, end, SourceSpan::of(end)));
-  tokens = withoutForeignWords(tokens, diagnostics);
+  tokens = withoutForeignWords(tokens, usesThreads, diagnostics);
   markTypeNames(tokens);
   for (size_t i = 0; i < tokens.size(); ++i)
     tokens[i]->index = i;

@@ -49,8 +49,10 @@ public:
 
   bool hasErrors() const { return isIncomplete; } ///< Tokens were left out.
 
+  bool hasThreads() const { return usesThreads; }
+
 private:
-  bool isIncomplete = false;
+  bool isIncomplete = false, usesThreads = false;
 };
 
 } // namespace tenon

@@ -74,12 +74,13 @@ private:
     return false;
   }
   bool atQualifier() const {
-    return at({C::Typedef, C::Extern, C::Static, C::Auto, C::Register, C::Inline, C::Const, C::Volatile, C::Restrict});
+    return at({C::Typedef, C::Extern, C::Static, C::Auto, C::Register, C::Inline, C::Const, C::Volatile, C::Restrict,
+               C::Atomic, C::ThreadLocal});
   }
   bool atSpecifier() const {
     return atQualifier() || atTypeName() ||
            at({C::Void, C::Char, C::Short, C::Int, C::Long, C::Signed, C::Unsigned, C::Bool, C::Float, C::Double,
-               C::Struct, C::Union, C::Enum});
+               C::AtomicOf, C::Typeof, C::Struct, C::Union, C::Enum});
   }
 
   /// Returns whether `typedef` is among them. A name that follows a type is being declared, whatever it meant before.
@@ -89,6 +90,10 @@ private:
     for (bool hasType = false; atSpecifier() && !(hasType && atTypeName());) {
       isTypedef |= at({C::Typedef});
       hasType |= !atQualifier();
+      if (take({C::AtomicOf, C::Typeof})) {
+        brackets();
+        continue;
+      }
       bool isEnum = at({C::Enum}), hasTag = at({C::Struct, C::Union, C::Enum});
       if (atTypeName())
         rest.front()->type = C::TypeName;

@@ -36,9 +36,17 @@ ScalarType Program::cellType(TypeId type, int64_t cell) const {
   return cell < types[member.type].cells ? cellType(member.type, cell) : ScalarType::truth();
 }
 
+bool Program::isOpaqueCell(TypeId type, int64_t cell) const {
+  if (type == None || types[innermost(type)].kind != ObjectType::Kind::Struct)
+    return false;
+  const ObjectType &inner = types[innermost(type)];
+  const ObjectType::Member &member = memberAt(inner, cell % inner.cells);
+  return inner.isOpaque || isOpaqueCell(member.type, cell % inner.cells - member.cell);
+}
+
 std::string Program::cellName(const Variable &variable, int64_t cell) const {
   std::string name = variable.name;
-  for (TypeId id = variable.layout; id != None && types[id].kind != ObjectType::Kind::Scalar;) {
+  for (TypeId id = variable.layout; id != None && types[id].kind != ObjectType::Kind::Scalar && !types[id].isOpaque;) {
     if (types[id].kind == ObjectType::Kind::Struct) {
       const ObjectType::Member &member = memberAt(types[id], cell);
       name += "." + member.name;

@@ -29,7 +29,7 @@ std::string textOf(SMRange range) {
   return join(words, " ");
 }
 
-static Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, const std::string &function) {
+Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, const std::string &function) {
   Run::Step step;
   step.action = "  " + text;
   step.movers = {function};

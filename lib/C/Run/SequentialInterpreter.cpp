@@ -370,12 +370,8 @@ private:
 
   LLVM_ATTRIBUTE_NOINLINE void reportArithmetic(ExprId site, const Expr &node, const char *what, const Value &a,
                                                 const Value &b) {
-    static constexpr const char *Signs[] = {" + ", " - ", " * ", " / ", " % ", " & ", " | ", " ^ ", " << ", " >> "};
-    std::string left = printInteger(Arithmetic::toNumber(node.type, a)),
-                right = printInteger(Arithmetic::toNumber(node.type, b));
     undefined(site, what,
-              node.op == Op::Negate ? "-(" + right + ")"
-                                    : left + Signs[static_cast<int>(node.op) - static_cast<int>(Op::Add)] + right);
+              describeOperation(node.op, Arithmetic::toNumber(node.type, a), Arithmetic::toNumber(node.type, b)));
   }
 
   LLVM_ATTRIBUTE_NOINLINE Value floating(ExprId site, const Expr &node) {

@@ -113,8 +113,9 @@ std::string Run::Condition::describe() const {
 static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
   std::string text;
   for (const Run::Wait &wait : run.waits) {
-    if (wait.thread != leaf.name || (leaf.standing == Run::Leaf::Standing::Waits && wait.statement.isValid() &&
-                                     wait.statement != leaf.source.range.Start))
+    if (wait.thread != leaf.name || wait.holders.empty() ||
+        (leaf.standing == Run::Leaf::Standing::Waits && wait.statement.isValid() &&
+         wait.statement != leaf.source.range.Start))
       continue;
     const std::string &resource = run.shown(wait.resource);
     bool isNamed = leaf.partners.size() == 1 && is_contained({resource, wait.resource}, leaf.partners.front());

@@ -1,2 +1,2 @@
 tenon_add_library(Lsp OPTIMIZE g
-                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CRepair Report Workspace View)
+                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CThreads CCheck CRepair Report Workspace View)

@@ -3,8 +3,8 @@
 #include "FileNames.h"
 #include "Tasks.h"
 
+#include "tenon/C/Check/ProgramCheck.h"
 #include "tenon/C/Repair/RepairReport.h"
-#include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -150,10 +150,12 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
-    Answer result = checkBounded(*program, frontend.sourceManager(), seq::BoundedOptions(), budget);
+    seq::ProgramAnswers found =
+        checkGoals(*program, frontend.sourceManager(), {.engines = {standardEngines({})}}, budget);
     std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main");
     SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
-    results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
+    for (const Answer &result : found.answers)
+      results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
   }
   return json::Object{{"results", std::move(results)}};
 }

@@ -23,16 +23,20 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
   std::string name = join(files, " ");
-  Answer result = checkBounded(frontend.program(), sources, options.check, budget);
+  std::vector<Answer> results = checkGoals(frontend.program(), sources, options.check, budget).answers;
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");
   return {title, pageData(name, sources, buffers, [&](json::OStream &json) {
-            json.attributeArray("results", [&] { writeJson(result, json); });
+            json.attributeArray("results", [&] {
+              for (const Answer &result : results)
+                writeJson(result, json);
+            });
             json.attributeArray("runs", [&] {
-              if (result.counterexample)
-                Runs::writePlain(*result.counterexample, 0, json);
+              for (size_t i = 0; i < results.size(); ++i)
+                if (const std::optional<Run> &run = results[i].counterexample)
+                  Runs::writePlain(*run, i, json);
             });
             json.attributeArray("repairs", [&] {
-              if (result.verdict != Verdict::Violated)
+              if (results.front().verdict != Verdict::Violated || frontend.program().hasThreads)
                 return;
               seq::MutationRepairResult repaired = seq::repairByMutation(frontend.program(), options.mutation, budget);
               writeJson(reportOf(frontend.program(), repaired, texts, options.mutation, budget), json);

@@ -322,10 +322,28 @@ void Runs::write(const Answer &result, size_t number, json::OStream &json) {
     add(*result.counterexample, result.counterexample->starving);
 }
 
+/// The lanes of a C program are its threads, in the order of their first steps.
+static void writeWaitingThreads(const Run &run, json::OStream &json) {
+  RunLanes lanes;
+  StringMap<size_t> numbers;
+  for (const Run::Step &step : run.trace)
+    if (numbers.try_emplace(step.movers.front(), lanes.all.size()).second)
+      lanes.add(step.movers.front(), std::nullopt, /*isMonitor=*/false, /*isProperty=*/false);
+  lanes.writeWaits(run, json);
+  writeObjects(json, "leaves", run.leaves, [&](const Run::Leaf &leaf) {
+    json.attribute("lane", numbers.lookup(leaf.name));
+    json.attribute("standing", "waits");
+    json.attribute("statement", utf8(leaf.statement));
+    json.attribute("for", json::Array{utf8(leaf.obstacle)});
+  });
+}
+
 void Runs::writePlain(const Run &run, size_t number, json::OStream &json) {
   json.object([&] {
     json.attribute("result", static_cast<int64_t>(number));
     writeSteps(run, json);
+    if (run.areInputs && !run.leaves.empty())
+      writeWaitingThreads(run, json);
   });
 }
 

@@ -33,16 +33,16 @@ struct CStruct;
 
 /// A type, with the names of types put in place.
 struct CType {
-  enum class Kind { Void, Bool, Integer, Floating, Pointer, Array, Struct, Bad };
+  enum class Kind { Void, Bool, Integer, Floating, Pointer, Array, Struct, Function, Typeof, Bad };
   Kind kind = Kind::Integer;
   unsigned width = 32;
   bool isSigned = true;
-  bool isConst = false;
+  bool isConst = false, isAtomic = false;
   bool isDefinition = false;    ///< The braces of `record` or `enumeration` stand here.
   const CType *alias = nullptr; ///< The type as its `typedef` has it, where its lengths are evaluated.
   llvm::SMRange range;          ///< Of the specifiers.
-  const CType *inner = nullptr; ///< Of a pointer or an array.
-  const CExpr *size = nullptr;  ///< Of an array; null: `[]`.
+  const CType *inner = nullptr; ///< Of a pointer or an array; the result of a function.
+  const CExpr *size = nullptr;  ///< Of an array; null: `[]`. The operand of Typeof.
   const CStruct *record = nullptr;
   const CEnum *enumeration = nullptr; ///< Its constants decide the width and sign of this Integer.
 };
@@ -56,6 +56,7 @@ struct CExpr {
     Name,        ///< `name`
     Element,     ///< operand 0 `[` operand 1 `]`
     Call,        ///< `name(operands)`
+    CallThrough, ///< Operand 0 points to a function, and the others are its arguments.
     Unary,       ///< `unaryOp`
     Step,        ///< `++` and `--`: `binaryOp` is Add or Subtract; isPostfix
     Binary,      ///< `binaryOp`
@@ -124,6 +125,7 @@ struct CDeclaration {
   llvm::ArrayRef<const CType *> typedefs = {}; ///< The types that get a name here.
   llvm::ArrayRef<CName> functions = {};        ///< Their prototypes are items of the file.
   CAssertion assertion = {};                   ///< If it has a condition, the declaration is nothing else.
+  bool isThreadLocal = false;
 };
 
 struct CStmt {
@@ -184,6 +186,7 @@ struct CExternal {
 struct CFile {
   unsigned bufferId = 0;
   bool hasSyntaxErrors = false; ///< Parts of it are missing here.
+  bool hasThreads = false;      ///< It includes a header of threads or atomics, or uses their words.
   std::vector<CExternal> items;
 };
 

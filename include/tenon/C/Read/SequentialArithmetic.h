@@ -29,6 +29,14 @@ inline unsigned shiftedWidth(const Expr &node) {
   return node.constant ? static_cast<unsigned>(node.constant) : node.type.width;
 }
 
+/// Writes an arithmetic operation with its values, as in `7 / 0`.
+inline std::string describeOperation(Op op, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b) {
+  static constexpr const char *Signs[] = {" + ", " - ", " * ", " / ", " % ", " & ", " | ", " ^ ", " << ", " >> "};
+  if (op == Op::Negate)
+    return "-(" + printInteger(b) + ")";
+  return printInteger(a) + Signs[static_cast<int>(op) - static_cast<int>(Op::Add)] + printInteger(b);
+}
+
 /// The operator is one of the six comparisons.
 template <typename Value> bool compareValues(Op op, const Value &a, const Value &b) {
   switch (op) {

@@ -87,7 +87,7 @@ struct ScalarType {
 
 /// Any type of C.
 struct ObjectType {
-  enum class Kind : uint8_t { Void, Scalar, Array, Struct };
+  enum class Kind : uint8_t { Void, Scalar, Array, Struct, Function };
   struct Member {
     std::string name;
     TypeId type = None;
@@ -95,7 +95,9 @@ struct ObjectType {
   };
   Kind kind = Kind::Void;
   ScalarType scalar;
-  TypeId element = None;
+  bool isAtomic = false;
+  bool isOpaque = false;       ///< It is a mutex or the like, whose members only the library knows.
+  TypeId element = None;       ///< Of an array; the result of a function.
   int64_t length = 0;          ///< It is 0 if the length is not declared, or not constant.
   VarId lengthVariable = None; ///< Holds a length that is not constant.
   std::string tag;
@@ -157,6 +159,10 @@ enum class Op : uint8_t {
   Store,       ///< As Assign, to the cell that operand 1 points to.
   Primitive,   ///< `constant` says which.
   Math,        ///< A function of math.h; `constant` says which.
+  // Only a program with threads has the rest.
+  CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
+  Statements,  ///< It runs the statement `constant`, and gives 0.
+  Thread,      ///< `constant` is a ThreadPrimitive.
 };
 
 struct Expr {
@@ -169,6 +175,7 @@ struct Expr {
   /// of `++` is implicit. Operand 0 is the target of the assignment, possibly below a conversion.
   bool isCompound = false;
   bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
+  bool isAtomic = false;    ///< It reads or writes an `_Atomic` place. A compound assignment does both at once.
   UnitId unit = None;
   /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
   int64_t constant = 0;
@@ -216,12 +223,13 @@ struct Stmt {
 
 struct Variable {
   std::string name;
-  ScalarType type;              ///< Of the elements, for an array.
-  uint64_t length = 0;          ///< The cells of an array or a struct, if their number is constant.
-  TypeId layout = None;         ///< The whole type of an array or a struct.
-  bool isArray = false;         ///< It has one dimension and scalar elements, which Element and Assign reach.
-  bool isAggregate = false;     ///< It is another array or a struct, which only Address reaches.
-  bool isAddressed = false;     ///< Address may be applied to it.
+  ScalarType type;          ///< Of the elements, for an array.
+  uint64_t length = 0;      ///< The cells of an array or a struct, if their number is constant.
+  TypeId layout = None;     ///< The whole type of an array or a struct.
+  bool isArray = false;     ///< It has one dimension and scalar elements, which Element and Assign reach.
+  bool isAggregate = false; ///< It is another array or a struct, which only Address reaches.
+  bool isAddressed = false; ///< Address may be applied to it.
+  bool isAtomic = false, isThreadLocal = false;
   bool isLiteral = false;       ///< It must not be written to.
   bool isHidden = false;        ///< Made by Tenon: a literal's text, a function's result.
   FunctionId function = None;   ///< None: global, and 0 unless `initial` says another value.
@@ -242,6 +250,7 @@ struct Function {
   std::optional<ScalarType> result; ///< None: void.
   VarId resultVariable = None;      ///< Holds what is returned.
   StmtId body = None;
+  bool isAtomic = false;                        ///< No other thread runs during a call of it.
   bool isLibrary = false;                       ///< Provided by Tenon: no sites, loops without a bound of unwinding.
   llvm::SMRange range;                          ///< Of the name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The name, in each declaration.
@@ -274,6 +283,11 @@ using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
 
 struct Program {
   bool isMath = false; ///< `--int=math`
+  /// It has the wider subset of docs/c-threads.md, which neither the interpreter nor the formula can take. A Goto may
+  /// then lead back, and Convert may change between any pointers and integers.
+  bool hasThreads = false;
+  /// The constant `pointerTo(-1 - i)` points to the function at the position i.
+  std::vector<FunctionId> pointedFunctions;
   std::vector<Expr> exprs;
   std::vector<Stmt> stmts;
   std::vector<Variable> variables;
@@ -302,6 +316,8 @@ struct Program {
   ScalarType cellType(const Variable &variable, int64_t cell) const {
     return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
   }
+  /// Whether that cell is within a mutex or the like. The type may be None.
+  bool isOpaqueCell(TypeId type, int64_t cell) const;
   /// Returns the name of a cell, such as `grid[1][2].x`.
   std::string cellName(const Variable &variable, int64_t cell) const;
   /// `value` as a variable of that type holds it.

@@ -62,6 +62,8 @@ std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 
 /// Returns the source text of the range, on one line.
 std::string textOf(llvm::SMRange range);
+/// The step of a trace in which a function or thread does `text` at a place.
+Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::string text, const std::string &function);
 
 } // namespace tenon::seq
 

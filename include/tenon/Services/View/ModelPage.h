@@ -3,9 +3,9 @@
 #ifndef TENON_SERVICES_VIEW_MODELPAGE_H
 #define TENON_SERVICES_VIEW_MODELPAGE_H
 
+#include "tenon/C/Check/ProgramCheck.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Repair/MutationRepair.h"
-#include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Services/View/Page.h"
 #include "tenon/Services/Workspace/Workspace.h"
 
@@ -43,7 +43,7 @@ std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::
 bool namesCulprit(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
-  seq::BoundedOptions check;
+  seq::ProgramOptions check;
   seq::MutationRepairOptions mutation;
 };
 

@@ -79,7 +79,7 @@ class Page {
   // What is said of results
 
   titleOf(result) {
-    return this.isProgram ? `Is every run of ${result.system} free of failures?` : questionOf(result);
+    return this.isProgram && result.kind === "safety" ? `Is every run of ${result.system} free of failures?` : questionOf(result);
   }
 
   /** Results that ask the same are told apart by their methods, or by their numbers. */
@@ -108,7 +108,7 @@ class Page {
 
   runTitle(number) {
     const run = this.data.runs[number], runs = this.runsOf(run.result);
-    if (this.isProgram) return "Failing run";
+    if (this.isProgram && this.data.results[run.result].kind === "safety") return "Failing run";
     const position = runs.findIndex(({ i }) => i === number) + 1;
     return this.shortTitle(run.result) + (runs.length > 1 ? ` · ${position} of ${runs.length}` : "");
   }

@@ -14,7 +14,7 @@ function heldBy({ holders }: WaitData, story: Story): string {
 }
 
 function describeWait(wait: WaitData, story: Story): string {
-  return `${story.lanes[wait.lane].title} waits${wait.statement ? ` in ${wait.statement}` : ""} for ${wait.resource}, ${heldBy(wait, story)}`;
+  return `${story.lanes[wait.lane].title} waits${wait.statement ? ` in ${wait.statement}` : ""} for ${wait.resource}${wait.holders.length ? `, ${heldBy(wait, story)}` : ""}`;
 }
 
 function remarkOfWait(wait: WaitData, story: Story): Remark {

@@ -1,0 +1,26 @@
+//===- tenon/C/Check/ProgramCheck.h - The goals of a C program ------------===//
+
+#ifndef TENON_C_CHECK_PROGRAMCHECK_H
+#define TENON_C_CHECK_PROGRAMCHECK_H
+
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/C/Threads/ThreadCheck.h"
+#include "tenon/Check/Goals/Question.h"
+
+namespace tenon::seq {
+
+struct ProgramOptions {
+  BoundedOptions bounded = {};
+  ThreadOptions threads = {};
+  CheckOptions engines = {};
+  bool hasTimeLimit = false; ///< The user has set one, so no method gives up before it.
+};
+
+/// Answers `safety`, and for a program with threads also `race` and `deadlock`. The commands, the page and the editor
+/// all ask here.
+ProgramAnswers checkGoals(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
+                          const Budget &budget);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_CHECK_PROGRAMCHECK_H

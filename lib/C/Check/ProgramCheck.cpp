@@ -1,0 +1,27 @@
+//===- ProgramCheck.cpp - The goals of a C program ------------------------===//
+
+#include "tenon/C/Check/ProgramCheck.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+                          const Budget &budget) {
+  ThreadOptions searching = options.threads;
+  if (options.hasTimeLimit)
+    searching.workAfterFinding.reset();
+  if (!program.hasThreads) {
+    ProgramAnswers result{{checkBounded(program, sources, options.bounded, budget)}};
+    if (searching.wantsCoverage)
+      result.coverage = searchThreads(program, sources, searching, budget).coverage;
+    return result;
+  }
+  ProgramAnswers result = searchThreads(program, sources, searching, budget);
+  for (Answer &answer : result.answers)
+    if (options.bounded.certify && answer.verdict != Verdict::Unknown)
+      answer.notes.emplace_back("not certified: the search of a C program with threads has no certificate");
+  return result;
+}
+
+} // namespace tenon::seq

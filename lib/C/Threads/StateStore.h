@@ -1,0 +1,76 @@
+//===- StateStore.h - States as shared trees ------------------------------===//
+//
+// A state maps places to values. It is a tree of rows, and equal rows are stored once, as in the tree compression of
+// Laarman, van de Pol and Weber, "Parallel recursive state compression for free", 2011. So a state is one word, and a
+// step takes time and room only for what it changes, however large the program's arrays are.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_THREADS_STATESTORE_H
+#define TENON_LIB_C_THREADS_STATESTORE_H
+
+#include "Value.h"
+
+#include "llvm/ADT/STLFunctionalExtras.h"
+
+namespace tenon::seq::threads {
+
+/// A value in 32 bits. 0 is both Value::Kind::Initial and the empty row.
+using Word = uint32_t;
+
+class StateStore {
+public:
+  /// Each row knows roughly which pointers and inputs it has, so that a search for one skips most rows.
+  using Traits = uint32_t;
+  static Traits traitsOf(Value value);
+
+  Word encode(Value value);
+  Value decode(Word word) const {
+    if (word & NumberTag)
+      return {static_cast<int32_t>(word) >> 1};
+    return word & BoxTag ? boxes[word >> 2] : Value{word, word ? Value::Kind::Row : Value::Kind::Initial};
+  }
+
+  /// Zeros at the end of a row are left out.
+  Word row(llvm::ArrayRef<Word> items);
+  /// The result lasts until the next row is made.
+  llvm::ArrayRef<Word> itemsOf(Word word) const { return {cells.data() + (word >> 2) + HeaderSize, cells[word >> 2]}; }
+
+  /// This and with() take time logarithmic in the number of each place.
+  Word at(Word state, PlaceId place) const;
+  using Change = std::pair<PlaceId, Word>;
+  /// The changes are sorted by their places.
+  Word with(Word state, llvm::ArrayRef<Change> changes);
+  /// Replaces each value that has one of the traits, and perhaps others.
+  Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
+
+  /// Words can name only so many rows. A search has to end when this says so.
+  bool isFull() const { return cells.size() > (size_t(7) << 27); }
+  /// The bytes that the next growth of a table may take.
+  size_t nextGrowth() const { return cells.size() * sizeof(Word); }
+
+private:
+  static constexpr Word NumberTag = 1, BoxTag = 2;
+  static constexpr unsigned HeaderSize = 2, FanBits = 3, Fan = 1U << FanBits;
+  struct Slot {
+    uint32_t hash = 0;
+    Word word = 0;
+  };
+
+  Traits traitsOf(Word word) const;
+  Word itemOf(Word word, size_t position) const {
+    return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
+  }
+  Word withBelow(Word tree, unsigned bits, PlaceId first, llvm::ArrayRef<Change> &changes);
+  void growSlots();
+
+  std::vector<Word> cells = std::vector<Word>(HeaderSize); ///< Each row has its length, its traits and its items.
+  std::vector<Slot> slots = std::vector<Slot>(1024);
+  size_t rows = 0;
+  std::vector<Value> boxes;
+  llvm::DenseMap<std::pair<int64_t, unsigned>, Word> boxed;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_STATESTORE_H

@@ -1,0 +1,15 @@
+//===- StatementCoverage.h - The statements that no run reaches -----------===//
+
+#ifndef TENON_LIB_C_THREADS_STATEMENTCOVERAGE_H
+#define TENON_LIB_C_THREADS_STATEMENTCOVERAGE_H
+
+#include "Machine.h"
+
+namespace tenon::seq::threads {
+
+/// Lists the functions and statements of which the machine has run nothing so far.
+std::vector<Coverage::Gap> statementsNeverRun(const Machine &machine, const llvm::SourceMgr &sources);
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_STATEMENTCOVERAGE_H

@@ -1,0 +1,82 @@
+//===- ThreadRuns.cpp - Runs in the terms of C ----------------------------===//
+
+#include "TraceRecorder.h"
+
+#include "tenon/C/Run/BoundedChecker.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+Finding describeFault(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Step &faulty) {
+  TraceRecorder recorder(machine, sources, path);
+  recorder.runToFault(faulty);
+  Fault fault = faulty.fault.value_or(Fault());
+  std::string place = placeOf(sources, fault.range);
+  return {recorder.finish(),
+          fault.what + (place.empty() ? "" : " at " + place) + (fault.detail.empty() ? "" : ": ") + fault.detail};
+}
+
+Finding describeRace(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {
+  TraceRecorder recorder(machine, sources, path);
+  std::vector accesses{recorder.runToAccess(*race.first, race.place), recorder.runToAccess(*race.second, race.place)};
+  Finding finding{recorder.finish(), "data race on `" + accesses.front().place + "`"};
+  finding.run.race = std::move(accesses);
+  return finding;
+}
+
+static std::string describeObstacle(Obstacle obstacle, const std::string &name) {
+  switch (obstacle) {
+  case Obstacle::Lock:
+    return name;
+  case Obstacle::Thread:
+    return "the end of " + name;
+  case Obstacle::Signal:
+    return "a signal on " + name;
+  case Obstacle::Semaphore:
+    return name + ", which is 0";
+  case Obstacle::Barrier:
+    return "more threads at " + name;
+  }
+  llvm_unreachable("all obstacles are listed");
+}
+
+Finding describeDeadlock(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook) {
+  TraceRecorder recorder(machine, sources, path);
+  std::map<ThreadId, const Step *> blocked;
+  for (const Step &step : outlook.steps())
+    if (step.end == Step::End::Blocks)
+      blocked.emplace(step.thread, &step);
+  std::vector<Run::Leaf> leaves;
+  std::vector<Run::Wait> waits;
+  DenseMap<ThreadId, size_t> waitOf;
+  std::vector<ThreadId> cycle = outlook.waitCycle();
+  for (auto [thread, step] : blocked) {
+    auto [obstacle, object, range] = recorder.runToWait(*step);
+    std::string name = recorder.threadName(thread),
+                resource = object.isAddress() ? recorder.nameAt(object) : recorder.threadName(step->holder);
+    leaves.push_back({.name = name,
+                      .standing = Run::Leaf::Standing::Waits,
+                      .statement = textOf(range),
+                      .obstacle = describeObstacle(obstacle, resource),
+                      .partners = {resource},
+                      .source = sourcePlaceOf(sources, range)});
+    Run::Wait wait{name, resource, {}, range.Start};
+    // A thread that waits for a semaphore which it has counted down before does not use it as a lock.
+    for (const TraceRecorder::Hold &hold : recorder.holds())
+      if (hold.lock == object && (obstacle == Obstacle::Lock || hold.name != name))
+        wait.holders.push_back({hold.name, hold.line});
+    waitOf[thread] = waits.size();
+    if (!wait.holders.empty() || is_contained(cycle, thread))
+      waits.push_back(std::move(wait));
+  }
+  Finding finding{recorder.finish(), ""};
+  finding.run.ending = Run::Ending::Deadlock;
+  finding.run.leaves = std::move(leaves);
+  finding.run.waits = std::move(waits);
+  for (ThreadId thread : cycle)
+    finding.run.waitCycle.push_back(waitOf[thread]);
+  return finding;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,92 @@
+//===- TraceRecorder.h - The lines and values of a run --------------------===//
+
+#ifndef TENON_LIB_C_THREADS_TRACERECORDER_H
+#define TENON_LIB_C_THREADS_TRACERECORDER_H
+
+#include "ThreadRuns.h"
+
+namespace tenon::seq::threads {
+
+SourcePlace sourcePlaceOf(const llvm::SourceMgr &sources, llvm::SMRange range);
+
+/// Replays steps, and keeps what a report says of them.
+class TraceRecorder final : private StepObserver {
+public:
+  struct Hold {
+    Value lock;
+    ThreadId thread;
+    std::string name;
+    size_t line;
+  };
+  /// What the thread of the last step has waited for.
+  struct Wait {
+    Obstacle obstacle = Obstacle::Lock;
+    Value object;
+    llvm::SMRange range;
+  };
+
+  TraceRecorder(Machine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path);
+
+  // These add the beginning of a step in the state after the path, and stay in that state.
+  void runToFault(const Step &step);
+  Run::Access runToAccess(const Step &step, PlaceId place);
+  Wait runToWait(const Step &step);
+
+  std::string threadName(ThreadId thread) const { return threadNames.lookup(thread); }
+  /// The name of what a pointer points to. Blocks of the heap are numbered as the run comes to them.
+  std::string nameAt(Value pointer, bool isWhole = false);
+  llvm::ArrayRef<Hold> holds() const { return held; }
+  Run finish();
+
+private:
+  /// An input is shown with a value that it can still have at the end of the run.
+  struct Item {
+    std::string name;
+    Value value;
+    ScalarType type;
+    bool isWrite = true;
+    std::string target = {};
+  };
+  struct Line {
+    std::string thread;
+    llvm::SMRange range;
+    std::string text;
+    std::vector<Item> items = {};
+    std::vector<std::string> asides = {};
+  };
+
+  void runs(const Instruction &instruction) override;
+  void accessed(PlaceId place, Mode mode) override;
+  void passed(PlaceId place, Value value, ScalarType type, bool isWrite) override;
+  void decided(bool isTrue) override;
+  void narrowed(InputRange range, bool isNew) override;
+  void failed() override;
+
+  void replay(Turn turn);
+  void runsPrimitive(ThreadPrimitive primitive);
+  Line *lineAt(llvm::SMRange range);
+  void add(std::string name, Value value, ScalarType type, bool isWrite);
+  Run::Step stepOf(const Line &line) const;
+
+  Machine &machine;
+  const Program &program;
+  const llvm::SourceMgr &sources;
+  Word state;
+  Step last;
+  std::vector<Line> lines;
+  bool isLineOpen = false; ///< What happens next at the same text belongs to the last line.
+  bool isMuted = false, endsAtFault = false;
+  llvm::DenseMap<ThreadId, std::string> threadNames;
+  llvm::StringMap<unsigned> started;
+  llvm::DenseMap<ObjectId, size_t> blockNumbers;
+  std::vector<Hold> held;
+  std::vector<InputRange> inputs;
+  llvm::DenseMap<uint32_t, int64_t> inputOfIdentity;
+  Use wanted{None};
+  Run::Access found;
+  Wait wait;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_TRACERECORDER_H
