@@ -200,7 +200,8 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   if (any_of(named.step->movers, [&](auto mover) { return transitionAt(system, mover).hasOwnFairness; }))
     for (const BitVector *threads : {&role.moves, &role.due}) {
       key.push_back(UINT32_MAX);
-      append_range(key, threads->set_bits());
+      for (unsigned thread : threads->set_bits())
+        key.push_back(thread);
     }
   auto [entry, isNew] = ruleNumbers.try_emplace(std::move(key), rules.size());
   if (isNew) {

@@ -1,10 +1,10 @@
 //===- Recorder.cpp - A run in the making ---------------------------------===//
 
 #include "Recorder.h"
+
 #include "InitialValues.h"
 
 #include "tenon/Check/Runs/QueueTexts.h"
-
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"

@@ -55,7 +55,7 @@ static std::vector<std::string> describeMembers(const std::string &name, DataTyp
     if (own.size() > 1 && element.isScalar() && !members.isOrdered)
       own = {"{" + join(own, ", ") + "}"};
     for (const std::string &text : own)
-      texts.push_back(name + sign + text);
+      texts.push_back(join_items("", name, sign, text));
   };
   add(" -= ", changes.gone, before);
   add(" += ", changes.come, after);

@@ -6,6 +6,7 @@
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -117,9 +118,9 @@ void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserve
       if (auto kept = find(now, message); kept != now.end())
         now.erase(kept);
       else
-        add(name + "?" + message);
+        add(join_items("?", name, message));
     for (const std::string &message : now)
-      add(name + "!" + message);
+      add(join_items("!", name, message));
   }
 }
 
