@@ -110,7 +110,7 @@ ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const WrittenType &type, const 
   using Role = HoleTerm::Role;
   if (scope.variables.empty())
     return {};
-  std::pair key(scope.variables.back().name.data(), fillingSortOf(type.type).name());
+  std::pair key(scope.variables.back().name.data(), StringRef(fillingSortOf(type.type).name()));
   if (!knownFillings.contains(key)) {
     Hole hole{{.type = type.type, .definition = &own.definition}};
     for (const Reading &reading : readingsIn(scope))
