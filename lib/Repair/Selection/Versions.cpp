@@ -103,6 +103,24 @@ StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> change
   return changed;
 }
 
+/// The parser knows tags, and types and components in lower case, only from the rest of their file. This text stands
+/// for that rest in front of a single definition.
+static std::string contextOfDefinitions(const ast::SourceFile &file) {
+  std::string text;
+  for (const ast::Definition *definition : file.definitions) {
+    StringRef name = definition->name.name;
+    bool isLowerCase = !name.empty() && !isUpper(name.front());
+    const auto *record = dyn_cast<ast::StructDefinition>(definition);
+    const auto *inclusion = dyn_cast<ast::IncludeDefinition>(definition);
+    if (isLowerCase && isa<ast::ComponentDefinition>(definition))
+      text += join_items("", "component ", name, " {}\n");
+    else if ((isLowerCase && isa<ast::StructDefinition, ast::SetDefinition>(definition)) ||
+             (record && !record->alternatives.empty()) || (inclusion && !inclusion->isLibrary))
+      text += join_items("", spellingOf(definition->range), "\n");
+  }
+  return text;
+}
+
 ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
                            const RepairSettings &settings, const Budget &outer, uint64_t maxStates)
     : changed(mentions.changedBy(base, changes)) {
@@ -116,9 +134,13 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
   for (unsigned id = 1; id <= original.getNumBuffers(); ++id)
     sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(original.getMemoryBuffer(id)->getMemBufferRef(), false), {});
   std::deque<ast::SourceFile> files = base.frontend().files();
+  std::string rest = contextOfDefinitions(files.back());
   auto parse = [&](StringRef text) {
-    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text), {});
-    append_range(files.back().definitions, parseSource(sources, id, context, diagnostics).definitions);
+    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(rest + text.str()), {});
+    const char *start = sources.getMemoryBuffer(id)->getBufferStart() + rest.size();
+    for (const ast::Definition *definition : parseSource(sources, id, context, diagnostics).definitions)
+      if (definition->range.Start.getPointer() >= start)
+        files.back().definitions.push_back(definition);
   };
   size_t gap = 0; // Here begins the space in front of a definition, where a change adds another one.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
@@ -267,6 +289,20 @@ static StringSet<> functionsOf(const LoadedModel &loaded) {
   return functions;
 }
 
+/// What is given may call or spawn the user's code, as a test does. That code stays only if it is given itself.
+static void addGiven(const LoadedModel &loaded, const Mentions &mentions, StringSet<> &fixed) {
+  StringSet<> functions = functionsOf(loaded), code = functions;
+  for (const ast::Definition *definition : loaded.definitions())
+    if (isa<ast::ComponentDefinition>(definition))
+      code.insert(definition->name.name);
+  for (StringRef name : loaded.theModel().given.keys()) {
+    const StringSet<> &open = code.contains(name) ? code : functions;
+    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
+      if (part == name || !open.contains(part))
+        fixed.insert(part);
+  }
+}
+
 static std::shared_ptr<const Meanings> checkedMeaningsOf(const Frontend &frontend, const SemaOptions &options) {
   auto meanings = std::make_shared<Meanings>(frontend.files());
   meanings->check(frontend.sourceManager(), options);
@@ -277,7 +313,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
                              ArrayRef<RepairQuestion> others, const SemaOptions &options) {
   const Model &model = loaded.theModel();
   StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
-              functions = functionsOf(loaded), fixed = calledInConditions(loaded, functions);
+              fixed = calledInConditions(loaded, functionsOf(loaded));
   std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
   std::set<LabelId> actions;
   StringRef named = question.component;
@@ -296,11 +332,7 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
   for (StringRef name : to_vector(fixed.keys()))
     for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
       fixed.insert(part);
-  // What is given may call back into the user's code, so a function stays only if it is given itself.
-  for (StringRef name : model.given.keys())
-    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
-      if (part == name || !functions.contains(part))
-        fixed.insert(part);
+  addGiven(loaded, mentions, fixed);
   for (const RepairQuestion &other : others) {
     const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
     if (LtsRef property = process ? loaded.lowering().process(*process, {}) : nullptr)
