@@ -2,6 +2,7 @@
 
 #include "ChangedTerms.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/GivenEdits.h"
 #include "tenon/Repair/Selection/Versions.h"
@@ -22,8 +23,7 @@ static bool statesGoal(const ast::Definition &definition) {
 }
 
 /// The names of the definitions that say what has to hold, with all that they are built from.
-static StringSet<> partsOfGoals(const LoadedModel &loaded) {
-  Mentions mentions(loaded);
+static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &mentions) {
   StringSet<> parts;
   auto add = [&](StringRef name) {
     for (StringSet<> own = mentions.partsOf(name); StringRef part : own.keys())
@@ -54,7 +54,8 @@ static void compareGoals(const Model &before, const Model &after, ChangedTerms &
       bool expectsTheSame = goal.expectation == other.expectation ||
                             (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
       return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
-             (!goal.contract || statementOf(goal) == statementOf(other));
+             ((!goal.contract && goal.mapping.empty() && other.mapping.empty()) ||
+              statementOf(goal) == statementOf(other));
     };
     if (none_of(after.goals, isSame))
       terms.ofGoals.push_back("it changes or drops the goal that " + question.statement());
@@ -71,9 +72,33 @@ static std::vector<StringRef> assertionsIn(const ast::Definition &definition) {
   return conditions;
 }
 
+/// The names of the definitions that some code mentions, with all that they are built from.
+static StringSet<> partsOfCode(ArrayRef<StringRef> pieces, const Mentions &mentions) {
+  StringSet<> parts;
+  for (StringRef code : pieces)
+    for (const TextToken &token : tokenize(code))
+      for (StringSet<> own = mentions.partsOf(token.text); StringRef part : own.keys())
+        parts.insert(part);
+  return parts;
+}
+
+/// A new `bound` or `initially` leaves runs out of the check, so it could hide any fault.
+static void compareRestrictions(const LoadedModel &before, const LoadedModel &after, ChangedTerms &terms) {
+  StringSet<> old;
+  for (const ast::Definition *definition : before.definitions())
+    if (isa<ast::RestrictionDefinition>(definition))
+      old.insert(codeOf(spellingOf(definition->range)));
+  for (const ast::Definition *definition : after.definitions())
+    if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
+        restriction && !old.contains(codeOf(spellingOf(definition->range))))
+      (restriction->isBound ? terms.ofGoals : terms.ofWorld)
+          .push_back(formatv("it has a new `{0}`, which decides what runs are checked", restriction->word()));
+}
+
 ChangedTerms changedTermsOf(LoadedModel &before, LoadedModel &after) {
   ChangedTerms terms;
   compareGoals(before.theModel(), after.theModel(), terms);
+  compareRestrictions(before, after, terms);
   std::set<std::pair<std::string, bool>> kept;
   std::multiset<std::string> assertions;
   for (const ast::Definition *definition : after.definitions()) {
@@ -81,7 +106,15 @@ ChangedTerms changedTermsOf(LoadedModel &before, LoadedModel &after) {
     for (StringRef condition : assertionsIn(*definition))
       assertions.insert(codeOf(condition));
   }
-  StringSet<> ofGoals = partsOfGoals(before);
+  std::vector<StringRef> asserted, bounds;
+  for (const ast::Definition *definition : before.definitions()) {
+    append_range(asserted, assertionsIn(*definition));
+    if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition); restriction && restriction->isBound)
+      bounds.push_back(spellingOf(restriction->condition->range));
+  }
+  Mentions mentions(before);
+  StringSet<> ofGoals = partsOfGoals(before, mentions), ofAssertions = partsOfCode(asserted, mentions),
+              ofBounds = partsOfCode(bounds, mentions);
   for (const ast::Definition *definition : before.definitions()) {
     StringRef name = nameOf(*definition);
     bool isOwn = !definition->given && !before.theModel().library.contains(name);
@@ -98,6 +131,10 @@ ChangedTerms changedTermsOf(LoadedModel &before, LoadedModel &after) {
           .push_back(formatv("it changes or drops {0}, which is part of a goal", name));
     } else if (definition->given) {
       terms.ofWorld.push_back(formatv("it changes or drops {0}, which is given", name));
+    } else if (isa<ast::ConstDefinition>(definition) && ofBounds.contains(name)) {
+      terms.ofWorld.push_back(formatv("it changes or drops {0}, on which a `bound` depends", name));
+    } else if (isa<ast::ConstDefinition, ast::FunctionDefinition>(definition) && ofAssertions.contains(name)) {
+      terms.ofAssertions.push_back(formatv("it changes or drops {0}, which an `assert` uses", name));
     }
   }
   return terms;

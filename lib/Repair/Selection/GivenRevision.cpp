@@ -48,6 +48,7 @@ static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
 
 Revision revisionOf(LoadedModel &given, FaultyModel &faulty) {
   Revision revision;
+  revision.isByHand = true;
   FoundRepair &repair = revision.repair;
   repair.text = given.text();
   StringRef text = faulty.original.text();

@@ -150,6 +150,7 @@ struct RegretRule {
   StringLiteral name;
   bool Assessment::*mark;
   Breach (*find)(const BeforeAndAfter &);
+  bool mayBeMeant = false; ///< In a fix by hand it is only a cost, since a person may want just that.
 };
 
 constexpr RegretRule AllRegretRules[] = {
@@ -158,14 +159,14 @@ constexpr RegretRule AllRegretRules[] = {
     {"lost-progress", &Assessment::harms, lostProgress},
     {"new-deadlock", &Assessment::harms, newDeadlock},
     {"new-error", &Assessment::harms, newError},
-    {"new-spin", &Assessment::harms, newSpin},
+    {"new-spin", &Assessment::harms, newSpin, /*mayBeMeant=*/true},
     {"stuck-thread", &Assessment::harms, stuckThread},
     {"kept-lock", &Assessment::harms, keptLock},
     {"skipped-work", &Assessment::loses, skippedWork},
     {"own-wakeup", &Assessment::loses, ownWakeup},
     {"frozen-variable", &Assessment::loses, frozenVariable},
-    {"dropped-wait", &Assessment::needsClaim, droppedWait},
-    {"dead-code", &Assessment::needsClaim, deadCode},
+    {"dropped-wait", &Assessment::needsClaim, droppedWait, /*mayBeMeant=*/true},
+    {"dead-code", &Assessment::needsClaim, deadCode, /*mayBeMeant=*/true},
 };
 
 Behavior::Names operationsCalledIn(const Behavior &behavior, const StateSpace &space) {
@@ -201,7 +202,7 @@ std::vector<std::string> applyRegretRules(const BeforeAndAfter &change, Assessme
   std::vector<std::string> sentences;
   for (const RegretRule &rule : AllRegretRules)
     if (Breach breach = rule.find(change)) {
-      assessment.*rule.mark = true;
+      assessment.*rule.mark |= !(rule.mayBeMeant && change.revision.isByHand);
       noteForLog(assessment, [&] { return ("it breaks the rule " + rule.name).str(); });
       if (!breach->empty())
         sentences.push_back(std::move(*breach));

@@ -133,8 +133,7 @@ private:
       revision.repair.kind = RepairKind::Guess;
     if (!revision.isGuess())
       vouching.vouch(revision);
-    // The search doubts a guess that drops a wait or leaves code dead, but a person may have meant just that.
-    revision.repair.counts = !revision.loses && !revision.harms;
+    revision.repair.counts = revision.counts();
     vouching.explain(revision.repair);
     revision.repair.grounds.resize(1); // The rest is advice on searching.
     return revision;
@@ -150,8 +149,9 @@ private:
         TextProver(faulty).proveWithin(revision, budget);
         revision.repair.grounds.front() +=
             " (compared with " + small->values + "; the goals are proved at the real size)";
-        if (!revision.loses && !revision.harms)
+        if (revision.outcome == Assessment::Outcome::Proved && revision.counts())
           return revision;
+        faulty.regret.trustsSamples = true;
       }
     }
     return assess(faulty);
@@ -161,6 +161,8 @@ private:
     RepairReport::Alternative alternative{
         repair.text, diffOfFiles(FileChange{faulty.file, faulty.original.text(), repair.text}), {}, terms.ofGoals};
     append_range(alternative.costs, concat<const std::string>(terms.ofWorld, repair.costs));
+    if (repair.kind == RepairKind::Guess)
+      append_range(alternative.costs, terms.ofAssertions);
     alternative.kind = repair.kind;
     alternative.grounds = repair.grounds;
     for (const FoundRepair::Change &change : repair.changes) {

@@ -74,6 +74,7 @@ struct Revision : Assessment {
   unsigned weight = 0;
   std::optional<Departure> departure; ///< It is measured when a guess could be among the best.
   bool addsLock = false;
+  bool isByHand = false; ///< A person has written it, and not the search.
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
   std::string evidence;            ///< As in ModelEdit.
