@@ -2,6 +2,10 @@
 
 #include "EventRecorder.h"
 
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -20,6 +24,7 @@ void EventRecorder::begin(const ProgramSystem &programs) {
   waiting.emplace(programs);
   for (const Program &component : programs.components) {
     isProvider.push_back(any_of(component.transitions, answersCall));
+    hasArguments |= any_of(component.transitions, [](const auto &step) { return !step.action.arguments.empty(); });
     bool serves = component.isShared || component.isBuffer || all_of(component.transitions, answersCall);
     bits.push_back(serves ? 0 : events.bitOf(component.name));
   }
@@ -169,6 +174,23 @@ EventId EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
   return entry->second = events.add(std::move(event));
 }
 
+EventId EventRecorder::withArguments(EventId id, const SystemStep &step, Evaluator valueOf) {
+  const ProgramAction &lead = transitionAt(*system, step.movers.front()).action;
+  if (!lead.signature || lead.communicates() || step.message.empty() || events[id].kind != RunEvent::Kind::Action)
+    return id;
+  std::vector<Rational> scalars;
+  for (Term argument : step.message)
+    append_range(scalars, valueOf(argument).elements);
+  std::vector<std::string> arguments;
+  for (ArrayRef<Rational> rest = scalars; DataType type : lead.signature->parameters) {
+    arguments.push_back(textOf(type, rest.take_front(type.scalarCount())));
+    rest = rest.drop_front(type.scalarCount());
+  }
+  RunEvent event = events[id];
+  event.name = event.text = join_items("", event.text, "(", join(arguments, ", "), ")");
+  return events.add(std::move(event));
+}
+
 uint32_t EventRecorder::extend(uint32_t note, EventId event) {
   auto [entry, isNew] = extensions.try_emplace({note, event}, notes.size());
   if (isNew)
@@ -197,7 +219,7 @@ void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &ed
   };
   for (const Part &part : entry->second) {
     for (EventId event : part.first)
-      edge.note = extend(edge.note, event);
+      edge.note = extend(edge.note, withArguments(event, step, valueOf));
     for (const SeenStore *store : stored)
       if (authorOf(*store) == part.component)
         edge.note = extend(edge.note, eventOf(*store, part.component));

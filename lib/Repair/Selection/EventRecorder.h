@@ -16,6 +16,7 @@ public:
   EventRecorder(RunEvents &events, const LabelTable &labels) : events(events), labels(labels) {}
 
   void begin(const ProgramSystem &programs) override;
+  bool needsAllValues() const override { return hasArguments; }
   void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override;
 
   /// An edge to ERROR has only a Failure, and not even that if it fails in the use of a lock. The processes of a system
@@ -40,6 +41,8 @@ private:
   bool onlySynchronizes(const ProgramAction &action) const;
   RunEvent eventWith(RunEvent::Kind kind, LabelId action, LabelId label, uint64_t threads);
   EventId eventOf(const SeenStore &store, uint32_t mover);
+  /// The label of a `step` lacks its arguments, so this adds them to its action.
+  EventId withArguments(EventId id, const SystemStep &step, Evaluator valueOf);
   /// Returns the note of a list with one more event.
   uint32_t extend(uint32_t note, EventId event);
 
@@ -48,6 +51,7 @@ private:
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
   std::optional<WaitingState> waiting;
+  bool hasArguments = false; ///< Some `step` has arguments, whose variables nothing else need read.
   std::vector<uint64_t> bits;
   llvm::BitVector isProvider, isNewVariable;
   std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<Part>> knownParts;

@@ -12,29 +12,6 @@ namespace tenon {
 
 namespace {
 
-/// Adds to the label of each edge the values that it changes.
-class ChangeNamer final : public StepObserver {
-  void begin(const ProgramSystem &system) override {
-    labels = system.labels;
-    stores.emplace(system, /*onlyChanges=*/true);
-  }
-
-  void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override {
-    if (edge.target == ErrorState)
-      return;
-    std::string changes;
-    for (const SeenStore *store : stores->of(step, valueOf))
-      changes += " and " + store->text;
-    if (!changes.empty())
-      edge.label = edge.action = labels->intern(labels->plainText(edge.label).str() + changes);
-  }
-
-  bool needsAllValues() const override { return true; }
-
-  std::shared_ptr<LabelTable> labels;
-  std::optional<StepStores> stores;
-};
-
 /// A way to take its effect from a hole.
 struct PlainText {
   StringRef replaced;
@@ -69,7 +46,7 @@ IdleFillings::Spaces IdleFillings::spacesOf(Lowering &version) const {
   Spaces spaces;
   for (const std::string &system : judge.systems) {
     SpaceOptions options = judge.optionsFor(system);
-    options.observer = std::make_shared<ChangeNamer>();
+    options.observer = makeChangeNamer();
     spaces.push_back(spaceOf(system, version, options));
   }
   return spaces;

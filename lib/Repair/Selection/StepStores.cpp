@@ -82,18 +82,25 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
       addElements(id, value, element, 1);
 }
 
-/// The columns of a list, an option or a union mean nothing by themselves, so each changed value is one store.
+/// The columns of a list, an option or a union mean nothing by themselves, so each changed value is one store. A
+/// variable that is one such value also has a store if it is overwritten with what it had.
 void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf) {
   std::vector<DataValue> state(variables.size());
   for (VariableId id : variable.columns)
     state[id] = valueOf(variables[id]);
   std::vector<Rational> before = variable.valueIn(state);
-  for (const SystemStep::Update &update : step.updates)
-    if (declared.find(update.variable) == &variable)
-      state[update.variable] = valueOf(update.value);
+  bool isOverwritten = false;
+  for (const SystemStep::Update &update : step.updates) {
+    if (declared.find(update.variable) != &variable)
+      continue;
+    state[update.variable] = valueOf(update.value);
+    // The first column has the length or the tag.
+    if (!onlyChanges && variable.type.hasVariants() && update.variable == variable.columns.front())
+      isOverwritten = !mentions(takenBranchOf(update.value, valueOf), update.variable);
+  }
   std::vector<Rational> after = variable.valueIn(state);
   for (const VariableCell &cell : variable.cells())
-    if (cell.in(before) != cell.in(after)) {
+    if (isOverwritten || cell.in(before) != cell.in(after)) {
       std::string name = variable.owner + variable.root + cell.path,
                   text = name + " = " + namedTextOf(cell.type, cell.in(after));
       found.push_back(&messages.try_emplace(text, SeenStore{variable.columns.front(), name, text}).first->second);
@@ -146,6 +153,39 @@ ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver:
   if (found.size() > 1)
     std::ranges::stable_sort(found, {}, &SeenStore::place);
   return found;
+}
+
+namespace {
+
+class ChangeNamer final : public StepObserver {
+  void begin(const ProgramSystem &system) override {
+    labels = system.labels;
+    stores.emplace(system, /*onlyChanges=*/true);
+  }
+
+  void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override {
+    if (edge.target == ErrorState)
+      return;
+    SmallVector<StringRef> parts;
+    for (const SeenStore *store : stores->of(step, valueOf))
+      parts.push_back(store->text);
+    if (parts.empty())
+      return;
+    if (edge.label != LabelTable::Tau)
+      parts.insert(parts.begin(), labels->plainText(edge.label));
+    edge.label = edge.action = labels->intern(join(parts, " and "));
+  }
+
+  bool needsAllValues() const override { return true; }
+
+  std::shared_ptr<LabelTable> labels;
+  std::optional<StepStores> stores;
+};
+
+} // namespace
+
+std::shared_ptr<StepObserver> makeChangeNamer() {
+  return std::make_shared<ChangeNamer>();
 }
 
 } // namespace tenon

@@ -47,6 +47,9 @@ private:
   std::vector<const SeenStore *> found;
 };
 
+/// Returns an observer that adds to the label of each edge the values that it changes.
+std::shared_ptr<StepObserver> makeChangeNamer();
+
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_STEPSTORES_H

@@ -160,7 +160,8 @@ ReferenceRuns::Positions ReferenceRuns::closed(Positions positions, const View &
     const State &state = states[number];
     if (Event end{Event::End, "(end)"}; state.hasEnded && view.counts(end))
       positions.insert({states.size(), {end.text}, 0});
-    bool goesOn = any_of(state.steps, [&](const Step &step) { return (step.threads & running) && !step.isRestart; });
+    bool goesOn =
+        any_of(state.steps, [busy = running](const Step &step) { return (step.threads & busy) && !step.isRestart; });
     for (const Step &step : state.steps) {
       if (!step.target || (view.onlyGood && !states[*step.target].isGood) || (goesOn && !(step.threads & running)))
         continue;
