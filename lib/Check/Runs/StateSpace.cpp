@@ -384,7 +384,7 @@ private:
     for (VariableId id : changedIn(before, after))
       if (belongsToQueue(id, system.variables))
         queues.push_back(valuationOf(system, id, layout.valueOf(id, after)));
-      else
+      else if (!system.variables[id].linksThreads)
         stores.push_back(system.variables[id].name + " = " +
                          printValue(layout.valueOf(id, after), system.variables[id].item));
     if (!queues.empty()) {

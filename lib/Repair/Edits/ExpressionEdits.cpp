@@ -95,9 +95,14 @@ private:
         fillAnew(*part);
       return;
     }
+    // A test stays a test, also where its result is stored, sent or returned.
+    std::vector<StringRef> constants;
+    if (type.isTruth() && isa<ast::BinaryExpr>(withoutParentheses(value)))
+      constants = vocabulary.valuesOf(type);
     for (unsigned size = 1; size <= MaxSize; ++size)
       for (const Fillings::Text &filling : vocabulary.fillingsFor(type, where->scope, size))
-        put(size == 1 ? EditKind::Invent : EditKind::Replace, value, filling.text);
+        if (!is_contained(constants, filling.text))
+          put(size == 1 ? EditKind::Invent : EditKind::Replace, value, filling.text);
   }
 
   bool isConstant(const ast::Expr &operand) const {

@@ -2,6 +2,7 @@
 
 #include "tenon/Repair/Selection/EditSearch.h"
 
+#include "ConstantTests.h"
 #include "Ranking.h"
 #include "RepairLog.h"
 
@@ -25,6 +26,15 @@ void carryMembers(Parcel &parcel, Look &look) {
   parcel.carry(outcome, loses, harms, needsClaim, depth, unmended, notes, look.work);
   // The other preferences are about the edit, and need no look.
   parcel.carry(against.missingActions, against.failures, against.lostWork, against.changedRuns);
+}
+
+/// Says why a text is no edit, if only its types tell that.
+StringRef objectionTo(const ModelEdit &edit, ModelVersion &version, const Model &base) {
+  if (version.joinsSharedWithPartner(base))
+    return "it would use shared variables in a step with a partner";
+  size_t constantTests =
+      version.lowering() && edit.kind != EditKind::Copy ? countConstantTests(version.lowering()->theModel()) : 0;
+  return constantTests > 0 && constantTests > countConstantTests(base) ? "a comparison would be constant" : "";
 }
 
 class EditSearch {
@@ -130,10 +140,10 @@ private:
     uint64_t before = judge.work;
     Look look;
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates);
-    bool joins = version.joinsSharedWithPartner(base.theModel());
-    if (joins && isRepairLogged())
-      look.assessment.notes = {"it would use shared variables in a step with a partner"};
-    if (version.lowering() && !joins)
+    StringRef objection = objectionTo(edit, version, base.theModel());
+    if (!objection.empty() && isRepairLogged())
+      look.assessment.notes = {objection.str()};
+    if (version.lowering() && objection.empty())
       look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
     // Some errors show only when the judge lowers the version.
     if (isRepairLogged() && !version.lowering())

@@ -98,7 +98,9 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     }
     bool isDue = revision.outcome == Outcome::Passes ||
                  (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
-    bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(limit) : revision.outcome == Outcome::Proved) &&
+    // The other goals of what loses behavior have had no look, so it may only seem better. It gets half of the work.
+    uint64_t ownLimit = revision.loses ? limit - maxWork / 2 : limit;
+    bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(ownLimit) : revision.outcome == Outcome::Proved) &&
                     (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
                     all_of(best, [&](const Revision *better) { return differ(better, &revision); });
     if (isWanted && isDue) {

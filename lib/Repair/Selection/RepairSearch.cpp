@@ -7,6 +7,7 @@
 #include "ReportedRuns.h"
 #include "RunSample.h"
 #include "SmallInstance.h"
+#include "StepStores.h"
 #include "TextProver.h"
 #include "Vouching.h"
 
@@ -218,6 +219,12 @@ private:
                            : nullptr;
   }
 
+  std::unique_ptr<StateSpace> spaceWithAllChanges(LoadedModel &loaded) const {
+    SpaceOptions withChanges = faulty.regret.optionsFor("");
+    withChanges.observer = makeChangeNamer();
+    return loaded.isGood() ? spaceOf(faulty.question.system, loaded.lowering(), withChanges) : nullptr;
+  }
+
   std::optional<std::string> difference(const Revision &better, const Revision &other) override {
     LoadedModel first = faulty.load(better.repair.text), second = faulty.load(other.repair.text);
     std::unique_ptr<StateSpace> one = spaceWithStores(first), two = spaceWithStores(second);
@@ -228,6 +235,13 @@ private:
       one = faulty.regret.spaceFor(faulty.question.system, "", first.lowering());
       two = faulty.regret.spaceFor(faulty.question.system, "", second.lowering());
       found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+    }
+    // Under a goal that tests variables, two guesses may differ in nothing but a thread's own values.
+    if (!found && better.isGuess() && other.isGuess() && faulty.looksAtValues()) {
+      one = spaceWithAllChanges(first);
+      two = spaceWithAllChanges(second);
+      found = one && two ? shortestDifference(*one, *two, 10 * ShortWork) : std::nullopt;
+      work += two ? two->work : 0;
     }
     if (!found)
       return std::nullopt;
