@@ -180,7 +180,8 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool
     } else if (token(item->kind).type == CTokenType::Struct) {
       structure(item, result, isAlone && rule->items.size() == 1);
     } else {
-      refuse(span(item->kind), llvm::Twine(token(item->kind).text) + "s are");
+      if (!item->tag || refusedUnions.insert(token(item->tag).text).second)
+        refuse(span(item->kind), "unions are");
       result.type.kind = CType::Kind::Bad;
     }
   }
@@ -226,6 +227,7 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool 
   result.type.record = record;
   if (!rule->open)
     return;
+  record->hasRefusedMembers = rule->members.empty();
   if (rule->members.empty())
     refuse(span(rule), "structs without members are");
   std::vector<CDeclarator> members;
@@ -236,7 +238,8 @@ void CAstBuilder::structure(P::SpecifierContext *rule, Specifiers &result, bool 
       continue;
     }
     Specifiers specs = specifiers(member->specs);
-    if (member->items.empty())
+    record->hasRefusedMembers |= member->items.empty();
+    if (member->items.empty() && specs.type.kind != CType::Kind::Bad)
       refuse(span(member), "members without a name are");
     for (P::MemberDeclaratorContext *item : member->items) {
       if (item->bits)

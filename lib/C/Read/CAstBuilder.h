@@ -123,6 +123,7 @@ private:
   DiagnosticEngine &diagnostics;
   std::vector<TypeScope> scopes = std::vector<TypeScope>(1); ///< The innermost is last.
   llvm::DenseSet<const void *> definedTags;
+  llvm::DenseSet<llvm::StringRef> refusedUnions;
   std::vector<ast::CExternal> *output = nullptr;
   llvm::StringRef functionName; ///< It is empty outside of functions.
 };

@@ -868,7 +868,8 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
     return;
   UnitScope scope(*this, newUnit(UnitKind::Assignment, item.initial->range));
   for (ExprId step : initialize(id, item))
-    items.push_back(evaluation(step, node(step).source.range));
+    items.push_back(evaluation(step, program.hasThreads ? llvm::SMRange(symbol.range.Start, item.initial->range.End)
+                                                        : node(step).source.range));
 }
 
 //===----------------------------------------------------------------------===//
@@ -1377,8 +1378,9 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
   if (llvm::StringRef what = refusedLibrary(expr->name, program.hasThreads); !what.empty()) {
-    diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
-                      what + " outside the subset of C: `" + expr->name + "`");
+    if (refusedFunctions.insert(expr->name).second)
+      diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
+                        what + " outside the subset of C: `" + expr->name + "`");
     return None;
   }
   bool isClaim =

@@ -314,6 +314,8 @@ private:
   llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
+  llvm::DenseSet<TypeId> refusedStructs; ///< Their uses are not reported again.
+  llvm::StringSet<> refusedFunctions;
   std::map<const ast::CEnum *, Enumeration> enumerations;
   llvm::DenseMap<const ast::CType *, TypeId> aliases;
   Cases cases; ///< Of the innermost `switch`.

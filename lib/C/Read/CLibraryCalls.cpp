@@ -207,6 +207,9 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   }
   if (wanted.element != None && call->name != "qsort")
     wanted.element = program.innermost(wanted.element);
+  // The search of threads gives a block of bytes the first type to which its pointer is converted.
+  if (program.hasThreads && (wanted.element == None || is(wanted.element, ObjectType::Kind::Void)))
+    wanted.element = typeFor(ScalarType::character());
   if (wanted.element == None || program.types[wanted.element].cells == 0) {
     refuse(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
     return false;

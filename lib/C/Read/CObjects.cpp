@@ -61,6 +61,8 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
   if (!definedStructs.insert(record).second)
     return;
   TypeId id = structFor(record);
+  if (record->hasRefusedMembers)
+    refusedStructs.insert(id);
   ObjectType type = program.types[id];
   auto align = [&](int64_t step) { type.bytes = (type.bytes + step - 1) / step * step; };
   for (const ast::CDeclarator &item : record->members) {
@@ -73,6 +75,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
           .note("give the array a length, or make it a pointer");
     if (isFlexible || !hasSize(member, item.name.source.range)) {
       structs[record] = None;
+      refusedStructs.insert(id);
       return;
     }
     const ObjectType &info = program.types[member];
@@ -80,6 +83,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
     type.members.push_back({item.name.name.str(), member, type.cells});
     type.cells += info.cells + (info.kind == TypeKind::Array ? 1 : 0);
     align(info.alignment);
+    type.members.back().byte = type.bytes;
     type.bytes += info.bytes;
     type.alignment = std::max(type.alignment, info.alignment);
     if (type.cells > MostCells) {
@@ -252,6 +256,8 @@ bool CElaborator::hasSize(TypeId type, llvm::SMRange where) {
   const ObjectType &info = program.types[type];
   if (info.cells || info.length || info.lengthVariable != None)
     return true;
+  if (refusedStructs.contains(type))
+    return false;
   diagnostics.error(where, "the size of `" + spell(type) + "` is not known here");
   return false;
 }
@@ -399,7 +405,8 @@ std::optional<CElaborator::Place> CElaborator::member(const ast::CExpr *expr) {
   for (const ObjectType::Member &item : program.types[type].members)
     if (item.name == expr->name)
       return part({type, None, None, outer}, item.cell, item.type, expr);
-  diagnostics.error(expr->mark.range, "`" + spell(type) + "` has no member `" + expr->name + "`");
+  if (!refusedStructs.contains(type))
+    diagnostics.error(expr->mark.range, "`" + spell(type) + "` has no member `" + expr->name + "`");
   return std::nullopt;
 }
 

@@ -69,6 +69,11 @@ private:
       diagnostics.error(llvm::SMRange(end, end), "`;` is missing here");
       return;
     }
+    if (error.token && before.type == CTokenType::Identifier && wrong.type == CTokenType::Identifier) {
+      diagnostics.error(before.source.range,
+                        "the type `" + before.text + "` is not declared, or is outside the subset of C");
+      return;
+    }
     Diagnostic &message =
         diagnostics.error(wrong.source.range, "unexpected `" + wrong.text + "`" +
                                                   (wanted.empty() ? "" : "; `" + wanted + "` can stand here"));

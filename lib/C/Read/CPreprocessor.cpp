@@ -369,6 +369,7 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "
               "folders of -I");
+  failures += !text && !headers.contains(name); // All that the header declares would be reported next.
   if (!text || readOnce.contains(text->data()) || !mayGrow(0, where))
     return;
   llvm::SaveAndRestore nested(depth, depth + 1);

@@ -23,8 +23,8 @@ enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, ERANGE = 34, 
 enum { OWNER, DEPTH, KIND, READERS = 1, SIZE = 1, ARRIVED = 2, RECURSIVE = 1, KEYS = 128 };
 int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS], __sleeps[THREADS], __next[THREADS], __keys;
 void *__result[THREADS], (*__destructor[KEYS])(void *);
-_Thread_local int errno, __keys_set;
-_Thread_local void *__specific[KEYS];
+_Thread_local int errno, __keys_set, __cleanups;
+_Thread_local void *__specific[KEYS], (*__cleanup[KEYS])(void *), *__to_clean[KEYS];
 )c";
 }
 
@@ -43,7 +43,14 @@ int pthread_create(unsigned long *thread, int *attributes, void *(*routine)(void
 }
 void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(routine(argument)); }
 void __thread_forget(int id) { __exists[id] = __has_ended[id] = __is_detached[id] = 0; __result[id] = 0; }
+void pthread_cleanup_push(void (*routine)(void *), void *argument) {
+  if (__cleanups == KEYS) __unsupported();
+  __cleanup[__cleanups] = routine;
+  __to_clean[__cleanups++] = argument;
+}
+void pthread_cleanup_pop(int runs) { int top = --__cleanups; if (runs) __cleanup[top](__to_clean[top]); }
 void pthread_exit(void *result) {
+  while (__cleanups) pthread_cleanup_pop(1);
   for (int key = 0; key < __keys_set; key++) {
     void *value = __specific[key];
     __specific[key] = 0;
@@ -294,6 +301,8 @@ void _exit(int status) { exit(status); }
 void _Exit(int status) { exit(status); }
 long __builtin_expect(long value, long usual) { return value; }
 void __builtin_unreachable(void) { assert(0); }
+void __ESBMC_assume(_Bool condition) { assume(condition); }
+void __ESBMC_assert(_Bool condition, char *reason) { assert(condition); }
 unsigned long strtoul(char *s, char **end, int base) {
   char *outer = __in;
   __in = s;

@@ -36,6 +36,26 @@ ScalarType Program::cellType(TypeId type, int64_t cell) const {
   return cell < types[member.type].cells ? cellType(member.type, cell) : ScalarType::truth();
 }
 
+int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
+  const ObjectType &inner = types[innermost(type)];
+  if (inner.kind != ObjectType::Kind::Struct)
+    return cell * inner.bytes;
+  const ObjectType::Member &member = memberAt(inner, cell % inner.cells);
+  return cell / inner.cells * inner.bytes + member.byte + byteOfCell(member.type, cell % inner.cells - member.cell);
+}
+
+std::optional<int64_t> Program::cellAtByte(TypeId type, int64_t byte) const {
+  const ObjectType &inner = types[innermost(type)];
+  int64_t first = byte / inner.bytes * inner.cells, rest = byte % inner.bytes;
+  if (rest == 0)
+    return first;
+  for (const ObjectType::Member &member : inner.members)
+    if (rest >= member.byte && rest < member.byte + types[member.type].bytes)
+      if (std::optional<int64_t> cell = cellAtByte(member.type, rest - member.byte))
+        return first + member.cell + *cell;
+  return std::nullopt;
+}
+
 bool Program::isOpaqueCell(TypeId type, int64_t cell) const {
   if (type == None || types[innermost(type)].kind != ObjectType::Kind::Struct)
     return false;

@@ -29,6 +29,7 @@ enum class Code : uint8_t {
   Round,    ///< It jumps back.
   Locate,   ///< A pointer to the variable `constant`.
   Offset,   ///< a, moved by b times `constant` cells.
+  Adopt,    ///< a, converted to the pointer `type`. An unused block of bytes becomes one of that type.
   Load,     ///< The cell at a, which has `type`. With the type of truth values, it may have any type and no value.
   Store,    ///< It writes b there.
   FillCell, ///< It fills the cell at a with the byte b.
@@ -60,6 +61,7 @@ struct Instruction {
   FunctionId function = None;
   ExprId expr = None;
   StmtId statement = None; ///< Only the instructions that stand for a statement itself have it.
+  StmtId within = None;    ///< The innermost statement that it is a part of.
 };
 
 struct Bytecode {

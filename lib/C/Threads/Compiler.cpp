@@ -29,6 +29,7 @@ public:
     out.routines[function].entry = here();
     if (source.isAtomic)
       primitive(ThreadPrimitive::Begin);
+    out.statements[source.body] = here();
     block(program.stmt(source.body), /*returns=*/true);
     for (Instruction &made : drop_begin(out.instructions, first))
       if (made.target != None)
@@ -53,6 +54,7 @@ private:
   Register emit(Instruction instruction) {
     instruction.function = function;
     instruction.expr = current;
+    instruction.within = currentStatement;
     return out.instructions.emplace_back(std::move(instruction)).to;
   }
   Register produce(Instruction instruction) {
@@ -212,9 +214,11 @@ private:
       return apply(Code::Thread, operands, node.constant);
     }
     default:
-      if (node.op == Op::Convert && node.type.isPointer())
-        return value(node.operands[0]);
-      return apply(Code::Compute, node.operands, 0);
+      if (node.op != Op::Convert || !node.type.isPointer())
+        return apply(Code::Compute, node.operands, 0);
+      TypeId from = program.expr(node.operands[0]).type.pointee;
+      bool widens = from != None && program.types[from].bytes <= 1 && program.types[node.type.pointee].bytes > 1;
+      return widens ? apply(Code::Adopt, node.operands, 0) : value(node.operands[0]);
     }
   }
 
@@ -341,7 +345,7 @@ private:
     if (id == None)
       return;
     const Stmt &source = program.stmt(id);
-    SaveAndRestore outside(current, None);
+    SaveAndRestore outside(current, None), within(currentStatement, id);
     Address first = here();
     switch (source.kind) {
     case StmtKind::Evaluate:
@@ -411,6 +415,7 @@ private:
   std::vector<std::vector<VarId>> blocks; ///< The objects that each open block has declared so far.
   LabelId loopEnd = None, loopNext = None;
   ExprId current = None;
+  StmtId currentStatement = None;
 };
 
 } // namespace

@@ -35,6 +35,8 @@ bool Futures::learn(const Outlook &outlook) {
   for (const Step &step : outlook.steps()) {
     if (step.variant == 0)
       present.push_back(pointFor(step.point));
+    if (step.isRepeated)
+      continue;
     uint32_t point = present.back();
     for (const Use &used : step.uses) {
       isNew |= spread(point, 2 * used.place);

@@ -6,49 +6,58 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300;
+static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 100;
 /// A search that takes longer gets help from walks, and no longer leaves spurious steps to the end.
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(Machine &machine, const SourceMgr &sources, const Budget &budget)
-    : machine(machine), sources(sources), meter(budget), outlook(machine) {}
+    : machine(machine), sources(sources), meter(budget), outlook(machine) {
+  restart();
+}
 
 void InterleavingSearch::restart() {
   nodes = {{machine.initialState(), 0, 0, 0, {}}};
   nodeOfState.clear();
   nodeOfState[nodes.front().state] = 0;
   open = {{0}};
-  hasLearned = hasNewRace = false;
+  outlook.forget();
+  hasLearned = isOutdated = machine.hasIgnored = machine.mayHideFault = machine.hasRefined = false;
   statistics = {};
 }
 
+bool InterleavingSearch::isOver() const {
+  bool isExact = machine.precision == Precision::Exact;
+  bool isOpen = (wantsFault && !fault) || (wantsRace && !race) || (wantsDeadlock && !deadlock);
+  return isComplete || limit != Budget::Limit::None ||
+         (isExact ? !isOpen && !machine.options.wantsCoverage : !isOpen || machine.gap);
+}
+
 bool InterleavingSearch::mayGoOn() {
-  const ThreadOptions &options = machine.options;
   meter.spend(std::exchange(machine.instructionsRun, 0) * WorkOfInstruction);
   if (machine.store.isFull() || !meter.budget.allowsStates(nodes.size()))
     meter.stop(Budget::Limit::Memory);
-  if ((fault || race || deadlock || machine.gap) && options.workAfterFinding)
-    lastWork = std::min(lastWork, meter.spent() + *options.workAfterFinding);
   limit = meter.limit();
-  return !meter.isStopped() && meter.spent() < lastWork && (!fault || !race || !deadlock || options.wantsCoverage);
+  return !isOver() && meter.spent() < pauseAt &&
+         !(machine.options.workAfterFinding == 0 && (fault || race || deadlock || machine.gap));
 }
 
-/// Looks at a state, and describes what is wrong with it. Returns false if the steps so far have been too long.
+/// Looks at a state, and describes what is wrong with it. Returns false if the steps so far have been too long or too
+/// vague.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
   outlook.look(state, first);
-  meter.count(WorkOfStep * (outlook.steps().size() + 1));
+  meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
+  bool isExact = machine.precision == Precision::Exact;
   for (const Step &step : outlook.steps())
     if (step.fault && !fault)
-      fault = describeFault(machine, sources, path(), step);
+      fault = isExact ? describeFault(machine, sources, path(), step) : Finding();
   std::optional<Outlook::Race> found;
-  if (outlook.markRaces(found)) {
-    hasNewRace = true;
+  isOutdated = machine.hasRefined || outlook.markRaces(found);
+  if (isOutdated)
     return false;
-  }
   if (found && !race)
-    race = describeRace(machine, sources, path(), *found);
+    race = isExact ? describeRace(machine, sources, path(), *found) : Finding();
   if (!deadlock && outlook.isDeadlock())
-    deadlock = describeDeadlock(machine, sources, path(), outlook);
+    deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
   hasLearned |= futures.learn(outlook);
   return true;
 }
@@ -146,15 +155,16 @@ void InterleavingSearch::walk() {
   walked += meter.spent() - began;
 }
 
-void InterleavingSearch::run() {
+void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
-  size_t restartAt = 1024;
-  for (restart(); mayGoOn();) {
+  for (pauseAt = meter.spent() + work; mayGoOn();) {
     while (!open.empty() && open.front().empty())
       open.pop_front();
     bool isLong = meter.spent() > ShortSearch, isDone = open.empty() && !hasLearned;
-    if (hasNewRace) {
-      // The old steps had several accesses to that place, so their points are of no use.
+    if (isOutdated) {
+      // What has been learned of the old steps would only stand in the way, and so would a violation that was not real.
+      if (machine.hasRefined)
+        fault = race = deadlock = std::nullopt;
       futures = {};
       restart();
     } else if (hasLearned && (open.empty() || nodes.size() > restartAt)) {

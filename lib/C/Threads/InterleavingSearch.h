@@ -22,12 +22,16 @@ class InterleavingSearch {
 public:
   InterleavingSearch(Machine &machine, const llvm::SourceMgr &sources, const Budget &budget);
 
-  /// Searches until all goals are decided or a limit is reached.
-  void run();
+  /// Goes on for about so much work, or until the search is over.
+  void advance(Work work);
+  /// It is also over when it has violated all goals that are wanted. One that is not exact ends at a gap.
+  bool isOver() const;
 
+  bool wantsFault = true, wantsRace = true, wantsDeadlock = true;
+  /// Only an exact machine gives them runs.
   std::optional<Finding> fault, race, deadlock;
   bool isComplete = false;                   ///< All runs have been followed, except for the gap of the machine.
-  Budget::Limit limit = Budget::Limit::None; ///< It is None also if the search has ended because of a finding or a gap.
+  Budget::Limit limit = Budget::Limit::None; ///< Of the budget.
   SearchStatistics statistics;
 
 private:
@@ -55,8 +59,9 @@ private:
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t> nodeOfState;
   std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.
-  bool hasLearned = false, hasNewRace = false; ///< Since the last restart.
-  Work walked = 0, lastWork = WorkMeter::Endless;
+  bool hasLearned = false, isOutdated = false; ///< Since the last restart.
+  size_t restartAt = 1024;
+  Work walked = 0, pauseAt = 0;
   std::mt19937_64 random;
 };
 

@@ -12,8 +12,9 @@ namespace tenon::seq::threads {
 static constexpr unsigned RoundsOfStep = 1 << 10, RoundsOfSection = 1 << 17;
 static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
 
-Machine::Machine(const Program &program, const ThreadOptions &options)
-    : program(program), options(options), code(compile(program)), places(program), visited(code.instructions.size()) {}
+Machine::Machine(const Program &program, const ThreadOptions &options, Precision precision)
+    : program(program), options(options), precision(precision), code(compile(program)), places(program),
+      visited(code.instructions.size()), kept(code.instructions.size()) {}
 
 SMRange Machine::sourceOf(Address address) const {
   const Instruction &source = code.instructions[address];
@@ -119,7 +120,7 @@ bool Machine::mustPauseBefore(const Instruction &next) const {
                    next.code))
     return true;
   for (size_t i = 0; i < next.from.size(); ++i)
-    if (operand(i).kind == Kind::Arbitrary || operand(i).kind == Kind::Time)
+    if (is_contained({Kind::Arbitrary, Kind::Time, Kind::Ignored}, operand(i).kind))
       return true;
   return false;
 }
@@ -129,7 +130,7 @@ void Machine::runNext(Step &result) {
   result.end = Step::End::Moves;
   result.thread = self;
   result.variant = variants++;
-  result.isSpurious = isOver = false;
+  result.isSpurious = result.seesAll = result.isRepeated = isOver = false;
   result.holder = newest = atomicDepth = rounds = 0;
   result.base = before;
   result.uses.clear();
@@ -201,6 +202,8 @@ void Machine::countRound() {
 
 void Machine::call(const Instruction &now) {
   bool isDirect = now.code == Code::Call;
+  if (!isDirect && operand(0).kind == Kind::Ignored)
+    return keep(operand(0));
   FunctionId callee = isDirect ? static_cast<FunctionId>(now.constant) : functionAt(operand(0));
   if (callee == None) {
     fail("call through an invalid pointer");
@@ -332,6 +335,9 @@ void Machine::execute(const Instruction &now) {
     break;
   case Code::Offset:
     result = offset(now);
+    break;
+  case Code::Adopt:
+    result = adopt(program.innermost(now.type.pointee));
     break;
   case Code::Load:
     result = load(now);

@@ -35,6 +35,14 @@ public:
   virtual void failed() = 0;
 };
 
+/// Which results of arithmetic a machine keeps. With fewer it has all the runs of the program, and perhaps more. It
+/// begins by ignoring all, and learns the instructions whose results it has to keep.
+enum class Precision {
+  Needed, ///< Those that are indices, or that the library gets. A test of any other goes both ways.
+  Tested, ///< Also those that decide a branch.
+  Exact,
+};
+
 class Machine {
 public:
   struct Frame {
@@ -42,7 +50,7 @@ public:
     size_t base = 0; ///< Of its registers.
   };
 
-  Machine(const Program &program, const ThreadOptions &options);
+  Machine(const Program &program, const ThreadOptions &options, Precision precision = Precision::Exact);
 
   Word initialState();
   bool isAlive(Word state, ThreadId thread) { return store.at(state, places.frames(thread)) != 0; }
@@ -65,6 +73,9 @@ public:
 
   const Program &program;
   const ThreadOptions &options;
+  const Precision precision;
+  /// Whether a result has been ignored, whether that could hide a fault, and whether one has to be kept from now on.
+  bool hasIgnored = false, mayHideFault = false, hasRefined = false;
   const Bytecode code;
   StateStore store;
   Places places;
@@ -111,18 +122,24 @@ private:
   void miss(Value pointer, const char *what);
   PlaceId reach(Value pointer, ScalarType type);
   Value offset(const Instruction &now);
+  Value offsetInBytes(const Object &object, int64_t bytes);
   Value load(const Instruction &now);
   void storeCell(const Instruction &now);
   bool fillNew();
   void declare(const Instruction &now);
   void destroy(ObjectId id);
-  Value allocate(const Instruction &now);
-  void freeBlock(Value pointer);
   Value primitive(const Instruction &now);
   void replaceEverywhere(Value like, llvm::function_ref<Value(Value)> replacement);
 
+  // The heap (MachineHeap.cpp).
+  Value allocate(const Instruction &now);
+  Value adopt(TypeId element);
+  void freeBlock(Value pointer);
+
   // Operators (MachineOperators.cpp).
   Value compute(const Instruction &now);
+  std::optional<Value> ignore(const Expr &node);
+  void keep(Value ignored);
   Value convert(const Expr &node);
   Value compareAddresses(const Expr &node);
   Value floating(const Expr &node, ScalarType from, int64_t a, int64_t b);
@@ -138,12 +155,14 @@ private:
   Value newInput(ScalarType type);
   Value readUnset(ScalarType type, const std::string &name);
   void forEachInput(llvm::function_ref<void(Value)> visit);
+  bool hasManyValues(Value value) const;
   bool isOnlyCopy(size_t position);
   void narrow(Value input, int64_t low, int64_t high);
   int64_t splitAt(size_t position, llvm::ArrayRef<int64_t> starts);
   void pick(size_t position);
   std::optional<Value> computeOnInput(const Expr &node, ScalarType from);
 
+  llvm::BitVector kept; ///< By address.
   Word before = 0;
   ThreadId self = 0;
   uint32_t variants = 0;

@@ -28,6 +28,10 @@ static uint64_t spanOf(InputRange range) {
   return static_cast<uint64_t>(range.high) - static_cast<uint64_t>(range.low);
 }
 
+bool Machine::hasManyValues(Value value) const {
+  return value.kind == Kind::Arbitrary && spanOf(rangeOf(value)) >= FewValues;
+}
+
 Value Machine::valueOf(InputRange range) {
   if (range.low == range.high)
     return {range.low};
@@ -44,6 +48,7 @@ void Machine::forEachInput(function_ref<void(Value)> visit) {
       visit(value);
     return value;
   };
+  step->seesAll = true;
   use(places.frames(self), QuietWrite) = {0, Kind::Initial};
   store.rewrite(successor(*step), StateStore::traitsOf({0, Kind::Arbitrary}), look);
   forEachLive(frames, [&](Value value) { look(value); });

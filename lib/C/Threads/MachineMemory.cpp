@@ -66,17 +66,21 @@ std::string Machine::nameOf(const Object &object, std::optional<int64_t> cell) c
 
 /// Reports a pointer to no cell of a living object.
 void Machine::miss(Value pointer, const char *what) {
+  constexpr int64_t NullPage = 4096;
+  if (pointer.kind == Kind::Ignored)
+    return keep(pointer);
   if (!options.checkUndefined && !options.checkBounds)
     return;
   if (!pointer.isAddress()) {
-    fail(pointer == Value() ? "use of a NULL pointer" : "use of an invalid pointer");
+    fail(pointer.kind == Kind::Number && pointer.bits >= 0 && pointer.bits < NullPage ? "use of a NULL pointer"
+                                                                                      : "use of an invalid pointer");
   } else if (const Object &object = places.object(objectOf(pointer.bits)); pointer.kind == Kind::Dangling) {
     fail("use of a dangling pointer",
          nameOf(object) + (object.variable == None ? " has been freed" : " exists no more"));
   } else if (int64_t cell = cellOf(pointer.bits), count = shapeOf(object).count; cell >= 0 && cell < count) {
     fail("access beyond a member", "in " + nameOf(object));
   } else {
-    TypeId whole = object.variable == None ? object.element : program.variables[object.variable].layout;
+    TypeId whole = places.layoutOf(object);
     int64_t size = whole == None ? 1 : program.types[program.innermost(whole)].cells;
     fail(what, "index " + Twine(divideFloorSigned(cell, size)) + " of " + nameOf(object) + ", whose length is " +
                    Twine(count / size));
@@ -106,22 +110,32 @@ PlaceId Machine::reach(Value pointer, ScalarType type) {
   return None;
 }
 
+/// Moves a `char *` through an object of another type, as `container_of` does. It has to get to the start of a cell.
+Value Machine::offsetInBytes(const Object &object, int64_t bytes) {
+  TypeId layout = places.layoutOf(object);
+  int64_t pointer = operand(0).bits, byte = layout == None ? -1 : program.byteOfCell(layout, cellOf(pointer)) + bytes;
+  std::optional<int64_t> cell = byte < 0 ? std::nullopt : program.cellAtByte(layout, byte);
+  if (!cell)
+    cut(Gap::Kind::Type);
+  return {pointerTo(objectOf(pointer)) + cell.value_or(0), Kind::Pointer};
+}
+
 Value Machine::offset(const Instruction &now) {
   int64_t index = std::clamp(number(1), -2 * MostCells, 2 * MostCells);
   Value pointer = operand(0);
-  bool isWritten = now.type.isPointer() && !program.expr(now.expr).isImplicit;
+  // The offsets that the compiler has added have no type. That of a member starts from a pointer to its struct.
+  TypeId through = now.type.isPointer() ? program.expr(program.expr(now.expr).operands[0]).type.pointee : None;
+  bool isWritten = through != None && !program.expr(now.expr).isImplicit;
   if (!pointer.isAddress()) {
-    if (isWritten && index)
-      cut(Gap::Kind::Address);
+    if (int64_t cells = index * now.constant; through != None && pointer.kind == Kind::Number)
+      pointer.bits += cells < 0 ? -program.byteOfCell(through, -cells) : program.byteOfCell(through, cells);
     return pointer;
   }
   const Object &object = places.object(objectOf(pointer.bits));
-  // Steps of a `char *` through an object of another type would count cells, where the program means bytes.
-  if (int64_t cell = cellOf(pointer.bits); now.type.isPointer() && program.types[now.type.pointee].bytes == 1 &&
-                                           cell >= 0 && pointer.kind == Kind::Pointer && cell < shapeOf(object).count &&
-                                           !program.expr(program.expr(now.expr).operands[1]).isImplicit &&
-                                           places[places.cell(objectOf(pointer.bits), cell)].type.width > 8)
-    cut(Gap::Kind::Type);
+  if (int64_t from = cellOf(pointer.bits); through != None && program.types[through].bytes == 1 &&
+                                           pointer.kind == Kind::Pointer && index && from >= 0 &&
+                                           places[places.cell(objectOf(pointer.bits), from)].type.width > 8)
+    return offsetInBytes(object, index * now.constant);
   int64_t cell = std::clamp(cellOf(pointer.bits) + index * now.constant, -2 * MostCells, 2 * MostCells);
   pointer.bits = pointerTo(objectOf(pointer.bits)) + cell;
   if (isWritten && pointer.kind == Kind::Pointer) {
@@ -133,8 +147,14 @@ Value Machine::offset(const Instruction &now) {
   return pointer;
 }
 
+/// The cells of a copy or a fill have the type of its pointer, unless that points to structs.
+static ScalarType accessedType(const Program &program, const Instruction &now) {
+  return now.type.isTruth() && now.expr != None ? scalarPointee(program, program.expr(now.expr)).value_or(now.type)
+                                                : now.type;
+}
+
 Value Machine::load(const Instruction &now) {
-  PlaceId place = reach(operand(0), now.type);
+  PlaceId place = reach(operand(0), accessedType(program, now));
   if (place == None)
     return {};
   Value value = access(place, /*isWrite=*/false);
@@ -154,18 +174,15 @@ Value Machine::load(const Instruction &now) {
 }
 
 void Machine::storeCell(const Instruction &now) {
-  ScalarType type = now.type;
-  if (type.isTruth() && now.expr != None)
-    type = scalarPointee(program, program.expr(now.expr)).value_or(type);
-  PlaceId place = reach(operand(0), type);
+  PlaceId place = reach(operand(0), accessedType(program, now));
   if (place == None)
     return;
   if (VarId variable = places.object(places[place].object).variable;
       variable != None && program.variables[variable].isLiteral)
     undefined("write to a string literal");
   Value value = now.code == Code::FillCell ? Value{filledWith(places[place].type, number(1))} : operand(1);
-  Value kept = value == blankOf(place) ? Value{0, Kind::Initial} : value;
-  access(place, /*isWrite=*/true) = kept;
+  Value stored = value == blankOf(place) ? Value{0, Kind::Initial} : value;
+  access(place, /*isWrite=*/true) = stored;
   newest = 0;
   if (observer)
     observer->passed(place, value, places[place].type, /*isWrite=*/true);
@@ -192,6 +209,7 @@ void Machine::declare(const Instruction &now) {
 }
 
 void Machine::replaceEverywhere(Value like, function_ref<Value(Value)> replacement) {
+  step->seesAll = true;
   StateStore::Traits traits = StateStore::traitsOf(like);
   step->base = store.rewrite(step->base, traits, replacement);
   for (Use &used : step->uses)
@@ -217,42 +235,6 @@ void Machine::destroy(ObjectId id) {
   });
 }
 
-Value Machine::allocate(const Instruction &now) {
-  int64_t count = number(0);
-  if (count < 0 || count > MostCells)
-    return {};
-  auto block = [&](int64_t position) {
-    return places.block(self, frames.back().at, static_cast<uint32_t>(position), now.type.pointee);
-  };
-  PlaceId firstFree = places.cell(block(0), Place::FirstFree);
-  int64_t position = use(firstFree, QuietRead).bits;
-  if (position >= options.maxBlocks) {
-    cut(Gap::Kind::Blocks);
-    return {};
-  }
-  newest = block(position);
-  use(places.object(newest).life, QuietWrite) = Shape{count}.value();
-  while (peek(places.object(block(position)).life).kind != Kind::Initial)
-    ++position;
-  use(firstFree, QuietWrite) = {position};
-  return {pointerTo(newest), Kind::Pointer};
-}
-
-void Machine::freeBlock(Value pointer) {
-  const Object &object = places.object(pointer.isAddress() ? objectOf(pointer.bits) : 0);
-  if (object.kind != Object::Kind::Heap || cellOf(pointer.bits) != 0)
-    return undefined("invalid `free`", "`malloc` has not given this pointer");
-  use(object.life, QuietRead);
-  if (pointer.kind == Kind::Dangling)
-    return undefined("invalid `free`", "the memory has been freed before");
-  destroy(objectOf(pointer.bits));
-  // Two calls of `free` leave the same least number in either order, so only an allocation depends on them.
-  Value &firstFree =
-      use(places.cell(places.block(object.thread, object.site, 0, object.element), Place::FirstFree), Commutes);
-  if (object.number < firstFree.bits)
-    firstFree = {object.number, object.number ? Kind::Number : Kind::Initial};
-}
-
 Value Machine::primitive(const Instruction &now) {
   if (now.constant == IsStrictPrimitive)
     return {options.checkUndefined};
@@ -272,8 +254,16 @@ Value Machine::primitive(const Instruction &now) {
   case Primitive::Free:
     freeBlock(operand(0));
     return {};
-  case Primitive::Extent:
-    return {operand(0).kind == Kind::Pointer ? shapeOf(places.object(objectOf(operand(0).bits))).count : 0};
+  case Primitive::Extent: {
+    if (operand(0).kind != Kind::Pointer)
+      return {};
+    const Object &object = places.object(objectOf(operand(0).bits));
+    if (TypeId layout = places.layoutOf(object);
+        layout != None && program.types[layout].bytes !=
+                              program.types[program.expr(program.expr(now.expr).operands[0]).type.pointee].bytes)
+      cut(Gap::Kind::Type);
+    return {shapeOf(object).count};
+  }
   case Primitive::Text:
   case Primitive::Put:
     return {};

@@ -14,11 +14,47 @@ int64_t Machine::number(size_t position) {
   Value value = operand(position);
   if (value.kind == Kind::Number)
     return value.bits;
-  cut(value.kind == Kind::Time ? Gap::Kind::Time : Gap::Kind::Address);
+  if (value.kind == Kind::Ignored)
+    keep(value);
+  else
+    cut(value.kind == Kind::Time ? Gap::Kind::Time : Gap::Kind::Address);
   return 0;
 }
 
+/// The search has to start again, with the instruction that has computed this value made exact.
+void Machine::keep(Value ignored) {
+  if (ignored.bits == None)
+    return cut(Gap::Kind::Inputs);
+  kept.set(ignored.bits);
+  hasRefined = true;
+  end(Step::End::Stops);
+}
+
+/// Gives the result of an operator if the machine need not know it.
+std::optional<Value> Machine::ignore(const Expr &node) {
+  Address here = frames.back().at;
+  Value a = operand(0), b = operand(instruction().from.size() - 1);
+  if (node.op == Op::Index || a.isAddress() || b.isAddress())
+    return std::nullopt;
+  bool computes = node.op == Op::Negate || (node.op >= Op::Add && node.op <= Op::ShiftRight);
+  bool isOfInput = a == Value{None, Kind::Ignored} || b == Value{None, Kind::Ignored} ||
+                   (computes && (hasManyValues(a) || hasManyValues(b)));
+  if (!isOfInput && (kept[here] || (!computes && a.kind != Kind::Ignored && b.kind != Kind::Ignored)))
+    return std::nullopt;
+  hasIgnored = true;
+  mayHideFault |= options.checkUndefined;
+  return Value{isOfInput ? None : here, Kind::Ignored};
+}
+
 bool Machine::isTrue() {
+  if (Value tested = operand(0); tested.kind == Kind::Ignored) {
+    bool mayGuess = precision == Precision::Needed || tested.bits == None;
+    mayHideFault |= instruction().code == Code::Assert;
+    if (instruction().code == Code::Assert)
+      return true;
+    if (mayGuess && !program.functions[instruction().function].isLibrary)
+      return choose(2);
+  }
   bool result = operand(0).kind == Kind::Time && instruction().code != Code::Assert ? choose(2) : number(0);
   if (observer)
     observer->decided(result);
@@ -79,11 +115,14 @@ Value Machine::compute(const Instruction &now) {
     // The library subtracts addresses to see whether a copy overlaps.
     bool subtracts = node.op == Op::Distance ||
                      (node.op == Op::Subtract && b.isAddress() && program.functions[now.function].isLibrary);
-    if ((a.isAddress() || b.isAddress()) && (compares || subtracts))
+    bool isIgnored = a.kind == Kind::Ignored || b.kind == Kind::Ignored;
+    if (!isIgnored && (a.isAddress() || b.isAddress()) && (compares || subtracts))
       return compareAddresses(node);
-    if (std::optional<Value> result = isFloating ? std::nullopt : computeOnInput(node, effective(from)))
+    if (std::optional<Value> result = isFloating || isIgnored ? std::nullopt : computeOnInput(node, effective(from)))
       return *result;
   }
+  if (std::optional<Value> ignored = precision == Precision::Exact ? std::nullopt : ignore(node))
+    return *ignored;
   if (node.op == Op::Convert && !isFloating)
     return convert(node);
   int64_t a = number(0), b = number(last);

@@ -8,18 +8,44 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
+void Outlook::update(ThreadId thread, Word state) {
+  Known &own = known[thread];
+  auto hasChanged = [&](PlaceId place) { return changedAt[place] == looks; };
+  own.isValid &= !hasChanged(machine.places.frames(thread));
+  for (Step &step : MutableArrayRef(own.pool).take_front(own.count)) {
+    own.isValid =
+        own.isValid && !step.seesAll && none_of(step.uses, [&](const Use &used) { return hasChanged(used.place); });
+    step.base = state;
+    step.isRepeated = true;
+  }
+  if (std::exchange(own.isValid, true))
+    return;
+  own.count = 0;
+  if (!machine.isAlive(state, thread))
+    return;
+  auto nextStep = [&]() -> Step & {
+    return own.count++ < own.pool.size() ? own.pool[own.count - 1] : own.pool.emplace_back();
+  };
+  machine.runFirst(state, thread, nextStep());
+  while (machine.hasNext())
+    machine.runNext(nextStep());
+  freshCount += own.count;
+}
+
 void Outlook::look(Word state, ThreadId first) {
-  ends.clear();
-  size_t count = 0;
-  auto nextStep = [&]() -> Step & { return count++ < pool.size() ? pool[count - 1] : pool.emplace_back(); };
-  for (ThreadId i = 0, last = machine.places.lastThread(); i < last; ++i) {
-    ThreadId thread = (first - 1 + i) % last + 1;
-    if (!machine.isAlive(state, thread))
-      continue;
-    machine.runFirst(state, thread, nextStep());
-    while (machine.hasNext())
-      machine.runNext(nextStep());
-    ends.push_back(count);
+  ++looks;
+  changedAt.resize(machine.places.size());
+  machine.store.compare(std::exchange(lastState, state), state, [&](PlaceId place) { changedAt[place] = looks; });
+  ThreadId last = machine.places.lastThread();
+  known.resize(last + 1);
+  byThread.clear();
+  all.clear();
+  freshCount = 0;
+  for (ThreadId i = 0, thread = first; i < last; ++i, thread = thread == last ? 1 : thread + 1) {
+    update(thread, state);
+    if (const Known &own = known[thread]; own.count)
+      for (const Step &step : byThread.emplace_back(own.pool.data(), own.count))
+        all.push_back(&step);
   }
 }
 
@@ -31,9 +57,10 @@ std::optional<Outlook::Race> Outlook::raceWithEarlier(const Step &later, const U
   auto modesOf = [](const Step &step, const Use &one) {
     return step.end == Step::End::Moves ? one.modes : one.modes & (PlainRead | PlainWrite);
   };
-  for (const Step &earlier : steps().take_until([&](const Step &step) { return step.thread == later.thread; }))
+  for (const Step &earlier : steps())
     for (const Use &other : earlier.uses)
-      if (other.place == used.place && areRacing(modesOf(earlier, other), modesOf(later, used)))
+      if (other.place == used.place && earlier.thread != later.thread &&
+          areRacing(modesOf(earlier, other), modesOf(later, used)))
         return Race{used.place, &earlier, &later};
   return std::nullopt;
 }

@@ -17,13 +17,15 @@ public:
   explicit Outlook(Machine &machine) : machine(machine) {}
 
   /// Runs all steps of all threads, in turn from the thread `first` on.
+  /// A step is not run again if the last state has had the same values in all that it uses.
   void look(Word state, ThreadId first);
-  llvm::ArrayRef<Step> steps() const { return {pool.data(), ends.empty() ? 0 : ends.back()}; }
-  size_t threadCount() const { return ends.size(); }
+  /// This has to be called when the machine would run some step differently.
+  void forget() { known.clear(); }
+  auto steps() const { return llvm::make_pointee_range(all); }
+  size_t stepsRun() const { return freshCount; }
+  size_t threadCount() const { return byThread.size(); }
   /// The steps of the thread at a position in that order. There is at least one.
-  llvm::ArrayRef<Step> stepsOf(size_t position) const {
-    return steps().take_front(ends[position]).drop_front(position ? ends[position - 1] : 0);
-  }
+  llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
 
   /// Marks each place for which two steps race, and returns whether one of them is new. If none is, `race` gets a race
   /// that the program is to blame for. Without races, the time is linear in the uses.
@@ -34,11 +36,24 @@ public:
   bool isDeadlock();
 
 private:
+  /// The steps of a thread. Those beyond the count only keep their memory for later ones.
+  struct Known {
+    std::vector<Step> pool;
+    size_t count = 0;
+    bool isValid = false;
+  };
+
+  void update(ThreadId thread, Word state);
   std::optional<Race> raceWithEarlier(const Step &later, const Use &used);
 
   Machine &machine;
-  std::vector<Step> pool;
-  std::vector<size_t> ends;
+  std::vector<Known> known; ///< By thread.
+  std::vector<llvm::ArrayRef<Step>> byThread;
+  std::vector<const Step *> all;
+  Word lastState = 0;
+  size_t freshCount = 0;
+  uint64_t looks = 0;
+  std::vector<uint64_t> changedAt; ///< By place: the last look at which it had another value than before.
   std::vector<uint8_t> modesSoFar; ///< By place. It is all zeros between calls.
 };
 

@@ -12,8 +12,9 @@ Places::Places(const Program &program) : program(program), objects(1) {
 }
 
 ObjectId Places::find(Object wanted) {
-  auto [entry, isNew] =
-      objectIds.try_emplace({wanted.thread, wanted.variable, wanted.site, wanted.number}, objects.size());
+  auto [entry, isNew] = objectIds.try_emplace(
+      {wanted.thread, wanted.site == None ? wanted.variable : wanted.element, wanted.site, wanted.number},
+      objects.size());
   if (isNew) {
     Object &made = objects.emplace_back(std::move(wanted));
     made.life = cell(entry->second, Place::Life);
@@ -31,8 +32,8 @@ ObjectId Places::variable(VarId id, ThreadId thread, size_t depth) {
                                    : find({Object::Kind::Stack, thread, id, None, static_cast<uint32_t>(depth)});
 }
 
-ObjectId Places::block(ThreadId thread, uint32_t site, uint32_t number, TypeId element) {
-  return find({Object::Kind::Heap, thread, None, site, number, element});
+ObjectId Places::block(ThreadId thread, uint32_t site, uint32_t number, TypeId element, ObjectId bytes) {
+  return find({Object::Kind::Heap, thread, None, site, number, element, bytes});
 }
 
 PlaceId Places::cell(ObjectId id, int64_t position) {

@@ -22,6 +22,7 @@ struct Object {
   uint32_t site = None;  ///< On the heap, this is the instruction that allocates.
   uint32_t number = 0;   ///< The depth of the call, or which of the blocks of that instruction and thread it is.
   TypeId element = None; ///< On the heap.
+  ObjectId bytes = 0;    ///< If it has been allocated as bytes, that block lives on to keep its number.
   std::vector<PlaceId> cells = {};
   /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
   /// the stack or the heap lives.
@@ -51,7 +52,11 @@ public:
 
   /// The object of a variable, for a thread whose calls have this depth.
   ObjectId variable(VarId id, ThreadId thread, size_t depth);
-  ObjectId block(ThreadId thread, uint32_t site, uint32_t number, TypeId element);
+  ObjectId block(ThreadId thread, uint32_t site, uint32_t number, TypeId element, ObjectId bytes = 0);
+  /// The type of an array, a struct or the elements of a block. It is None for a scalar variable.
+  TypeId layoutOf(const Object &object) const {
+    return object.variable == None ? object.element : program.variables[object.variable].layout;
+  }
   const Object &object(ObjectId id) const { return objects[id]; }
   llvm::ArrayRef<ObjectId> localsOf(ThreadId thread) const { return threads[thread].locals; }
 

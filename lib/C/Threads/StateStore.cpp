@@ -112,6 +112,20 @@ Word StateStore::with(Word state, ArrayRef<Change> changes) {
   return row(trees);
 }
 
+void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, function_ref<void(PlaceId)> visit) const {
+  if (bits == 0)
+    return visit(first);
+  for (PlaceId i = 0; i < Fan; ++i)
+    if (itemOf(a, i) != itemOf(b, i))
+      compareBelow(itemOf(a, i), itemOf(b, i), bits - FanBits, first + (i << (bits - FanBits)), visit);
+}
+
+void StateStore::compare(Word a, Word b, function_ref<void(PlaceId)> visit) const {
+  for (unsigned i = 0, first = 0; i < std::max(itemsOf(a).size(), itemsOf(b).size()); first += 1U << ++i * FanBits)
+    if (itemOf(a, i) != itemOf(b, i))
+      compareBelow(itemOf(a, i), itemOf(b, i), (i + 1) * FanBits, first, visit);
+}
+
 Word StateStore::rewrite(Word word, Traits traits, function_ref<Value(Value)> replacement) {
   if (!(traitsOf(word) & traits))
     return word;

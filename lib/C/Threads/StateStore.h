@@ -41,6 +41,8 @@ public:
   using Change = std::pair<PlaceId, Word>;
   /// The changes are sorted by their places.
   Word with(Word state, llvm::ArrayRef<Change> changes);
+  /// Visits the places in which two states differ.
+  void compare(Word a, Word b, llvm::function_ref<void(PlaceId)> visit) const;
   /// Replaces each value that has one of the traits, and perhaps others.
   Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
 
@@ -62,6 +64,7 @@ private:
     return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
   }
   Word withBelow(Word tree, unsigned bits, PlaceId first, llvm::ArrayRef<Change> &changes);
+  void compareBelow(Word a, Word b, unsigned bits, PlaceId first, llvm::function_ref<void(PlaceId)> visit) const;
   void growSlots();
 
   std::vector<Word> cells = std::vector<Word>(HeaderSize); ///< Each row has its length, its traits and its items.

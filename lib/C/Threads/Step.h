@@ -63,8 +63,10 @@ struct Step {
   ThreadId thread = 0;
   uint32_t variant = 0; ///< Its position among the steps of that thread.
   bool isSpurious = false;
-  ThreadId holder = 0; ///< If it blocks and only one thread can help, this is that thread.
-  Word base = 0;       ///< The state before, without the pointers and the values of inputs that the step rules out.
+  bool seesAll = false;    ///< It has gone through the whole state, and so depends on more than its uses.
+  bool isRepeated = false; ///< The outlook before has had the same step.
+  ThreadId holder = 0;     ///< If it blocks and only one thread can help, this is that thread.
+  Word base = 0;           ///< The state before, without the pointers and the values of inputs that the step rules out.
   std::vector<Use> uses;
   std::optional<Fault> fault;
   /// A point is the row of a thread's number and of the addresses in its calls. The step leaves one, and leads to the

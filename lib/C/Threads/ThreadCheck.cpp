@@ -1,6 +1,6 @@
 //===- ThreadCheck.cpp - Searching C programs -----------------------------===//
 
-#include "InterleavingSearch.h"
+#include "SearchTurns.h"
 #include "StatementCoverage.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
@@ -47,14 +47,14 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   Stopwatch watch;
   threads::Machine machine(program, options);
   threads::InterleavingSearch search(machine, sources, budget);
-  search.run();
+  threads::Proofs proofs = searchInTurns(search, machine, sources, budget);
   std::string obstacle;
   if (machine.gap)
     obstacle = "no violation found, but " + describeGap(*machine.gap, sources, options);
   else if (search.limit != Budget::Limit::None)
     obstacle = budget.describe(search.limit);
   else if (!search.isComplete)
-    obstacle = "the search has ended early, since another goal is violated" +
+    obstacle = "the search has ended early, since another goal is decided" +
                std::string(optionAdvice("; with --timeout it goes on"));
   ProgramAnswers result;
   for (auto [kind, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
@@ -67,6 +67,12 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     answer.seconds = kind == CheckKind::Safety ? watch.seconds() : 0;
     answer.verdict = obstacle.empty() ? Verdict::Holds : Verdict::Unknown;
     answer.reason = obstacle;
+    if (auto proof = proofs.find(kind); proof != proofs.end() && !obstacle.empty()) {
+      answer.verdict = Verdict::Holds;
+      answer.reason.clear();
+      answer.statistics = proof->second;
+      answer.verboseNotes = {"the proof has left out numbers that do not matter for this goal"};
+    }
     if (std::optional<threads::Finding> found = std::move(*finding)) {
       answer.verdict = Verdict::Violated;
       answer.reason = std::move(found->reason);

@@ -26,6 +26,7 @@ TraceRecorder::TraceRecorder(Machine &machine, const SourceMgr &sources, ArrayRe
   for (Turn turn : path) {
     replay(turn);
     state = machine.successor(last);
+    shorten();
   }
 }
 
@@ -38,8 +39,8 @@ void TraceRecorder::replay(Turn turn) {
     else if (machine.hasNext())
       machine.runNext(last);
   }
-  if (Line *line = last.isSpurious ? lineAt(machine.where()) : nullptr)
-    line->asides.emplace_back("returns spuriously");
+  if (Line *line = last.isSpurious ? currentLine() : nullptr)
+    line->asides.emplace_back("spurious");
 }
 
 void TraceRecorder::runToFault(const Step &step) {
@@ -55,7 +56,7 @@ Run::Access TraceRecorder::runToAccess(const Step &step, PlaceId place) {
 
 TraceRecorder::Wait TraceRecorder::runToWait(const Step &step) {
   replay({step.thread, step.variant});
-  if (Line *line = lineAt(wait.range))
+  if (Line *line = currentLine())
     line->asides.emplace_back("waits");
   return wait;
 }
@@ -79,30 +80,48 @@ std::string TraceRecorder::nameAt(Value pointer, bool isWhole) {
   return cell < 0 || (isWhole && cell == 0) ? variable.name : program.cellName(variable, cell);
 }
 
-/// The line for a text. It takes in the last one if that has only read a part of this text.
+/// The innermost statement that the user has written, or its condition if it has a body.
+SMRange TraceRecorder::statementRange() const {
+  for (Machine::Frame frame : reverse(machine.calls())) {
+    const Instruction &instruction = machine.code.instructions[frame.at];
+    if (instruction.within == None || program.functions[instruction.function].isLibrary)
+      continue;
+    const Stmt &statement = program.stmt(instruction.within);
+    bool hasBody = statement.kind == StmtKind::If || statement.kind == StmtKind::Loop;
+    return hasBody && statement.expr != None ? program.expr(statement.expr).source.range : statement.range;
+  }
+  return {};
+}
+
+static std::string statementText(SMRange range) {
+  return StringRef(textOf(range)).rtrim(';').str();
+}
+
 TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
   if (isMuted || !range.isValid())
     return nullptr;
-  Line line{threadName(last.thread), range, textOf(range)};
-  while (isLineOpen && !lines.empty() && lines.back().thread == line.thread) {
-    Line &before = lines.back();
-    if (before.range.Start == range.Start && before.range.End == range.End && line.items.empty())
-      return &before;
-    bool isPart = before.range.Start.getPointer() >= range.Start.getPointer() &&
-                  before.range.End.getPointer() <= range.End.getPointer();
-    if (!isPart || before.text.starts_with('[') || before.items.empty() ||
-        any_of(before.items, std::mem_fn(&Item::isWrite)))
-      break;
-    line.items.insert(line.items.begin(), before.items.begin(), before.items.end());
-    lines.pop_back();
-  }
-  isLineOpen = true;
-  return &lines.emplace_back(std::move(line));
+  std::string thread = threadName(last.thread);
+  if (!std::exchange(isLineOpen, true) || lines.back().thread != thread || lines.back().range.Start != range.Start)
+    lines.push_back({thread, range, statementText(range)});
+  return &lines.back();
+}
+
+/// Keeps the beginning and the end of a very long run.
+void TraceRecorder::shorten() {
+  constexpr size_t Kept = 500;
+  if (lines.size() < 4 * Kept)
+    return;
+  size_t count = lines.size() - 2 * Kept;
+  lines.erase(lines.begin() + Kept, lines.end() - Kept);
+  linesLeftOut += count;
+  lines[Kept] = {lines[Kept].thread, {}, "(" + std::to_string(linesLeftOut + 1) + " steps are left out)"};
+  for (Hold &hold : held)
+    hold.line = hold.line > Kept + count ? hold.line - count : std::min(hold.line, Kept);
 }
 
 void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isWrite) {
   constexpr size_t MostItems = 8;
-  Line *line = lineAt(machine.where());
+  Line *line = currentLine();
   if (!line || line->items.size() >= MostItems || value.kind == Value::Kind::Unset || type.isTruth())
     return;
   Item &item = line->items.emplace_back(Item{std::move(name), value, type, isWrite});
@@ -121,10 +140,10 @@ void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isW
 }
 
 void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
-  Line *line =
-      primitive == ThreadPrimitive::End || primitive == ThreadPrimitive::Start || primitive == ThreadPrimitive::Holds
-          ? lineAt(machine.where())
-          : nullptr;
+  bool isShown = shownCalls.contains(last.thread);
+  bool needsLine = (primitive == ThreadPrimitive::End && shownCalls.insert(last.thread).second) ||
+                   primitive == ThreadPrimitive::Start || primitive == ThreadPrimitive::Holds;
+  Line *line = needsLine ? currentLine() : nullptr;
   if (primitive == ThreadPrimitive::Await)
     wait = {static_cast<Obstacle>(machine.operand(1).bits), machine.operand(2), machine.where()};
   if (primitive == ThreadPrimitive::Start && line) {
@@ -138,6 +157,8 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
   if (primitive != ThreadPrimitive::Holds || !line)
     return;
   Value lock = machine.operand(0);
+  if (isShown)
+    line->asides.push_back("wakes, and takes " + nameAt(lock));
   auto own = find_if(held, [&](const Hold &hold) { return hold.lock == lock && hold.thread == last.thread; });
   if (machine.operand(1).bits && own == held.end())
     held.push_back({lock, last.thread, line->thread, lines.size() - 1});
@@ -151,16 +172,17 @@ void TraceRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Thread)
     return runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
-    lineAt(machine.where());
+    currentLine();
   if (program.functions[instruction.function].isLibrary)
     return;
+  shownCalls.erase(last.thread);
   if (instruction.code == Code::Round)
     isLineOpen = false;
   if (instruction.code == Code::Write && !program.variables[instruction.constant].isHidden)
     add(program.variables[instruction.constant].name, machine.operand(0), instruction.type, /*isWrite=*/true);
   if (instruction.code != Code::Call || program.functions[instruction.constant].isLibrary)
     return;
-  lineAt(machine.where());
+  currentLine();
   for (auto [i, parameter] : enumerate(program.functions[instruction.constant].parameters))
     if (const Variable &variable = program.variables[parameter]; !variable.name.starts_with('#'))
       add(variable.name, machine.operand(i), variable.type, /*isWrite=*/true);
@@ -176,7 +198,7 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
            nameAt({pointerTo(place.object) + std::max(place.cell, 0)}, place.cell < 0),
            isWrite,
            mode >= AtomicRead,
-           textOf(machine.where()),
+           statementText(statementRange()),
            sourcePlaceOf(sources, machine.where()),
            {},
            {}};
@@ -196,11 +218,12 @@ void TraceRecorder::passed(PlaceId id, Value value, ScalarType type, bool isWrit
   const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
   const Variable *variable = object.variable == None ? nullptr : &program.variables[object.variable];
-  if ((variable && variable->isHidden) ||
-      program.isOpaqueCell(variable ? variable->layout : object.element, place.cell))
+  if ((variable && variable->isHidden) || program.isOpaqueCell(machine.places.layoutOf(object), place.cell))
     return;
   bool isOwn = variable && object.thread == last.thread && !place.isRacy;
-  if (isWrite || (!isOwn && (type.width != 8 || !program.functions[machine.instruction().function].isLibrary)))
+  if (isWrite && machine.instruction().code == Code::FillCell)
+    currentLine();
+  else if (isWrite || (!isOwn && (type.width != 8 || !program.functions[machine.instruction().function].isLibrary)))
     add(nameAt({pointerTo(place.object) + place.cell}), value, type, isWrite);
 }
 
@@ -208,7 +231,7 @@ void TraceRecorder::decided(bool isTrue) {
   const Instruction &instruction = machine.instruction();
   if (instruction.statement == None || program.functions[instruction.function].isLibrary)
     return;
-  if (Line *line = lineAt(machine.where()); line && instruction.code == Code::Branch) {
+  if (Line *line = currentLine(); line && instruction.code == Code::Branch) {
     line->text = isTrue ? "[" + textOf(line->range) + "]" : "[!(" + textOf(line->range) + ")]";
     isLineOpen = false;
   }
@@ -223,7 +246,7 @@ void TraceRecorder::narrowed(InputRange range, bool isNew) {
 }
 
 void TraceRecorder::failed() {
-  lineAt(machine.where());
+  currentLine();
   isMuted |= endsAtFault;
 }
 

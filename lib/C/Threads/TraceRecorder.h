@@ -64,7 +64,10 @@ private:
 
   void replay(Turn turn);
   void runsPrimitive(ThreadPrimitive primitive);
+  llvm::SMRange statementRange() const;
   Line *lineAt(llvm::SMRange range);
+  Line *currentLine() { return lineAt(statementRange()); }
+  void shorten();
   void add(std::string name, Value value, ScalarType type, bool isWrite);
   Run::Step stepOf(const Line &line) const;
 
@@ -75,6 +78,8 @@ private:
   Step last;
   std::vector<Line> lines;
   bool isLineOpen = false; ///< What happens next at the same text belongs to the last line.
+  size_t linesLeftOut = 0;
+  llvm::DenseSet<ThreadId> shownCalls; ///< These threads are in a call of the library that has its line.
   bool isMuted = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;
   llvm::StringMap<unsigned> started;

@@ -20,6 +20,7 @@ struct Value {
     Unset,
     Arbitrary, ///< It is an input that is known up to an interval, whose number is in `bits`.
     Time,      ///< It comes from a clock.
+    Ignored,   ///< The search does not keep this number. `bits` has the instruction that has computed it, or None.
     Row,       ///< `bits` has a row of the StateStore.
   };
   int64_t bits = 0;

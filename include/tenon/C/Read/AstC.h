@@ -115,6 +115,7 @@ struct CStruct {
   llvm::StringRef tag;
   llvm::ArrayRef<CDeclarator> members;
   llvm::ArrayRef<CAssertion> assertions;
+  bool hasRefusedMembers = false; ///< They are missing, which has been reported.
 };
 
 struct CDeclaration {

@@ -92,6 +92,7 @@ struct ObjectType {
     std::string name;
     TypeId type = None;
     int64_t cell = 0; ///< An array is followed by a cell that belongs to no member, so that running over it is seen.
+    int64_t byte = 0;
   };
   Kind kind = Kind::Void;
   ScalarType scalar;
@@ -316,6 +317,9 @@ struct Program {
   ScalarType cellType(const Variable &variable, int64_t cell) const {
     return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
   }
+  /// Where that cell begins, and the cell that begins at a byte, if one does. Neither number may be negative.
+  int64_t byteOfCell(TypeId type, int64_t cell) const;
+  std::optional<int64_t> cellAtByte(TypeId type, int64_t byte) const;
   /// Whether that cell is within a mutex or the like. The type may be None.
   bool isOpaqueCell(TypeId type, int64_t cell) const;
   /// Returns the name of a cell, such as `grid[1][2].x`.

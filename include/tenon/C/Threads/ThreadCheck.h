@@ -21,7 +21,8 @@ struct ThreadOptions {
   unsigned maxBlocks = 65536; ///< The living blocks of one type that one thread has allocated.
   bool hasSpurious = true;    ///< A wait may end without a signal, and a weak compare-exchange may fail for no reason.
   bool wantsCoverage = false;
-  /// Once a goal is violated or a run is cut off, the search goes on for at most so long.
+  /// Once a goal is violated or a run is cut off, the search goes on for at most so long. After a proof, it gets ten
+  /// times that.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
   std::vector<int64_t> samples = {}; ///< These are tried first for an input that has too many values.
 };

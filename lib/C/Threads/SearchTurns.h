@@ -1,0 +1,25 @@
+//===- SearchTurns.h - The exact search, and two with fewer numbers -------===//
+//
+// Most numbers of a program, such as its sums and the rounds of its loops, multiply its states and have no part in
+// races or deadlocks. So a long search takes turns with two that ignore them (see Precision). These can only prove
+// goals.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_THREADS_SEARCHTURNS_H
+#define TENON_LIB_C_THREADS_SEARCHTURNS_H
+
+#include "InterleavingSearch.h"
+
+namespace tenon::seq::threads {
+
+/// The goals that a search with fewer numbers has proved, with the size of that search.
+using Proofs = std::map<CheckKind, SearchStatistics>;
+
+/// Advances an exact search until its goals are decided in one way or the other, or a limit is reached.
+Proofs searchInTurns(InterleavingSearch &exact, const Machine &machine, const llvm::SourceMgr &sources,
+                     const Budget &budget);
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_SEARCHTURNS_H
