@@ -1,7 +1,7 @@
 // Words of later standards and of compilers are reported by their names, and what is around them as usual.
 // RUN: %tenon-error check %s 2>&1 | FileCheck %s --implicit-check-not=error:
-// CHECK: [[@LINE+1]]:1: error: `_Thread_local` is outside the subset of C
-_Thread_local int tl;
+// CHECK: [[@LINE+1]]:1: error: `_Alignas` is outside the subset of C
+_Alignas(8) int tl;
 // CHECK: [[@LINE+1]]:16: error: the attribute `weak` is outside the subset of C
 __attribute__((weak)) void na(void);
 // CHECK: [[@LINE+1]]:1: error: `__int128` is outside the subset of C

@@ -1378,9 +1378,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
   if (llvm::StringRef what = refusedLibrary(expr->name, program.hasThreads); !what.empty()) {
-    if (refusedFunctions.insert(expr->name).second)
-      diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
-                        what + " outside the subset of C: `" + expr->name + "`");
+    diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
+                      what + " outside the subset of C: `" + expr->name + "`");
     return None;
   }
   bool isClaim =

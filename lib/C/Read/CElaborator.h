@@ -315,7 +315,6 @@ private:
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
   llvm::DenseSet<TypeId> refusedStructs; ///< Their uses are not reported again.
-  llvm::StringSet<> refusedFunctions;
   std::map<const ast::CEnum *, Enumeration> enumerations;
   llvm::DenseMap<const ast::CType *, TypeId> aliases;
   Cases cases; ///< Of the innermost `switch`.

@@ -4,6 +4,7 @@
 
 #include "tenon/C/Read/ThreadPrimitives.h"
 
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -15,7 +16,8 @@ namespace {
 
 class FunctionCompiler {
 public:
-  FunctionCompiler(const Program &program, FunctionId id, Bytecode &out) : program(program), function(id), out(out) {}
+  FunctionCompiler(const Program &program, const BitVector &assigned, FunctionId id, Bytecode &out)
+      : program(program), assigned(assigned), function(id), out(out) {}
 
   void run() {
     const Function &source = program.functions[function];
@@ -89,6 +91,11 @@ private:
   }
 
   Register read(const Expr &node) {
+    // A parameter of the library always has a value, and needs no copy unless it changes.
+    if (const Function &own = program.functions[function];
+        own.isLibrary && is_contained(own.parameters, node.variable) && !assigned[node.variable] &&
+        !is_contained(program.pointedFunctions, function))
+      return registerOf(node.variable);
     if (isInRegister(node.variable))
       return produce(
           {.code = Code::Read, .from = {registerOf(node.variable)}, .constant = node.variable, .type = node.type});
@@ -405,6 +412,7 @@ private:
   }
 
   const Program &program;
+  const BitVector &assigned; ///< By variable.
   FunctionId function;
   Bytecode &out;
   Register registers = 0;
@@ -424,8 +432,12 @@ Bytecode compile(const Program &program) {
   Bytecode code;
   code.routines.resize(program.functions.size());
   code.statements.assign(program.stmts.size(), None);
+  BitVector assigned(program.variables.size());
+  for (const Expr &node : program.exprs)
+    if (node.op == Op::Assign)
+      assigned.set(node.variable);
   for (FunctionId id = 0; id < program.functions.size(); ++id)
-    FunctionCompiler(program, id, code).run();
+    FunctionCompiler(program, assigned, id, code).run();
   analyzeRegisters(code);
   return code;
 }

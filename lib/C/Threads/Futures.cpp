@@ -65,14 +65,18 @@ bool Futures::mayDisturb(size_t position, ArrayRef<Step> steps) const {
   return false;
 }
 
-Futures::Stubborn Futures::choose(const Outlook &outlook) {
+Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
   size_t count = outlook.threadCount();
   auto moves = [](const Step &step) { return step.end == Step::End::Moves; };
   BitVector movers(count), tried(count);
   for (size_t position = 0; position < count; ++position)
     movers[position] = any_of(outlook.stepsOf(position), moves);
   Stubborn best{movers, std::nullopt};
-  for (size_t key = 0, fewest = movers.count(); key < count && fewest > 1; ++key) {
+  size_t first = 0;
+  while (byNumber && first < count && outlook.stepsOf(first).front().thread > outlook.stepsOf(count - 1).front().thread)
+    ++first;
+  for (size_t i = 0, fewest = movers.count(); i < count && fewest > 1; ++i) {
+    size_t key = (first + i) % count;
     if (!all_of(outlook.stepsOf(key), moves))
       continue;
     BitVector members(count);

@@ -30,7 +30,9 @@ public:
     std::optional<size_t> key; ///< This one is sure to move. There is none if the set has all threads that can.
   };
   /// A set with the fewest threads that can move. learn() must have seen this outlook last.
-  Stubborn choose(const Outlook &outlook);
+  /// Among equal ones it takes that of the outlook's first thread, which makes runs easy to read. With `byNumber` it
+  /// takes that of the least thread, so that runs which have parted come together again.
+  Stubborn choose(const Outlook &outlook, bool byNumber);
 
 private:
   struct Point {

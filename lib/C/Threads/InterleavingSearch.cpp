@@ -100,7 +100,8 @@ void InterleavingSearch::expand(uint32_t node) {
   };
   if (!examine(nodes[node].state, nodes[node].turn.thread, path))
     return;
-  Futures::Stubborn stubborn = futures.choose(outlook);
+  Futures::Stubborn stubborn =
+      futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = 0;
   auto takeSteps = [&] {
     for (unsigned position : stubborn.threads.set_bits()) {

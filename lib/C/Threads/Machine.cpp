@@ -41,9 +41,10 @@ FunctionId Machine::functionAt(Value pointer) const {
 //===-- Between steps -----------------------------------------------------===//
 
 Machine::Frame Machine::newFrame(FunctionId function) {
-  size_t base = frames.empty() ? 0 : frames.back().base + code.routines[instruction().function].registers;
-  registers.resize(std::max(registers.size(), base + code.routines[function].registers));
-  return {code.routines[function].entry, base};
+  size_t first = frames.empty() ? 0 : frames.back().base + code.routines[instruction().function].registers;
+  if (size_t needed = first + code.routines[function].registers; needed > registers.size())
+    registers.resize(needed);
+  return {code.routines[function].entry, first};
 }
 
 void Machine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
@@ -140,6 +141,8 @@ void Machine::runNext(Step &result) {
   resume(store.at(before, places.frames(self)));
   while (!isOver) {
     const Instruction &next = instruction();
+    running = &next;
+    base = frames.back().base;
     if (choicesMade && !atomicDepth && mustPauseBefore(next))
       break;
     ++instructionsRun;

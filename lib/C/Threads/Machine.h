@@ -63,7 +63,7 @@ public:
 
   // These tell an observer about the step at work.
   llvm::ArrayRef<Frame> calls() const { return frames; }
-  Value operand(size_t position) const { return registers[frames.back().base + instruction().from[position]]; }
+  Value operand(size_t position) const { return registers[base + running->from[position]]; }
   const Instruction &instruction() const { return code.instructions[frames.back().at]; }
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   llvm::SMRange sourceOf(Address address) const;
@@ -145,7 +145,10 @@ private:
   Value floating(const Expr &node, ScalarType from, int64_t a, int64_t b);
   Value arithmetic(const Expr &node, int64_t a, int64_t b);
   /// The operand at a position as a number, or as a truth value. That may need a choice, or cut the run off.
-  int64_t number(size_t position);
+  int64_t number(size_t position) {
+    return operand(position).kind == Kind::Number ? operand(position).bits : asNumber(position);
+  }
+  int64_t asNumber(size_t position);
   bool isTrue();
   ScalarType effective(ScalarType type) const { return program.isMath && type.width > 1 ? ScalarType::wide() : type; }
 
@@ -171,6 +174,8 @@ private:
   Step *step = nullptr;
   std::vector<Frame> frames;
   std::vector<Value> registers;
+  const Instruction *running = nullptr; ///< This and `base` are those of the last frame when the instruction has begun.
+  size_t base = 0;
   std::vector<uint32_t> useOfPlace; ///< A position in Step::uses, which counts only if that use is of this place.
   unsigned atomicDepth = 0, rounds = 0;
   bool isOver = false;

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-int64_t Machine::number(size_t position) {
+int64_t Machine::asNumber(size_t position) {
   if (operand(position).kind == Kind::Arbitrary)
     pick(position);
   Value value = operand(position);
@@ -42,7 +42,13 @@ std::optional<Value> Machine::ignore(const Expr &node) {
   if (!isOfInput && (kept[here] || (!computes && a.kind != Kind::Ignored && b.kind != Kind::Ignored)))
     return std::nullopt;
   hasIgnored = true;
-  mayHideFault |= options.checkUndefined;
+  ScalarType from = program.expr(node.operands[0]).type;
+  bool isTotal =
+      is_contained({Op::BitAnd, Op::BitOr, Op::BitXor}, node.op) || (node.op <= Op::Multiply && !node.type.isSigned);
+  if (computes && !from.isFloat && a.kind == Kind::Number && b.kind == Kind::Number)
+    arithmetic(node, node.op == Op::Negate ? 0 : a.bits, b.bits);
+  else
+    mayHideFault |= options.checkUndefined && (from.isFloat ? node.op == Op::Convert : computes && !isTotal);
   return Value{isOfInput ? None : here, Kind::Ignored};
 }
 

@@ -15,7 +15,7 @@ CONSTRUCTS = [
     "int f{n}(int x, ...) {{ return x; }}",
     "int (*f{n})(int);",
     "__int128 t{n};",
-    "int f{n}(a) int a; {{ return (union s){{ 1 }}.x; }}",
+    "int f{n}(a) int a; {{ return (union s{n}){{ 1 }}.x; }}",
     "int f{n}(int x) {{ return ({{ x; }}); }}",
     "int f{n}(int x) {{ struct {{ unsigned a : 3; }} b; return 0; }}",
     "int f{n}(int x) {{ return sizeof(union s{n}); }}",

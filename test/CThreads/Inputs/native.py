@@ -103,18 +103,32 @@ def run(*command, check=True):
     return subprocess.run([str(word) for word in command], cwd=folder, capture_output=True, text=True, check=check)
 
 
+def check(text, *options):
+    (folder / "one.c").write_text(HEAD + text)
+    report = json.loads(run(tenon, "check", "one.c", "--no-spurious", "--format=json", *options, check=False).stdout)
+    return [result["verdict"] for result in report["results"]], report
+
+
+def compare_coarse_searches(seed, text, race, deadlock):
+    """No value that the exact search tries gets to the program, so only those that ignore numbers can prove a goal."""
+    tail = f"void finish(long n) {{}}\nint main(void) {{ if (nondet_int() / 2 == 1000) program{seed}(0); }}\n"
+    verdicts, _ = check(text + tail)
+    if verdicts[1:] != ["unknown" if is_violated else "holds" for is_violated in (race, deadlock)]:
+        sys.exit(f"seed {seed}, in {folder}/one.c: {verdicts} for race {race} and deadlock {deadlock}")
+
+
 def compare(seed, text, position):
     *outcomes, race, deadlock = map(int, run("./scheduled", position).stdout.split())
     # An outcome that only Tenon has fails the assertion, and one that it misses is a statement that never runs.
     tests = "".join(f"  if (outcome == {outcome}) exit(0);\n" for outcome in sorted(set(outcomes)))
     tail = f"void finish(long outcome) {{\n{tests}  assert(0);\n}}\nint main(void) {{ program{seed}(0); }}\n"
-    (folder / "one.c").write_text(HEAD + text + tail)
-    report = json.loads(run(tenon, "check", "one.c", "--coverage", "--no-spurious", "--format=json", check=False).stdout)
-    verdicts = [result["verdict"] for result in report["results"]]
+    verdicts, report = check(text + tail, "--coverage")
     wanted = ["violated" if is_violated else "holds" for is_violated in (False, race, deadlock)]
     missed = [gap["text"] for gap in report["coverage"][0]["unreached"] if gap["definition"] == "finish"]
     if verdicts != wanted or missed != ["assert(0);" if outcomes else "finish"]:
         sys.exit(f"seed {seed}, in {folder}/one.c: {verdicts} instead of {wanted}, and never run: {missed}")
+    if seed % 4 == 0:
+        compare_coarse_searches(seed, text, race, deadlock)
     tally.update(programs=1, races=race, deadlocks=deadlock, outcomes=len(set(outcomes)))
     if has_sanitizer and not deadlock and "data race" in run("./sanitized", position, check=False).stderr:
         tally.update(reports=1)
