@@ -157,6 +157,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
   if (text.empty() || (!isLibrary && expr->name.starts_with("__thread_")))
     return std::nullopt;
   Instance made;
+  made.isUsed = !discarded.contains(expr) && StringRef(text).contains("__is_used");
   if (StringRef(text).contains("struct T")) {
     TypeId first = expr->operands.empty() ? typeFor({}) : typeOf(expr->operands[0]);
     if (first == None)

@@ -128,7 +128,7 @@ int pthread_mutex_init(int *m, int *attributes) {
   m[KIND] = attributes ? *attributes : 0;
   return 0;
 }
-int pthread_mutex_destroy(int *m) { __begin(); int owner = m[OWNER]; __end(); return owner ? EBUSY : 0; }
+int pthread_mutex_destroy(int *m) { return __is_used() && atomic_load(m + OWNER) ? EBUSY : 0; }
 int __thread_lock(int *m, int busy) {
   __begin();
   int owner = m[OWNER], result = 0;
