@@ -64,6 +64,8 @@ public:
     return all;
   }
 
+  std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
+
 private:
   using Kind = ir::Stmt::Kind;
   using Cause = FailureCauses::Cause;
@@ -142,6 +144,19 @@ private:
                                                      : terms.make(term->op(), operands, term->sort());
   }
 
+  void noteAccess(PlaceAccess access, Way &way) {
+    Term isReached = terms.andOf(way.now.guard);
+    bool isEarly = !access.isWrite && (!way.step.communication || isNamed(*way.step.communication));
+    // A partner may store before this way begins, and a step may go on beyond a range.
+    if (!isEarly || needsPartner || way.overflow)
+      addAccesses(way.step.action.accesses, access, isReached, terms);
+    if (!isEarly)
+      return;
+    access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
+    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.overflow)});
+    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+  }
+
   Term valueOf(const ir::Expr &expression, Way &way) {
     DefinedTerm lowered = expressions.lower(expression);
     if (!problem)
@@ -154,6 +169,10 @@ private:
       addCauses(way, cause);
     }
     auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
+    for (PlaceAccess &access : expressions.accessesOf(expression)) {
+      access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
+      noteAccess(std::move(access), way);
+    }
     check(way, substituted(withinRanges(lowered.defined), way, done));
     return substituted(withinRanges(lowered.value), way, done);
   }
@@ -263,6 +282,7 @@ private:
   /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
   Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
     earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
+    SaveAndRestore withheld(withheldFailure, earlierFailure);
     return simplified(valueOf(condition, way));
   }
 
@@ -546,6 +566,7 @@ private:
     ArrayRef<Cause> causes = other.step.action.causes.all;
     auto firstNew = std::ranges::mismatch(way.step.action.causes.all, causes, {}, &Cause::condition, &Cause::condition);
     addCauses(way, {firstNew.in2, causes.end()});
+    addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
   }
 
   /// Those that leave by `arrived` go on from here.
@@ -801,6 +822,7 @@ private:
   TermContext &terms;
   mutable RangeSimplifier ranges{variables, terms};
   Term never = terms.boolean(false);
+  Term withheldFailure = never; ///< What evaluateBranch() has taken from the way at work.
   std::optional<Diagnostic> &problem;
   DataTerms expressions;
   DenseMap<std::pair<Term, Term>, Term> elements;
@@ -820,7 +842,8 @@ FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
   return {FailureCauses::Kind::Assertion, nullptr, assertion.range};
 }
 
-DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes) {
+DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes,
+                         std::vector<PlaceAccess> &reads) {
   std::vector<ProgramVariable> variables = outer.variables;
   auto first = static_cast<VariableId>(variables.size());
   DenseMap<const ir::Variable *, VariableId> own;
@@ -837,7 +860,10 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
   auto idOf = [&](const ir::Variable &variable) {
     return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
   };
-  return AtomicRunner({variables, first, first, idOf}, outer.terms, outer.problem).compute(computation, causes);
+  AtomicRunner runner({variables, first, first, idOf}, outer.terms, outer.problem);
+  DefinedTerm result = runner.compute(computation, causes);
+  reads = std::move(runner.earlyReads);
+  return result;
 }
 
 /// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
@@ -856,7 +882,8 @@ static BitVector elasticVariablesOf(const ComponentModel &component) {
 
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges) {
+                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges,
+                                    std::vector<PlaceAccess> *reads) {
   BitVector elastic = defersRanges ? elasticVariablesOf(component) : BitVector();
   auto own = static_cast<VariableId>(component.variables.size()),
        state = own + static_cast<VariableId>(component.shared.size());
@@ -879,11 +906,14 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
       if (problem || (withHalves && own == state) || (withConstants && !picks))
         continue;
       obstacle.reset();
-      auto all = AtomicRunner({variables, own, state, idOf, model.channels, defersRanges ? &elastic : nullptr}, terms,
-                              obstacle)
-                     .steps(pieces, withHalves, withConstants);
-      if (!obstacle)
-        return all;
+      AtomicRunner runner({variables, own, state, idOf, model.channels, defersRanges ? &elastic : nullptr}, terms,
+                          obstacle);
+      std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
+      if (obstacle)
+        continue;
+      if (reads)
+        addAccesses(*reads, runner.earlyReads, terms.boolean(true), terms);
+      return all;
     }
   problem = obstacle;
   return {};

@@ -26,14 +26,16 @@ struct AtomicStep {
 FailureCauses::Cause causeOf(const ir::Stmt &assertion);
 
 /// The value of an ir::Op::Do among the variables of `outer`, which also gets the problem if there is one.
-DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes);
+DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes,
+                         std::vector<PlaceAccess> &reads);
 
 /// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
 /// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared
-/// variable, or if a loop has no bound.
+/// variable, or if a loop has no bound. It adds to `reads` what belongs into ProgramLocation::reads.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges);
+                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges,
+                                    std::vector<PlaceAccess> *reads = nullptr);
 
 } // namespace tenon
 

@@ -124,6 +124,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
       draft.transitions.push_back(std::move(transition));
     }
   }
+  draft.location.reads = std::exchange(transitions.reads, {});
   return draft;
 }
 

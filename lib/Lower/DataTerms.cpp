@@ -96,9 +96,17 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
     return {termOfMark(OrderMark::NeedsOrder, terms)};
   case ir::Op::Fail:
     return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
+  case ir::Op::Touch: {
+    PlaceAccess access{e.site, e.field != 0, terms.boolean(true), lower(e.operand(0)).value};
+    touched[&e] = {access};
+    return {terms.boolean(true), terms.boolean(true)};
+  }
   case ir::Op::Do: {
     FailureCauses causes;
-    DefinedTerm result = computedTerm(e, *this, causes);
+    std::vector<PlaceAccess> reads;
+    DefinedTerm result = computedTerm(e, *this, causes, reads);
+    if (!reads.empty())
+      touched[&e] = std::move(reads);
     for (const FailureCauses::Cause &cause : causes.all) {
       llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
                             : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"

@@ -33,6 +33,8 @@ public:
   DefinedTerm lower(const ir::Expr &e);
   /// For each failure with a text that an expression may meet, the condition under which it meets only that one.
   std::vector<FailureCauses::Cause> namedFailures(const ir::Expr &e);
+  /// What an expression that has been lowered touches, up to its first failure (Touches.cpp).
+  std::vector<PlaceAccess> accessesOf(const ir::Expr &e);
   /// That an index is inside of an array.
   Term isInside(Term index, const Sort &array);
 
@@ -51,11 +53,17 @@ private:
   Term unlessIgnored(llvm::StringRef failure, Term defined);
   Term apply(const ir::Expr &e, llvm::ArrayRef<Term> operands);
   Term applyCount(const ir::Expr &e, Term base, Term count);
+  std::vector<PlaceAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
   std::vector<llvm::StringRef> failures; ///< Those that have been lowered so far.
   llvm::StringRef ignoredFailure;
+  /// It is empty until something with a Touch is lowered.
+  llvm::DenseMap<const ir::Expr *, std::vector<PlaceAccess>> touched;
 };
+
+/// Adds accesses that happen only under a condition. Those that differ in nothing but their conditions become one.
+void addAccesses(std::vector<PlaceAccess> &list, llvm::ArrayRef<PlaceAccess> more, Term condition, TermContext &terms);
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
 VariableIds variablesOfLeaves(const SystemModel &system);

@@ -229,7 +229,8 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, defersRanges)) {
+  for (AtomicStep &step :
+       atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, defersRanges, &reads)) {
     if (path.onlyFails && !step.action.defined)
       continue;
     if (path.onlyFails)

@@ -20,7 +20,8 @@ public:
   /// This is a StepFinder::WaysOut.
   std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
-  bool defersRanges = false; ///< As in ProgramOptions.
+  bool defersRanges = false;      ///< As in ProgramOptions.
+  std::vector<PlaceAccess> reads; ///< of() adds what belongs into ProgramLocation::reads.
 
 private:
   bool isPlain(const ControlEdge &edge) const;

@@ -76,6 +76,12 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
   return true;
 }
 
+void noteMemories(ProgramTransition &step, const ProgramSystem &system) {
+  for (VariableId id : sharedVariablesOf(step.action, system.variables))
+    if (uint32_t memory = system.variables[id].component; !is_contained(step.memories, memory))
+      step.memories.insert(lower_bound(step.memories, memory), memory);
+}
+
 void gatherVariables(ProgramSystem &system) {
   StringMap<VariableId> shared;
   std::vector<VariableId> offsets;
@@ -99,11 +105,16 @@ void gatherVariables(ProgramSystem &system) {
       ids.push_back(variable.isShared ? shared.at(variable.name) : offset + static_cast<VariableId>(ids.size()));
     if (!isUser && (offset == 0 || ids.empty()))
       continue;
+    for (ProgramLocation &location : program.locations)
+      for (PlaceAccess &read : location.reads)
+        read.rewrite([&](Term term) {
+          return system.terms->substitute(
+              term, [&](VariableId id) { return system.terms->variable(ids[id], system.variables[ids[id]].sort); });
+        });
     for (ProgramTransition &step : program.transitions) {
       step.action.renumber(*system.terms, [&](VariableId id) { return ids[id]; });
-      for (VariableId id : isUser ? sharedVariablesOf(step.action, system.variables) : std::vector<VariableId>())
-        if (uint32_t memory = system.variables[id].component; !is_contained(step.memories, memory))
-          step.memories.insert(lower_bound(step.memories, memory), memory);
+      if (isUser)
+        noteMemories(step, system);
     }
   }
 }

@@ -13,6 +13,9 @@ namespace tenon {
 /// and has none. The time is linear in the steps times the partners of each.
 bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics);
 
+/// Adds the memories that its action uses to those of a transition.
+void noteMemories(ProgramTransition &step, const ProgramSystem &system);
+
 } // namespace tenon
 
 #endif // TENON_LIB_LOWER_SYSTEMMEMORY_H

@@ -13,6 +13,8 @@ namespace tenon {
 /// The condition on the variables and inputs of an action under which it takes the monitor to ERROR.
 static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
+  if (!system.monitor)
+    return terms.boolean(false);
   std::vector<Term> message, ways;
   if (action.kind == ActionKind::Write)
     message = action.sent;
@@ -28,8 +30,7 @@ static Term hitsTarget(const ProgramAction &action, const ProgramSystem &system)
   return terms.orOf(ways);
 }
 
-/// Makes an action wait unless the condition, which may be null, holds.
-static void require(ProgramAction &action, Term condition, TermContext &terms) {
+void addGuard(ProgramAction &action, Term condition, TermContext &terms) {
   if (!condition || condition == terms.boolean(true))
     return;
   Term &guard = mentionsInputs(condition) ? action.guardAfter : action.guard;
@@ -42,12 +43,12 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
   bool checksRanges = action.isCompound;
   for (const ProgramAction::Store &store : action.stores)
     if (const ProgramVariable &target = system.variables[store.variable]; target.low && !checksRanges) {
-      require(action, withinRange(terms, target, store.value, store.index != nullptr), terms);
+      addGuard(action, withinRange(terms, target, store.value, store.index != nullptr), terms);
       action.isCompound = true;
     }
-  require(action, std::exchange(action.defined, nullptr), terms);
-  require(action, std::exchange(action.definedAfter, nullptr), terms);
-  require(action, std::exchange(action.fits, nullptr), terms);
+  addGuard(action, std::exchange(action.defined, nullptr), terms);
+  addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
+  addGuard(action, std::exchange(action.fits, nullptr), terms);
   action.causes = {};
   for (ProgramAction &half : action.halves)
     blockFailuresOf(half, system);
@@ -63,22 +64,28 @@ void suitToMonitor(ProgramSystem &system) {
     return;
   for (ProgramTransition &transition : system.monitor->program.transitions)
     blockFailuresOf(transition.action, system);
+  if (is_contained(ArrayRef<Location>(initialPlace(system)).drop_back(),
+                   ErrorLocation)) { // The system has no run at all.
+    system.monitor->program.transitions.clear();
+    system.monitor->program.events.clear();
+  }
+  blockFailures(system);
+}
+
+void blockFailures(ProgramSystem &system) {
   for (Program &program : system.components) {
-    if (program.initial == ErrorLocation) { // The system has no run at all.
+    if (program.initial == ErrorLocation) {
       program.initial = static_cast<Location>(program.locations.size());
       program.locations.emplace_back().name = "Failed";
-      Program &monitor = system.monitor->program;
-      monitor.transitions.clear();
-      monitor.events.clear();
     }
     for (ProgramTransition &transition : program.transitions) {
       blockFailuresOf(transition.action, system);
       if (transition.to != ErrorLocation)
         continue;
       Term hits = hitsTarget(transition.action, system);
-      require(transition.action, hits, *system.terms);
+      addGuard(transition.action, hits, *system.terms);
       if (!transition.action.halves.empty())
-        require(transition.action.halves.back(), hits, *system.terms);
+        addGuard(transition.action.halves.back(), hits, *system.terms);
       if (hits == system.terms->boolean(false))
         transition.to = transition.from;
     }

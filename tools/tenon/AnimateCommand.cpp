@@ -743,6 +743,9 @@ Error Console::loadViolation(StringRef text) {
     howViolated = "it is in ERROR";
   }
   showTrace();
+  if (!run.race.empty())
+    for (const std::string &line : run.describeEnding(/*complete=*/true))
+      os << "  " << line << '\n';
   return Error::success();
 }
 

@@ -282,7 +282,8 @@ cl::opt<std::string> componentName("component", cl::desc("The component to find 
                                    cl::cat(category));
 cl::opt<std::string> propertyName(
     "property",
-    cl::desc("The property that must hold; verify and repair also take deadlockfree, errorfree and stuckfree"),
+    cl::desc(
+        "The property that must hold; verify and repair also take deadlockfree, errorfree, stuckfree and racefree"),
     cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
     cl::cat(category));
 ChoiceOption<InterfaceOptions::Method> interfaceMethod(

@@ -18,9 +18,15 @@ namespace tenon {
 /// transitions keep their numbers, so that each run is one of the system as it was. The time is linear.
 void suitToMonitor(ProgramSystem &system);
 
-/// Does the same for a network, without priority, that `property` is to watch, and for its operands. States keep their
-/// numbers. A component with data may still fail in an action of the target, because its LTS does not tell that from
-/// doing the action.
+/// Makes each step impossible that would go to ERROR, unless it takes the monitor there, too.
+void blockFailures(ProgramSystem &system);
+
+/// Makes an action wait unless the condition, which may be null, holds. Its halves stay as they are.
+void addGuard(ProgramAction &action, Term condition, TermContext &terms);
+
+/// Blocks the failures of a network, without priority, that `property` is to watch, and of its operands. States keep
+/// their numbers. A component with data may still fail in an action of the target, because its LTS does not tell that
+/// from doing the action.
 void blockFailures(Network &network, const Lts &property, llvm::MutableArrayRef<Operand> operands = {});
 
 } // namespace tenon

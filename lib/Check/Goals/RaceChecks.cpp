@@ -1,11 +1,49 @@
 //===- RaceChecks.cpp - Freedom from data races ---------------------------===//
+//
+// To the engines, this is a question about the safety of another system (Lower/RaceSystem.h).
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Check/Goals/Checker.h"
 
+#include "tenon/Check/Runs/RaceRuns.h"
+
+using namespace llvm;
+
 namespace tenon {
 
-void Checker::checkRaces(const Question &question, std::optional<DefinitionRef>) {
-  addUnknown(question, CheckKind::Race, "", "no engine looks for the races of a model");
+/// The answer where the code alone rules a race out.
+static Answer holdsWithoutSearch(std::string reason) {
+  Answer result;
+  result.kind = CheckKind::Race;
+  result.verdict = Verdict::Holds;
+  result.reason = std::move(reason);
+  return result;
+}
+
+void Checker::checkRaces(const Question &question, std::optional<DefinitionRef> definition) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (!data)
+    return add(question, holdsWithoutSearch("it has no shared variables"));
+  if (const Engine *engine = question.method.engine; engine && engine->input == Engine::Input::Source)
+    return fallBack(question, definition, engine->refusal(createStringError("a race is about the whole system")));
+  Lowered<ProgramSystem> lowered = lowerWithAccesses(*data, lowering);
+  if (!lowered)
+    return addLimit(question, lowered.failure());
+  auto programs = std::make_shared<const ProgramSystem>(std::move(*lowered));
+  RaceSystem probed = raceSystemOf(*programs);
+  if (!probed.hasClaims && !options.certify)
+    return add(question, holdsWithoutSearch("no two accesses conflict"));
+  Task task = taskFor(question, SafetyAim());
+  task.programs = &probed.programs;
+  task.engines = options.engines.get();
+  Answer result = safetyResult(task, decide(task), /*isDeadlock=*/false);
+  result.kind = CheckKind::Race;
+  result.property.clear();
+  result.evidence = {}; // An invariant would speak of the claims.
+  if (result.counterexample)
+    result.counterexample = runToRace(*result.counterexample, std::move(probed), programs, lowering);
+  add(question, std::move(result));
 }
 
 } // namespace tenon

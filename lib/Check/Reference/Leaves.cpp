@@ -2,6 +2,7 @@
 
 #include "Leaves.h"
 
+#include "Races.h"
 #include "Steps.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -48,6 +49,8 @@ private:
     if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
       return atStartOrFinish(thread, scene);
     Ways ways = machineAt(thread, scene, memory).step();
+    if (scene.notesAccesses)
+      addReadsOfNamedSteps(ways);
     Prospect prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
     prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);

@@ -32,6 +32,16 @@ void Machine::noteAccess(const Place &place, bool isWrite) {
     found->reads.push_back(accesses.back());
 }
 
+void addReadsOfNamedSteps(Ways &ways) {
+  for (const Machine &machine : ways.waiting) {
+    if (ways.missing || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
+      continue;
+    Ways rest = machine.resume({});
+    append_range(ways.reads, rest.reads);
+    ways.missing = rest.missing;
+  }
+}
+
 static bool areInConflict(const Access &a, const Access &b) {
   return a.cell.name == b.cell.name && (a.isWrite || b.isWrite) && !(a.isAtomic && b.isAtomic) &&
          all_of(zip(a.cell.path, b.cell.path), [](auto pair) { return std::get<0>(pair) == std::get<1>(pair); });

@@ -7,6 +7,9 @@
 
 namespace tenon::reference {
 
+/// The name of a `step` is no partner, so what comes behind it belongs to Ways::reads, too.
+void addReadsOfNamedSteps(Ways &ways);
+
 /// Whether the state with these prospects and steps is a data race. The time is quadratic in their accesses.
 bool isRace(llvm::ArrayRef<Prospect> prospects, llvm::ArrayRef<Meeting> meetings);
 

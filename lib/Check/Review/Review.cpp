@@ -120,8 +120,8 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
     warnOfMaskedFaults(system, result, lowering, options);
     subject.hasUncheckedError = question.goal && warnOfUncheckedError(system, result, lowering, options);
   }
-  if (subject.hasUncheckedError && result && result->kind == CheckKind::Deadlock && result->verdict == Verdict::Holds &&
-      result->reason.empty())
+  if (subject.hasUncheckedError && result && is_contained({CheckKind::Deadlock, CheckKind::Race}, result->kind) &&
+      result->verdict == Verdict::Holds && result->reason.empty())
     result->reason = EndsInError;
 }
 

@@ -4,6 +4,7 @@
 
 #include "Waits.h"
 
+#include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Front/Sema/ComponentSource.h"
 #include "tenon/Lower/StateNames.h"
@@ -151,16 +152,21 @@ static bool isOnlyHeld(const Run &run, const Run::Leaf &leaf) {
          any_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].resource == leaf.name; });
 }
 
+std::vector<std::string> describeAccess(const Run::Access &access, const Run &run) {
+  std::vector<std::string> lines{run.shown(access.thread) + (access.isWrite ? " writes " : " reads ") + access.place +
+                                 (access.isAtomic ? " atomically" : "") + atPlace(access.source) +
+                                 (access.statement.empty() ? "" : " in `" + access.statement + "`") + ", and holds " +
+                                 (access.locks.empty() ? "no lock" : join(access.locks, ", "))};
+  for (const std::string &call : access.calls)
+    lines.push_back("in " + call);
+  return lines;
+}
+
 static std::vector<std::string> describeRace(const Run &run) {
   std::vector<std::string> lines{"in the race:"};
-  for (const Run::Access &access : run.race) {
-    lines.push_back("  " + run.shown(access.thread) + (access.isWrite ? " writes " : " reads ") + access.place +
-                    (access.isAtomic ? " atomically" : "") + atPlace(access.source) +
-                    (access.statement.empty() ? "" : " in `" + access.statement + "`") + ", and holds " +
-                    (access.locks.empty() ? "no lock" : join(access.locks, ", ")));
-    for (const std::string &call : access.calls)
-      lines.push_back("    in " + call);
-  }
+  for (const Run::Access &access : run.race)
+    for (auto [number, line] : enumerate(describeAccess(access, run)))
+      lines.push_back((number == 0 ? "  " : "    ") + line);
   return lines;
 }
 

@@ -5,6 +5,7 @@
 #include "UnsetLocals.h"
 
 #include "tenon/IR/Passes/Builtins.h"
+#include "tenon/IR/Passes/RecordedPorts.h"
 
 using namespace llvm;
 
@@ -56,8 +57,14 @@ bool ComponentChecker::compile() {
       analyzer.options.afterPass(unit, model);
   };
   show();
-  if (!runPasses(unit, {diagnostics, model.labels.get(), &ownPorts}, show))
+  auto recorded = unit.shared.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
+  if (!runPasses(unit,
+                 {diagnostics, model.labels.get(), recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts)},
+                 show))
     return false;
+  if (recorded)
+    recorded->detach();
+  component.ports = std::move(recorded);
   ownPorts.finish();
   adoptCode(component, std::move(unit));
   summarize(component, model);

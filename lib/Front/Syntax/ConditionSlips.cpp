@@ -217,7 +217,7 @@ void SyntaxErrorReporter::reportGoalWord(size_t i) {
   }
   std::string meant = isFirst ? suggestion(text(i), Before) : suggestion(text(i), Between);
   std::replace(meant.begin(), meant.end(), '\'', '`');
-  error(i, (isFirst ? "expected the name of a system, `deadlockfree`, `errorfree` or `stuckfree`, found "
+  error(i, (isFirst ? "expected the name of a system, `deadlockfree`, `errorfree`, `stuckfree` or `racefree`, found "
                     : "expected `satisfies`, `reaches`, `refines` or `simulates`, found ") +
                quoted(i) + meant)
       .note("a check is written `check S;`, `check S satisfies P;`, `check S reaches a;`, `check P refines Q;`, `check "

@@ -18,6 +18,8 @@ Effects effectsOf(const Expr &e) {
     all.add({Effects::ReadsOwn});
   if (isBinder(e.op)) // Its body runs several times.
     all.add({Effects::Binds, e.operand(1).effects.accesses});
+  if (e.op == Op::Touch)
+    all.add({Effects::ReadsShared});
   if (e.op == Op::Invoke)
     all.add({Effects::Acts | Effects::Calls, 1});
   if (e.op == Op::Do)

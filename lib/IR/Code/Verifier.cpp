@@ -131,6 +131,7 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::ToReal:
   case Op::ToBits:
   case Op::ToEnum:
+  case Op::Touch:
     return e.operand(0).type == DataType();
   case Op::ToInt:
   case Op::Size:

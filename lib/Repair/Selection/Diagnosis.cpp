@@ -332,7 +332,7 @@ private:
 
 std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &violation, Lowering &lowering,
                                   const RepairSettings &settings) {
-  if (!violation.counterexample || violation.kind == CheckKind::Reachability)
+  if (!violation.counterexample || is_contained({CheckKind::Reachability, CheckKind::Race}, violation.kind))
     return {};
   std::vector<std::string> sentences;
   if (std::optional<Run> failing = withAllCopies(*violation.counterexample, lowering.theBudget()))

@@ -64,7 +64,7 @@ Error FaultyModel::prepare(const Answer *known) {
   for (const Aim &aim : aims)
     if (aim.before == Verdict::Violated)
       regret.allowFor(aim.question);
-  if (failsByStep(question))
+  if (failsByStep(question) || question.kind == Goal::Kind::RaceFree)
     regret.findRace(question);
   if (std::optional<EditWords> words =
           expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {

@@ -138,6 +138,10 @@ void Regret::allowFor(const RepairQuestion &violated) {
 }
 
 void Regret::findRace(const RepairQuestion &violated) {
+  if (violated.kind == Goal::Kind::RaceFree) {
+    isRace = true;
+    return;
+  }
   std::unique_ptr<StateSpace> space = spaceFor(violated.system, violated.property, faulty.lowering());
   if (!space || space->threads.size() < 2)
     return;

@@ -54,6 +54,9 @@ public:
                                   ? " violates " + faulty.question.property
                                   : " comes to ERROR in " + run->culprit) +
                              " after " + faulty.describeSteps(*run));
+      else if (run && !run->race.empty())
+        result.why.push_back(faulty.question.system + " has a data race on " + run->race.front().place +
+                             (run->trace.empty() ? " at its start" : " after " + faulty.describeSteps(*run)));
     }
     for (const ast::Definition *definition : words->editable)
       result.editable.push_back(nameOf(*definition).str());

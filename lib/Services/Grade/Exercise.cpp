@@ -590,6 +590,8 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
     mark.endWith("it is stuck");
   else if (result->kind == CheckKind::Stuck)
     mark.endWith("a thread is stuck for ever");
+  else if (result->kind == CheckKind::Race)
+    mark.endWith("two threads are in a data race");
   else if (result->kind == CheckKind::Reachability)
     mark.reason = "no run should get there";
   else if (run->condition)

@@ -19,7 +19,8 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
 bool looksInside(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
-  return goal.kind == Goal::Kind::StuckFree || goal.fairness == Goal::Fairness::Weak || !goal.mapping.empty() ||
+  return goal.kind == Goal::Kind::StuckFree || goal.kind == Goal::Kind::RaceFree ||
+         goal.fairness == Goal::Fairness::Weak || !goal.mapping.empty() ||
          (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
 }
 

@@ -5,6 +5,7 @@
 #include "Lanes.h"
 #include "StateCells.h"
 
+#include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Check/Runs/Receipts.h"
 #include "tenon/Check/Runs/Stepping.h"
@@ -76,6 +77,11 @@ static void writeSteps(const Run &run, json::OStream &json) {
   if (!run.culprit.empty())
     json.attribute("culprit", utf8(run.culprit));
   writeNames(json, "ending", run.describeEnding(/*complete=*/true));
+  if (!run.race.empty())
+    writeObjects(json, "race", run.race, [&](const Run::Access &access) {
+      json.attribute("thread", utf8(access.thread));
+      json.attribute("text", utf8(join(describeAccess(access, run), "; ")));
+    });
   writeNames(json, "starving", run.starving);
   if (!run.shortNames.empty())
     json.attributeObject("short_names", [&] {

@@ -96,6 +96,7 @@ const checks = [
   ['invariant Alone = !(t[0].in && t[1].in);', 'invariant', 'keyword.declaration.fsp'],
   ['check errorfree S;', 'errorfree', 'keyword.control.goal.fsp'],
   ['check stuckfree S;', 'stuckfree', 'keyword.control.goal.fsp'],
+  ['check racefree S;', 'racefree', 'keyword.control.goal.fsp'],
   ['check S satisfies F fair weak;', 'fair', 'keyword.control.goal.fsp'],
   ['check S satisfies F fair weak;', 'weak', 'constant.language.fsp'],
   ['check S reaches [x == 1] expect violated;', 'reaches', 'keyword.control.goal.fsp'],

@@ -116,6 +116,7 @@ interface RunData {
   cycle?: number;
   culprit?: string;
   ending?: string[];
+  race?: { thread: string; text: string }[];
   leaves?: { lane: number; standing: "waits" | "stopped" | "ended" | "idle" | "spins"; statement: string; for: string[] }[];
   waits?: WaitData[];
   wait_cycle?: number[];

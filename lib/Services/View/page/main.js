@@ -2,7 +2,7 @@
 
 const kindNames = { deadlock: "no deadlock", safety: "safety", progress: "progress", ltl: "temporal", refinement: "refinement",
   simulation: "simulation", interface: "interface", repair: "repair", equivalence: "equivalence", controller: "controller", compatibility: "compatibility",
-  reachability: "reaches", stuck: "no stuck thread", invariant: "invariant", contract: "contract" };
+  reachability: "reaches", stuck: "no stuck thread", invariant: "invariant", contract: "contract", race: "no race" };
 
 /** A question to which `holds` is the good answer. */
 function questionOf(result) {
@@ -17,6 +17,7 @@ function questionOf(result) {
     reachability: `Can ${system} reach ${property}?`,
     contract: `Does ${system} guarantee ${property}, as its contract says?`,
     stuck: `Is ${system} free of stuck threads?`,
+    race: `Is ${system} free of data races?`,
     refinement: `Does ${system} do only what ${property} does?`,
     // The goal `simulates` names the simulating process first, while the method of that name takes it as the property.
     simulation: result.method === "simulation" ? `Does ${property} simulate ${system}?` : `Does ${system} simulate ${property}?`,
@@ -202,7 +203,7 @@ class Page {
     const { results } = this.data;
     if (!results.length) return make("p", {}, "Nothing was asked of this file.");
     const rows = results.map((result, i) => {
-      const runs = this.runsOf(i), cause = runs.length && !this.isProgram && causeOf(runs[0].run);
+      const runs = this.runsOf(i), cause = runs.length && (!this.isProgram || runs[0].run.race) && causeOf(runs[0].run);
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
           (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason)) : null,

@@ -83,7 +83,7 @@ class RunView {
     const element = make("section", { class: `run ${steering ? "by-hand" : ""}` },
       steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
         make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text),
-          cause && !page.isProgram && make("p", { class: "cause" }, withCode(sentence(cause))), page.remarksOf(result))],
+          cause && (!page.isProgram || this.run.race) && make("p", { class: "cause" }, withCode(sentence(cause))), page.remarksOf(result))],
       this.controls(), this.split);
     this.showPanes(cards.length || this.source ? 0 : 2);
     this.retell(this.at);

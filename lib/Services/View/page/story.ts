@@ -239,6 +239,7 @@ class Story {
   outcome(): Remark | null {
     const { run, result, last } = this, bad = (text: string): Remark => ({ text, tone: "bad" }), after = `after ${count(last, "step")}`;
     if (result.kind === "reachability") return { text: `${result.property} is reached ${after}${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`, tone: "good" };
+    if (run.race) return bad(`Two threads are in a data race ${after}.`);
     if (this.page.isProgram || result.method === "follow") return result.reason ? bad(sentence(result.reason)) : null;
     if (result.kind === "stuck") return bad(`A thread is stuck for ever after ${count(run.cycle ?? last, "step")}.`);
     const missing = run.missing ? `, without ${fewOf(run.missing)}` : "";
@@ -286,14 +287,19 @@ class Story {
   /** All that the chart says below the last step of a counterexample. */
   ending(): Remark[] {
     const { run } = this, outcome = this.outcome();
+    if (run.race) {
+      return [...this.underWay(), ...run.race.map(({ thread, text }): Remark =>
+        ({ lane: this.lanes.find(({ name }) => name === thread)?.index, tone: "bad", text: text.replaceAll("`", "") }))];
+    }
     const lane = this.lanes.find(({ name }) => name === run.culprit)?.index;
     const details = !run.leaves?.length && run.cycle !== undefined ? this.starving(run.cycle) : [], cause = causeOf(run).replaceAll("`", "");
     return [...this.underWay(), ...details, ...(outcome ? [{ ...outcome, lane, text: cause || outcome.text }] : [])];
   }
 }
 
-/** The statement that has failed or the condition that is met, with code in backquotes. It is empty for other runs. */
-function causeOf({ leaves, cycle, ending = [] }: RunData): string {
+/** The statement that has failed, the condition that is met or the accesses that race, with code in backquotes. It is empty for other runs. */
+function causeOf({ leaves, cycle, race, ending = [] }: RunData): string {
+  if (race) return `next, ${race.map(({ text }) => text).join(". At the same time, ")}`;
   return leaves?.length || cycle !== undefined ? "" : ending.join(" ");
 }
 

@@ -25,6 +25,9 @@ std::string randomWaiting(uint64_t seed);
 /// The same for partners that use shared variables, mutexes and buffers within their common step.
 std::string randomMeeting(uint64_t seed);
 
+/// The same for threads with so few accesses that each of them decides whether there is a data race.
+std::string randomAccesses(uint64_t seed);
+
 /// The same for choices, sets, arrays and loops that are too large to be written out, and for conditions over them.
 std::string randomWideData(uint64_t seed);
 

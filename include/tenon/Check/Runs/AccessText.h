@@ -1,0 +1,15 @@
+//===- tenon/Check/Runs/AccessText.h - One side of a data race ------------===//
+
+#ifndef TENON_CHECK_RUNS_ACCESSTEXT_H
+#define TENON_CHECK_RUNS_ACCESSTEXT_H
+
+#include "tenon/Check/Runs/Run.h"
+
+namespace tenon {
+
+/// The first line says who does what, where and under which locks. A line for each call follows.
+std::vector<std::string> describeAccess(const Run::Access &access, const Run &run);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_ACCESSTEXT_H

@@ -1,0 +1,16 @@
+//===- tenon/Check/Runs/RaceRuns.h - Runs to a data race ------------------===//
+
+#ifndef TENON_CHECK_RUNS_RACERUNS_H
+#define TENON_CHECK_RUNS_RACERUNS_H
+
+#include "tenon/Check/Runs/Run.h"
+#include "tenon/Lower/RaceSystem.h"
+
+namespace tenon {
+
+/// Turns a run of `probed` to ERROR into one of `system`, of which that was made. It ends in the race.
+Run runToRace(const Run &found, RaceSystem probed, std::shared_ptr<const ProgramSystem> system, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_RUNS_RACERUNS_H

@@ -1,0 +1,41 @@
+//===- tenon/IR/Passes/RecordedPorts.h - Ports that outlast a front end ---===//
+
+#ifndef TENON_IR_PASSES_RECORDEDPORTS_H
+#define TENON_IR_PASSES_RECORDEDPORTS_H
+
+#include "tenon/IR/Passes/Passes.h"
+
+#include "llvm/ADT/StringMap.h"
+
+#include <map>
+
+namespace tenon::ir {
+
+/// Keeps the answers of other ports, so that the passes can later run on the same unit without them.
+class RecordedPorts final : public Ports {
+public:
+  explicit RecordedPorts(Ports &source) : source(&source) {}
+  /// From now on, it only repeats its answers.
+  void detach() { source = nullptr; }
+
+  bool action(LabelId label, const Name &name) override;
+  std::optional<Channel> channel(LabelId label, const Stmt &use) override;
+  std::optional<Interval> declaredIndices(const Name &name, size_t part) const override;
+  std::optional<uint32_t> operation(LabelId label, const Name &name) override;
+  bool changesState(llvm::StringRef operation) const override;
+
+private:
+  /// The number of parts in the prefix of a name, and the labels of all parts.
+  using NameKey = std::pair<size_t, std::vector<std::vector<LabelId>>>;
+  static NameKey keyOf(const Name &name);
+
+  Ports *source;
+  std::map<std::tuple<LabelId, Stmt::Kind, NameKey>, std::optional<Channel>> channels;
+  mutable std::map<std::pair<NameKey, size_t>, std::optional<Interval>> indices;
+  std::map<LabelId, std::optional<uint32_t>> operations;
+  mutable llvm::StringMap<bool> changing;
+};
+
+} // namespace tenon::ir
+
+#endif // TENON_IR_PASSES_RECORDEDPORTS_H

@@ -1,0 +1,149 @@
+//===- RaceRuns.cpp - Runs to a data race ---------------------------------===//
+
+#include "tenon/Check/Runs/RaceRuns.h"
+
+#include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/IR/Passes/AccessSites.h"
+#include "tenon/Lower/StateNames.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Follows a run with a claim and a probe, and notes who holds which lock.
+class RaceFollower {
+public:
+  RaceFollower(RaceSystem given, ArrayRef<Valuation> initial, Lowering &lowering)
+      : probed(std::move(given)), lowering(lowering), now{initialPlace(system), {}} {
+    for (const Valuation &valuation : initial)
+      now.values.push_back(valuation.value);
+  }
+
+  /// Returns the move in the system without claims and probes, unless it is one of these.
+  std::optional<ConcreteMove> take(const Run::Step &step, const ProgramSystem &from) {
+    ConcreteMove move = *sameMoveIn(system, from, step.inPrograms);
+    const auto *special = find_if(move.movers, [&](Mover mover) { return originOf(mover).kind != Origin::Kind::Step; });
+    if (special != move.movers.end() && originOf(*special).kind == Origin::Kind::Probe) {
+      int64_t scalar = commonScalar(move, *special);
+      race = {accessOf(claim, claim, scalar), accessOf(*special, move.movers.front(), scalar)};
+      return std::nullopt;
+    }
+    ConcreteState before = std::exchange(now, cantFail(replayMove(system, now, move)));
+    if (special != move.movers.end()) {
+      claim = *special;
+      return std::nullopt;
+    }
+    noteCalledLock(move);
+    for (Mover &mover : move.movers) {
+      noteMutexes(mover, before);
+      mover.second = originOf(mover).position;
+    }
+    return move;
+  }
+
+  std::vector<Run::Access> race;
+
+private:
+  using Mover = std::pair<uint32_t, uint32_t>;
+  using Origin = RaceSystem::Origin;
+
+  const Origin &originOf(Mover mover) const { return probed.origins[mover.first][mover.second]; }
+
+  void noteMutexes(Mover mover, const ConcreteState &before) {
+    for (VariableId id : transitionAt(system, mover).action.variablesWritten()) {
+      if (!system.variables[id].written || !system.variables[id].written->isMutex)
+        continue;
+      for (auto [element, value] : enumerate(now.values[id].elements)) {
+        if (value == before.values[id].elements[element])
+          continue;
+        std::string name = valuationOf(system, id, now.values[id]).shownName(element);
+        erase_if(held, [&](const auto &lock) { return lock.second == name; });
+        if (value != Rational())
+          held.emplace_back(mover.first, std::move(name));
+      }
+    }
+  }
+
+  /// As for `synchronized`, a provider of `lock` and `unlock` is a lock.
+  void noteCalledLock(const ConcreteMove &move) {
+    const ProgramAction &call = transitionAt(system, move.movers.front()).action;
+    if (!call.isOperation() || move.movers.size() < 2)
+      return;
+    std::pair lock(move.movers.front().first, system.components[move.movers[1].first].name);
+    StringRef operation = system.labels->path(call.label).back().text();
+    if (operation == "lock")
+      held.push_back(std::move(lock));
+    else if (auto own = find(held, lock); operation == "unlock" && own != held.end())
+      held.erase(own);
+  }
+
+  /// The first scalar of the claim that the probe accesses, which is found by halving.
+  int64_t commonScalar(const ConcreteMove &move, Mover probe) {
+    auto first = static_cast<int64_t>(now.values[probed.claimedOffset].scalar().numerator);
+    ProgramAction &action = system.components[probe.first].transitions[probe.second].action;
+    for (int64_t count = originOf(claim).accesses.front().site->size; count > 1;) {
+      SaveAndRestore whole(action);
+      int64_t half = count / 2;
+      probed.narrow(action, originOf(probe), first, half);
+      bool isBehind = errorToBool(replayMove(system, now, move).takeError());
+      first += isBehind ? half : 0;
+      count = isBehind ? count - half : half;
+    }
+    return first;
+  }
+
+  std::string describeCall(StringRef function, SMRange range) const {
+    SourcePlace place{range};
+    locate(place, lowering);
+    return function.str() + (place.line == 0 ? "" : ", called at " + place.text());
+  }
+
+  /// An operation runs for its caller, which is the `leader` of the step.
+  Run::Access accessOf(Mover mover, Mover leader, int64_t scalar) const {
+    const PlaceAccess &made = originOf(mover).accesses.front();
+    const ir::AccessSite &site = *made.site;
+    const ProgramAction &action = transitionAt(system, mover).action;
+    bool isCalled = action.isOperation() && mover != leader;
+    uint32_t thread = (isCalled ? leader : mover).first;
+    Run::Access access{system.components[thread].name, site.placeAt(scalar), made.isWrite, site.isAtomic,
+                       quoteOf(site.statement),        {site.statement},     {},           {}};
+    locate(access.source, lowering);
+    for (const ir::AccessSite::Call &call : reverse(site.calls))
+      access.calls.push_back(describeCall(call.function, call.range));
+    if (isCalled)
+      access.calls.push_back(describeCall(system.labels->plainText(action.label), transitionAt(system, leader).range));
+    for (const auto &[holder, lock] : held)
+      if (holder == thread && !is_contained(access.locks, lock))
+        access.locks.push_back(lock);
+    return access;
+  }
+
+  RaceSystem probed;
+  ProgramSystem &system = probed.programs;
+  Lowering &lowering;
+  ConcreteState now;
+  Mover claim;
+  std::vector<std::pair<uint32_t, std::string>> held; ///< Threads and their locks, in the order of taking.
+};
+
+} // namespace
+
+Run runToRace(const Run &found, RaceSystem probed, std::shared_ptr<const ProgramSystem> system, Lowering &lowering) {
+  RaceFollower follower(std::move(probed), found.initialValues, lowering);
+  Run moves;
+  moves.programs = system;
+  moves.initialValues = ArrayRef(found.initialValues).take_front(system->variables.size());
+  for (const Run::Step &step : found.trace)
+    if (std::optional<ConcreteMove> move = follower.take(step, *found.programs))
+      moves.trace.emplace_back().inPrograms = std::move(*move);
+  Run run = unwatchedRun(moves, std::move(system));
+  run.race = std::move(follower.race);
+  assert(!run.race.empty() && "only a probe goes to ERROR");
+  return run;
+}
+
+} // namespace tenon

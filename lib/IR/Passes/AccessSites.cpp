@@ -1,0 +1,191 @@
+//===- AccessSites.cpp - Code that says what it accesses ------------------===//
+
+#include "tenon/IR/Passes/AccessSites.h"
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+std::string AccessSite::placeAt(uint64_t scalar) const {
+  std::string name = variable->name;
+  DataType type = variable->type;
+  for (unsigned level = 0; level < depth; ++level) {
+    uint32_t part = 0;
+    while (part + 1 < type.partCount() && type.offsetOf(part + 1) <= scalar)
+      ++part;
+    name += type.isArray() ? "[" + textOf(type.index(), Rational(type.index().low() + part)) + "]"
+                           : "." + type.members()[part];
+    scalar -= type.offsetOf(part);
+    type = type.part(part);
+  }
+  return name;
+}
+
+/// Whether an expression is a place of shared data. What threads synchronize with is no data.
+static bool canRace(const Expr &e) {
+  const Variable *root = rootOf(e);
+  return isSharedPlace(e) && !root->isMutex && !root->isCond && !root->linksThreads &&
+         !root->type.innermost().is(DataType::Kind::Queue);
+}
+
+/// The variable of a place and its parts on the way there, up to the first container.
+static ExprList pathTo(const ExprRef &place) {
+  if (place->op == Op::Variable)
+    return {place};
+  ExprList path = pathTo(place->operands.front());
+  if (path.back()->type.isArray() || path.back()->type.is(DataType::Kind::Record))
+    path.push_back(place);
+  return path;
+}
+
+static ExprRef withSite(const ExprRef &place, std::shared_ptr<const AccessSite> site) {
+  Expr copy = *place;
+  if (place->op == Op::Variable)
+    copy.site = std::move(site);
+  else
+    copy.operands.front() = withSite(place->operands.front(), std::move(site));
+  return make(std::move(copy));
+}
+
+static bool changesItsTarget(const Stmt &s) {
+  return is_contained({Kind::Update, Kind::Insert, Kind::Remove}, s.kind);
+}
+
+namespace {
+
+/// Replaces the places of shared data that expressions read.
+class ReadRewriter : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (!e->effects.has(Effects::ReadsShared | Effects::Calls))
+      return e;
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second.second;
+    ExprRef result = canRace(*e) ? read(withIndices(e)) : rewriteParts(e);
+    done[e.get()] = {e, result};
+    return result;
+  }
+
+protected:
+  virtual ExprRef read(const ExprRef &place) = 0;
+
+  ExprRef withIndices(const ExprRef &place) {
+    return mapIndices(place, [&](const ExprRef &index, DataType) { return expression(index); });
+  }
+
+  /// rewriteParts(), with a target that is given.
+  StmtRef withTarget(Stmt s, ExprRef target) {
+    s.target = temporary({}, s.target->type, {});
+    s = *rewriteParts(make(s));
+    s.target = std::move(target);
+    return make(std::move(s));
+  }
+
+  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+};
+
+/// Gives the variable of each place a site, while the code still shows its calls and what is atomic.
+class SiteMarker final : public ReadRewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    // A built-in function has no text but that of its call.
+    if (e->op == Op::Inlined && e->function->range.Start != e->range.Start)
+      callOf[e->body.get()] = {e->function->name, e->range};
+    return ReadRewriter::expression(e);
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    SaveAndRestore fresh(done, decltype(done)());
+    SaveAndRestore outerStatement(range, s->range.isValid() ? s->range : range);
+    SaveAndRestore outerCalls(calls);
+    if (auto call = callOf.find(s.get()); call != callOf.end())
+      calls.push_back(call->second);
+    if (s->isPlain)
+      return withChildren(s, rewriteParts(block(s->range, s->children))->children);
+    if (s->target && canRace(*s->target))
+      return withTarget(*s, marked(withIndices(s->target), changesItsTarget(*s)));
+    return rewriteParts(s);
+  }
+
+private:
+  ExprRef read(const ExprRef &place) override { return marked(place, /*isRead=*/true); }
+
+  ExprRef marked(const ExprRef &place, bool isRead) const {
+    ExprList path = pathTo(place);
+    AccessSite site{.variable = path.front()->variable,
+                    .depth = static_cast<unsigned>(path.size() - 1),
+                    .size = static_cast<int64_t>(path.back()->type.scalarCount()),
+                    .isAtomic = isWithinStep,
+                    .isRead = isRead,
+                    .statement = range,
+                    .calls = calls};
+    return withSite(place, std::make_shared<const AccessSite>(std::move(site)));
+  }
+
+  SMRange range;
+  std::vector<AccessSite::Call> calls;
+  DenseMap<const Stmt *, AccessSite::Call> callOf; ///< By the body.
+};
+
+/// Moves each site to a Touch in front of its place, before places are taken apart.
+class TouchInserter final : public ReadRewriter {
+public:
+  StmtRef statement(const StmtRef &s) override {
+    if (!s->target || !canRace(*s->target))
+      return rewriteParts(s);
+    ExprRef target = withIndices(s->target), touches = touchOf(target, /*isWrite=*/true);
+    StmtRef own = withTarget(*s, withSite(target, nullptr));
+    if (changesItsTarget(*s))
+      touches = after(touches, after(own->value(), touchOf(target, /*isWrite=*/false)));
+    return block(s->range, {simple(Kind::Evaluate, s->range, nullptr, touches), own});
+  }
+
+private:
+  ExprRef read(const ExprRef &place) override {
+    ExprRef plain = withSite(place, nullptr);
+    return pathTo(place).front()->site->isRead ? after(touchOf(place, /*isWrite=*/false), plain) : plain;
+  }
+
+  /// The indices come first. A place outside of its array is not read, and a step that would write it fails later.
+  static ExprRef touchOf(const ExprRef &place, bool isWrite) {
+    ExprList path = pathTo(place), before = indicesOf(*place);
+    std::shared_ptr<const AccessSite> site = path.front()->site;
+    ExprRef offset = number(0);
+    for (const ExprRef &part : ArrayRef(path).slice(1, site->depth))
+      offset = binary(Op::Add, offset,
+                      part->op == Op::Member
+                          ? number(int64_t(part->operand(0).type.offsetOf(part->field)))
+                          : binary(Op::Multiply, number(int64_t(part->type.scalarCount())), part->operands.back()));
+    if (!isWrite)
+      before.push_back(withSite(path[site->depth], nullptr));
+    ExprRef touch = make(Expr{
+        .op = Op::Touch, .type = DataType::boolean(), .operands = {surely(offset)}, .field = isWrite, .site = site});
+    for (const ExprRef &earlier : reverse(before))
+      touch = earlier->mayFail ? after(earlier, touch) : touch;
+    return touch;
+  }
+};
+
+} // namespace
+
+bool runPassesWithSites(Unit &unit, const PassContext &context) {
+  return runPasses(unit, context, [&] {
+    Unit old = unit; // The marker knows bodies by their addresses, so they have to outlive it.
+    if (old.stage == Stage::Inline)
+      SiteMarker().run(unit);
+    else if (old.stage == Stage::Restart)
+      TouchInserter().run(unit);
+  });
+}
+
+} // namespace tenon::ir

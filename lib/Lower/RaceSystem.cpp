@@ -1,0 +1,277 @@
+//===- RaceSystem.cpp - Systems that fail at a data race ------------------===//
+
+#include "tenon/Lower/RaceSystem.h"
+
+#include "SystemMemory.h"
+
+#include "tenon/Core/Program/Clean.h"
+#include "tenon/IR/Passes/AccessSites.h"
+#include "tenon/Lower/Targets.h"
+#include "tenon/Lower/VariableTypes.h"
+
+#include "llvm/ADT/MapVector.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+static ComponentModel withSites(ComponentModel component, Lowering &lowering) {
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  ir::Unit unit = *component.checked;
+  [[maybe_unused]] bool isGood =
+      runPassesWithSites(unit, {unheard, lowering.theModel().labels.get(), component.ports.get()});
+  assert(isGood && unit.columns.shared.size() == component.shared.size() && "the passes have taken this code before");
+  component.variables = std::move(unit.columns.own);
+  component.temporaries = std::move(unit.columns.temporaries);
+  component.code = std::make_shared<const ir::Unit>(std::move(unit));
+  return component;
+}
+
+Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering) {
+  std::map<const ComponentModel *, ComponentModel> components;
+  SystemModel marked = system;
+  for (SystemLeaf &leaf : marked.leaves) {
+    if (!leaf.component || !leaf.component->ports)
+      continue;
+    auto [known, isNew] = components.try_emplace(leaf.component);
+    if (isNew)
+      known->second = withSites(*leaf.component, lowering);
+    leaf.component = &known->second;
+  }
+  return lowerSystem(marked, lowering, {.keepsChoices = true});
+}
+
+/// The condition that the place of an access has one of so many scalars from `first` on.
+static Term overlaps(const PlaceAccess &access, Term first, int64_t count, TermContext &terms) {
+  return terms.andOf({terms.less(first, terms.add(access.offset, terms.integer(access.site->size))),
+                      terms.less(access.offset, terms.add(first, terms.integer(count)))});
+}
+
+/// Lets an action happen only if it makes the access of its origin, at a place that is sought.
+static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origin,
+                          function_ref<Term(const PlaceAccess &)> isSought, TermContext &terms) {
+  for (auto [number, access] : enumerate(origin.accesses)) {
+    Term happens = terms.andOf({isSought(access), access.condition});
+    for (const StepChoice &index : reverse(access.indices))
+      happens = terms.bind(TermOp::Exists, index.index, index.low, index.high, terms.boolean(true), happens);
+    addGuard(number == 0 ? action : action.halves.back(), happens, terms);
+  }
+}
+
+void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
+  TermContext &terms = *programs.terms;
+  requireAccess(
+      probe, origin, [&](const PlaceAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
+      terms);
+}
+
+namespace {
+
+class RaceSystemBuilder {
+public:
+  explicit RaceSystemBuilder(ProgramSystem given) : result{std::move(given)} {}
+
+  RaceSystem build() && {
+    bool hasRuns = !is_contained(initialPlace(system), ErrorLocation);
+    system.cuts = CutSteps::Vanish;
+    blockFailures(system);
+    for (uint32_t component = 0; hasRuns && component < system.components.size(); ++component)
+      collectUses(component);
+    for (auto &[variable, list] : uses)
+      findRivals(list);
+    addMemory();
+    steps.resize(system.components.size());
+    for (const auto &[variable, list] : uses)
+      for (const Use &use : list) {
+        if (use.claim != 0)
+          addClaim(use);
+        if (!use.rivals.empty())
+          addProbe(use);
+      }
+    for (uint32_t component = 0; component < system.components.size(); ++component)
+      mergeSteps(component);
+    result.hasClaims = !claims.empty();
+    return std::move(result);
+  }
+
+private:
+  using Origin = RaceSystem::Origin;
+
+  /// An access that a component can make next at some location.
+  struct Use {
+    uint32_t component;
+    Location from;
+    const ProgramTransition *step;     ///< It has to be possible, unless it is null.
+    std::vector<PlaceAccess> accesses; ///< As in Origin.
+    int64_t begin = 0, end = 0;        ///< It stays between these scalars.
+    int64_t claim = 0;                 ///< The number of the claim that it makes, from 1.
+    std::set<int64_t> rivals = {};     ///< Those that it may conflict with.
+
+    const PlaceAccess &access() const { return accesses.front(); }
+    bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
+  };
+
+  /// All that a claim says beside its offset.
+  struct Claim {
+    const ir::Variable *variable;
+    int64_t size;
+    bool isWrite;
+    friend bool operator==(const Claim &, const Claim &) = default;
+  };
+
+  void addUse(Use use) {
+    const ir::AccessSite &site = *use.access().site;
+    auto last = static_cast<int64_t>(site.variable->type.scalarCount()) - site.size;
+    auto within = [&](const std::optional<Rational> &bound, int64_t otherwise) {
+      return bound ? int64_t(std::clamp(bound->numerator, DynamicAPInt(0), DynamicAPInt(last))) : otherwise;
+    };
+    TermBounds bounds = boundsOf(use.accesses.back().offset, system.variables);
+    use.begin = within(bounds.low, 0);
+    use.end = within(bounds.high, last) + site.size;
+    uses[site.variable.get()].push_back(std::move(use));
+  }
+
+  void collectUses(uint32_t component) {
+    const Program &program = system.components[component];
+    for (Location at = 0; at < program.locations.size(); ++at)
+      for (const PlaceAccess &read : program.locations[at].reads)
+        addUse({component, at, nullptr, {read}});
+    for (const ProgramTransition &step : program.transitions)
+      for (auto [number, access] : enumerate(step.action.accesses))
+        if (!step.action.halves.empty())
+          addUse({component, step.from, &step, {access, step.action.general().accesses[number]}});
+        else if (!is_contained(program.locations[step.from].reads, access))
+          addUse({component, step.from, &step, {access}});
+  }
+
+  int64_t claimOf(const PlaceAccess &access) {
+    Claim claim{access.site->variable.get(), access.site->size, access.isWrite};
+    if (!is_contained(claims, claim))
+      claims.push_back(claim);
+    return 1 + (find(claims, claim) - claims.begin());
+  }
+
+  /// One of two accesses has to claim. If both could, a read leaves that to the write.
+  void findRivals(MutableArrayRef<Use> list) {
+    for (Use &use : list) {
+      if (use.access().site->isAtomic || !use.isAlone())
+        continue;
+      for (Use &other : list) {
+        if (other.component == use.component || other.end <= use.begin || use.end <= other.begin ||
+            !(use.access().isWrite || (other.access().isWrite && other.access().site->isAtomic)))
+          continue;
+        if (use.claim == 0)
+          use.claim = claimOf(use.access());
+        other.rivals.insert(use.claim);
+        lastOffset = std::max(lastOffset, use.end - use.access().site->size);
+      }
+    }
+  }
+
+  void addMemory() {
+    auto addVariable = [&](StringRef name, uint64_t most) {
+      ProgramVariable &variable = system.variables.emplace_back(variableOf(name.str(), DataType::positions(most + 1)));
+      variable.initial = terms.integer(0);
+      variable.component = static_cast<uint32_t>(system.components.size());
+      variable.isShared = variable.isScratch = true;
+      return terms.variable(static_cast<VariableId>(system.variables.size() - 1), variable.sort);
+    };
+    claimed = addVariable("_claim", claims.size());
+    claimedOffset = addVariable("_claimedOffset", lastOffset);
+    isUnclaimed = terms.equal(claimed, terms.integer(0));
+    result.claimedOffset = claimedOffset->variable();
+    Program &memory = system.components.emplace_back();
+    memory.name = "_Claims";
+    memory.isShared = true;
+    memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+  }
+
+  /// An action that is possible where the step of a use is. It has effects only if partners may depend on them.
+  ProgramTransition testOf(const Use &use, Location to) const {
+    ProgramTransition test{
+        use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
+    if (!use.isAlone()) {
+      test.action = use.step->action;
+    } else if (use.step) {
+      test.action.choices = use.step->action.choices;
+      addGuard(test.action, use.step->action.guard, terms);
+    }
+    test.action.isCompound = true;
+    return test;
+  }
+
+  void addClaim(const Use &use) {
+    auto stopped = static_cast<Location>(system.components[use.component].locations.size());
+    ProgramTransition claim = testOf(use, stopped);
+    ProgramAction &action = claim.action;
+    action.kind = ActionKind::Assign;
+    append_range(action.choices, use.access().indices);
+    action.stores = {{claimed->variable(), nullptr, terms.integer(use.claim)},
+                     {claimedOffset->variable(), nullptr, use.access().offset}};
+    addGuard(action, use.access().condition, terms);
+    for (VariableId id : action.variablesRead())
+      if (system.variables[id].isShared)
+        grounds.insert(id);
+    addGuard(action, isUnclaimed, terms);
+    steps[use.component].push_back({std::move(claim), {Origin::Kind::Claim, 0, use.accesses}});
+  }
+
+  void addProbe(const Use &use) {
+    auto isClaimed = [&](const PlaceAccess &access) {
+      std::vector<Term> cases;
+      for (int64_t number : use.rivals) {
+        int64_t size = claims[number - 1].size; // Two places of one size are the same, or have nothing in common.
+        cases.push_back(terms.andOf({terms.equal(claimed, terms.integer(number)),
+                                     size == access.site->size ? terms.equal(claimedOffset, access.offset)
+                                                               : overlaps(access, claimedOffset, size, terms)}));
+      }
+      return terms.orOf(cases);
+    };
+    auto &[probe, origin] =
+        steps[use.component].emplace_back(testOf(use, ErrorLocation), Origin{Origin::Kind::Probe, 0, use.accesses});
+    requireAccess(probe.action, origin, isClaimed, terms);
+  }
+
+  /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
+  void mergeSteps(uint32_t component) {
+    Program &program = system.components[component];
+    std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
+    if (any_of(all, [](const auto &step) { return step.second.kind == Origin::Kind::Claim; }))
+      program.locations.push_back({"Claimed", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+    for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
+      if (any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); }))
+        for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
+          addGuard(part, isUnclaimed, terms);
+      all.push_back({std::move(step), {Origin::Kind::Step, position++}});
+    }
+    stable_sort(all, [](const auto &a, const auto &b) { return a.first.from < b.first.from; });
+    std::vector<Origin> &origins = result.origins.emplace_back();
+    for (auto &[step, origin] : all) {
+      for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
+        part.accesses.clear();
+      noteMemories(step, system);
+      program.transitions.push_back(std::move(step));
+      origins.push_back(std::move(origin));
+    }
+  }
+
+  RaceSystem result;
+  ProgramSystem &system = result.programs;
+  TermContext &terms = *system.terms;
+  MapVector<const ir::Variable *, std::vector<Use>> uses;
+  std::vector<Claim> claims;
+  int64_t lastOffset = 0;
+  Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
+  DenseSet<VariableId> grounds; ///< The shared variables that decide what a thread can claim.
+  std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
+};
+
+} // namespace
+
+RaceSystem raceSystemOf(ProgramSystem system) {
+  return RaceSystemBuilder(std::move(system)).build();
+}
+
+} // namespace tenon
