@@ -38,8 +38,14 @@ static std::string comparedText(const ir::Expr &operand) {
   return isLoose ? "(" + sourceText(operand.range) + ")" : sourceText(operand.range);
 }
 
+static bool endsInTouch(const ir::Expr &e) {
+  return e.op == ir::Op::Touch || (e.op == ir::Op::Then && endsInTouch(e.operand(1)));
+}
+
 /// The negation of a condition in the source's words.
 static std::string negatedText(const ir::Expr &condition) {
+  if (condition.op == ir::Op::Then && endsInTouch(condition.operand(0)))
+    return negatedText(condition.operand(1));
   StringRef negated = condition.op == ir::Op::Less           ? " >= "
                       : condition.op == ir::Op::LessEqual    ? " > "
                       : condition.op == ir::Op::Greater      ? " <= "

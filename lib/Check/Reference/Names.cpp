@@ -147,7 +147,8 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   if (own && own->life == Variable::Life::Index) // "An index hides a variable only where a single value is read."
     own = find(root.name, Frame::Sight::Component);
   if (const Referent *referent = own ? own->referent.get() : nullptr)
-    return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists};
+    return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists,
+            referent->isInContainer && !hasFailed};
   if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
   // "If a shared record and a prefix have the same name, the members of the record come first."

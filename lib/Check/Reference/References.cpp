@@ -55,7 +55,7 @@ std::optional<Variable> Machine::referenceTo(const Written &written, const ast::
   SaveAndRestore unchanged(hasFailed);
   Place place = locateNext(written, indices);
   return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Life::Scoped,
-                  std::make_shared<const Referent>(Referent{place.cell, place.exists})};
+                  std::make_shared<const Referent>(Referent{place.cell, place.exists, place.isInContainer})};
 }
 
 const Variable *Machine::variableAt(const Cell &cell) const {

@@ -60,9 +60,11 @@ static void appendKey(std::string &key, const Variables &variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
     appendBytes(key, variable.isConstant()); // A parameter can be fixed in one thread, and not in another.
     appendKey(key, variable.value);
-    if (const Referent *referent = variable.referent.get())
+    if (const Referent *referent = variable.referent.get()) {
+      appendBytes(key, referent->exists);
       for (uint32_t position : referent->cell.path)
-        appendBytes(key, referent->exists ? position : ~uint32_t(0));
+        appendBytes(key, referent->exists || referent->isInContainer ? position : ~uint32_t(0));
+    }
   }
 }
 

@@ -29,6 +29,7 @@ struct Cell {
 struct Referent {
   Cell cell;
   bool exists = true;
+  bool isInContainer = false; ///< Its list, option or union exists, even if it does not itself.
 };
 
 struct Variable {

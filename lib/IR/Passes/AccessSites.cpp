@@ -98,8 +98,8 @@ protected:
 class SiteMarker final : public ReadRewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
-    // A built-in function has no text but that of its call.
-    if (e->op == Op::Inlined && e->function->range.Start != e->range.Start)
+    // A built-in function has no text but that of its call, and the call of an operation stands elsewhere.
+    if (e->op == Op::Inlined && e->range.isValid() && e->function->range.Start != e->range.Start)
       callOf[e->body.get()] = {e->function->name, e->range};
     return ReadRewriter::expression(e);
   }

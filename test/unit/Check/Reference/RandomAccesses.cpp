@@ -25,7 +25,7 @@ const TextRules AccessRules = {
       "$p++;",
       "x = $p++;",
       "g = g;",
-      "row = $k;",
+      "row = {$k, 1, x};",
       "cell[x%2] = cell[1];",
       "flags += $v;",
       "log += $v;",
@@ -48,7 +48,8 @@ const TextRules AccessRules = {
       "$s $s"}},
     // The other thread often has a single access, which may be atomic.
     {'t',
-     {"$p = $k;", "$s", "atomic { $p = $k; }", "x = $p;", "$s", "row = $k;", "flags = {}; log = {}; maybe = none;"}},
+     {"$p = $k;", "$s", "atomic { $p = $k; }", "x = $p;", "$s", "row = {$k, 1, x};",
+      "flags = {}; log = {}; maybe = none;"}},
     {'S', {"A || B", "A || B", "A || B || C", "B || B || B"}},
     {'P', {"", "", "when ($b)"}},
 };
