@@ -317,7 +317,7 @@ private:
       revision.against.misplacedSteps = parent.against.misplacedSteps + edit.misplacedSteps;
       revision.against.bendsValues = edit.bendsValues;
       revision.against.exceedsTypo =
-          revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Exchange});
+          revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Sibling, EditKind::Exchange});
       revision.against.tiesNoLooseEnd = !revision.has(EditKind::Partner);
       return revision;
     };

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether some of its edits are a repair without the others.
+/// Whether some of its edits are a repair without the others, or only hide a flaw that nobody has asked about.
 bool Ranking::hasNeedlessEdit(const Revision &revision) const {
   ArrayRef<FoundRepair::Change> all = revision.repair.changes;
   auto isAmong = [&](const FoundRepair::Change &one) {
@@ -18,9 +18,13 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
       return one.definition == other.definition && one.description == other.description;
     });
   };
+  auto leadsOnlyByFlaws = [&](const Revision &other) {
+    return revision.isGuess() && revision.unmended == other.unmended && revision.faults() < other.faults() &&
+           revision.departure >= other.departure;
+  };
   return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
            return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
-                  all_of(part.repair.changes, isAmong);
+                  (all_of(part.repair.changes, isAmong) || leadsOnlyByFlaws(part));
          });
 }
 
