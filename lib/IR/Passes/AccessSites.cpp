@@ -142,15 +142,26 @@ class TouchInserter final : public ReadRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
     if (!s->target || !canRace(*s->target))
-      return rewriteParts(s);
+      return withValuesFirst(rewriteParts(s));
     ExprRef target = withIndices(s->target), touches = touchOf(target, /*isWrite=*/true);
     StmtRef own = withTarget(*s, withSite(target, nullptr));
     if (changesItsTarget(*s))
       touches = after(touches, after(own->value(), touchOf(target, /*isWrite=*/false)));
-    return block(s->range, {simple(Kind::Evaluate, s->range, nullptr, touches), own});
+    return block(s->range, {simple(Kind::Evaluate, s->range, nullptr, touches), withValuesFirst(own)});
   }
 
 private:
+  /// A statement reads its values even if its target does not exist, which later passes may test first.
+  static StmtRef withValuesFirst(const StmtRef &s) {
+    if (!s->target || !s->target->mayFail || !s->effects.has(Effects::ReadsShared))
+      return s;
+    std::vector<StmtRef> parts;
+    for (const ExprRef &value : valuesOf(*s))
+      parts.push_back(simple(Kind::Evaluate, s->range, nullptr, value));
+    parts.push_back(s);
+    return block(s->range, std::move(parts));
+  }
+
   ExprRef read(const ExprRef &place) override {
     ExprRef plain = withSite(place, nullptr);
     return pathTo(place).front()->site->isRead ? after(touchOf(place, /*isWrite=*/false), plain) : plain;
