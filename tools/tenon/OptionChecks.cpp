@@ -74,15 +74,18 @@ static bool checkProgramRepair(const Options &options) {
     return usageError("C programs, files that end in .c, are repaired without other files");
   if (options.repairMethod && !options.isMutation())
     return usageError("--method=" + repairMethodName(*options.repairMethod) +
-                      " is for components; C programs have mutation");
+                      " is for components; C programs have mutation, or with threads a method of their own");
   if (!options.emitSource.empty() && options.arguments.size() > 1)
     return usageError("--emit-source is for a program in one file; --diff has the changes of several");
   if (!options.tests && (options.reference || options.exactOutput))
     return usageError(Twine(options.reference ? "--reference" : "--exact-output") + " needs --tests with a folder");
   if (options.reference && !isCFile(*options.reference))
     return usageError("--reference takes a C program, a file that ends in .c");
-  if (options.tried)
-    return usageError("--try is for models; 'tenon check' checks a new version of a C program");
+  if (options.tried && !isCFile(*options.tried))
+    return usageError("--try takes the whole new version of the first C file, in a file that ends in .c");
+  if (options.tried && (options.alternatives || !options.forMutations.empty()))
+    return usageError((options.alternatives ? "--alternatives" : options.forMutations) +
+                      " is for a search, and --try searches nothing");
   if (options.editIncludes)
     return usageError("--edit-includes is for models; the repair of a C program may always change its headers");
   if (!options.forComponents.empty())

@@ -441,8 +441,10 @@ cl::opt<unsigned>
                  cl::desc("Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 for "
                           "guesses and in view, no limit for repair by mutation, 5 with --tests)"),
                  cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<std::string> tried("try", cl::desc("Search nothing, and judge this new version of the model as a repair"),
-                           cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string> tried(
+    "try",
+    cl::desc("Search nothing, and judge this new version of the model, or of a C program with threads, as a repair"),
+    cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch applies with -p0"),

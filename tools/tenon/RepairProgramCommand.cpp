@@ -4,6 +4,7 @@
 
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
+#include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Support/Problem.h"
@@ -11,6 +12,7 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -110,6 +112,32 @@ static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<
   return Error::success();
 }
 
+static ExitCode repairThreads(Session &session, const CFrontend &frontend) {
+  const Options &options = session.options();
+  for (const char *name : {"tests", "method", "level", "mutate", "explain", "localization", "replay"})
+    if (options.givenNames.contains(name))
+      return session.fail(
+          problem(Twine("--") + name +
+                  " is for repair by mutation; in a program with threads, the synchronization is repaired"));
+  // The new text is read under its own name first, so that its errors are reported there.
+  std::vector<std::string> folders = options.headerFolders, files = options.arguments;
+  folders.push_back(sys::path::parent_path(files.front()).str());
+  files.front() = options.tried.value_or("");
+  CFrontend tried(options.definitions, folders);
+  if (options.tried && !session.load(tried, files))
+    return ExitCode::BadInput;
+  const seq::Program &program = frontend.program();
+  session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
+  seq::SyncOptions search{.check = session.programOptions().threads,
+                          .alternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
+                          .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
+                          .fixedFunctions = options.mutation.mutations.fixedFunctions,
+                          .hasTimeLimit = options.timeout > 0};
+  if (options.tried)
+    search.tried = seq::sourceFilesOf(tried).front().text;
+  return writeMutations(session, seq::repairSynchronization(frontend, search, session.budget()));
+}
+
 ExitCode runRepairProgram(Session &session) {
   const Options &options = session.options();
   seq::ReadingOptions reading{options.definitions, options.unwind, options.checkBounds, options.checkUndefined,
@@ -128,6 +156,13 @@ ExitCode runRepairProgram(Session &session) {
     return session.fail(std::move(unknown));
   if (Error unknown = checkNames(program, "--no-mutate", options.mutation.mutations.fixedFunctions))
     return session.fail(std::move(unknown));
+  if (program.hasThreads)
+    return repairThreads(session, frontend);
+  if (options.tried)
+    return session.fail(
+        problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));
+  if (options.reference && reference.program().hasThreads)
+    return session.fail(problem("--reference takes a program without threads"));
   std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
   seq::MutationRepairOptions search = options.mutation;
   search.write = [&](ArrayRef<seq::Mutation> mutations, const seq::ProgramRepair &repair) {

@@ -36,7 +36,7 @@ static std::string changesOf(const seq::Program &program, ArrayRef<seq::Mutation
   return patch.empty() ? "the program" : join(changes, "; ");
 }
 
-static std::string diffOfProgram(ArrayRef<seq::SourceFile> files, ArrayRef<std::string> texts) {
+std::string diffOfProgram(ArrayRef<seq::SourceFile> files, ArrayRef<std::string> texts) {
   std::vector<FileChange> changes;
   for (auto [file, text] : zip(files, texts))
     changes.push_back({file.name, file.text, text});

@@ -211,6 +211,7 @@ std::vector<SourceFile> sourceFilesOf(const CFrontend &frontend) {
 std::unique_ptr<CFrontend> readProgram(ArrayRef<SourceFile> files, ArrayRef<std::string> texts,
                                        const ReadingOptions &options, bool isMath) {
   auto frontend = std::make_unique<CFrontend>(options.macros, options.folders);
+  frontend->arguments = options.arguments;
   for (auto [file, text] : zip(files, texts))
     if (file.isHeader)
       frontend->provideHeader(text, file.name);

@@ -20,6 +20,8 @@ void InterleavingSearch::restart() {
   open = {{0}};
   hasLearned = hasNewRace = false;
   statistics = {};
+  if (watcher)
+    watcher->restarted();
 }
 
 bool InterleavingSearch::mayGoOn() {
@@ -49,6 +51,8 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
     race = describeRace(machine, sources, path(), *found);
   if (!deadlock && outlook.isDeadlock())
     deadlock = describeDeadlock(machine, sources, path(), outlook);
+  if (watcher)
+    watcher->examined(state, outlook, found.has_value());
   hasLearned |= futures.learn(outlook);
   return true;
 }
@@ -57,6 +61,8 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, size_t delay
   ++statistics.transitions;
   meter.count(WorkOfStep);
   auto [entry, isNew] = nodeOfState.try_emplace(machine.successor(step), nodes.size());
+  if (watcher)
+    watcher->moved(nodes[parent].state, step, entry->first);
   if (!isNew)
     return entry->second;
   uint32_t depth = nodes[parent].depth + 1;

@@ -18,6 +18,15 @@
 
 namespace tenon::seq::threads {
 
+/// Is told what a search sees. It may run the machine meanwhile.
+class SearchWatcher {
+public:
+  virtual ~SearchWatcher() = default;
+  virtual void restarted() = 0;
+  virtual void examined(Word state, Outlook &outlook, bool hasRace) = 0;
+  virtual void moved(Word from, const Step &step, Word to) = 0;
+};
+
 class InterleavingSearch {
 public:
   InterleavingSearch(Machine &machine, const llvm::SourceMgr &sources, const Budget &budget);
@@ -29,6 +38,7 @@ public:
   bool isComplete = false;                   ///< All runs have been followed, except for the gap of the machine.
   Budget::Limit limit = Budget::Limit::None; ///< It is None also if the search has ended because of a finding or a gap.
   SearchStatistics statistics;
+  SearchWatcher *watcher = nullptr;
 
 private:
   struct Node {

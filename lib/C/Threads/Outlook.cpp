@@ -24,7 +24,7 @@ void Outlook::look(Word state, ThreadId first) {
 }
 
 /// The end of a variable's life is no access, and neither is an atomic section that cannot run.
-std::optional<Outlook::Race> Outlook::raceWithEarlier(const Step &later, const Use &used) {
+std::optional<Outlook::Race> Outlook::raceWithEarlier(const Step &later, const Use &used) const {
   const Place &place = machine.places[used.place];
   if (place.cell == Place::Life && machine.places.object(place.object).kind != Object::Kind::Heap)
     return std::nullopt;

@@ -32,10 +32,10 @@ public:
   std::vector<ThreadId> waitCycle() const;
   /// Whether all threads block, or some in a cycle.
   bool isDeadlock();
+  /// A race of this use with a step of a thread that comes earlier in the order.
+  std::optional<Race> raceWithEarlier(const Step &later, const Use &used) const;
 
 private:
-  std::optional<Race> raceWithEarlier(const Step &later, const Use &used);
-
   Machine &machine;
   std::vector<Step> pool;
   std::vector<size_t> ends;

@@ -1,2 +1,3 @@
 tenon_add_library(Lsp OPTIMIZE g
-                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CThreads CCheck CRepair Report Workspace View)
+                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CThreads CCheck CRepair CSync
+                          Report Workspace View)

@@ -5,6 +5,7 @@
 
 #include "tenon/C/Check/ProgramCheck.h"
 #include "tenon/C/Repair/RepairReport.h"
+#include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -306,10 +307,12 @@ static json::Object mutationAnswer(const Snapshot &snapshot, const MutationRepor
   raw_string_ostream os(text);
   writeText(report, {}, os);
   json::Array fixes;
-  for (auto [i, repair] : enumerate(report.repairs))
-    fixes.push_back(fix(snapshot,
-                        ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str(),
-                        {repair.source, repair.diff, {}, repair.costs}));
+  for (auto [i, repair] : enumerate(report.repairs)) {
+    std::string title = ("Repair " + what + " (" + Twine(i + 1) + " of " + Twine(report.repairs.size()) + ")").str();
+    if (!repair.changes.empty())
+      title += ": " + join(repair.changes, "; ");
+    fixes.push_back(fix(snapshot, title, {repair.source, repair.diff, repair.changes, repair.costs}));
+  }
   return repairAnswer(report.verdict, text, std::move(fixes));
 }
 
@@ -317,6 +320,10 @@ static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget)
   CFrontend &frontend = *snapshot.parsed.program;
   if (!frontend.analyze(/*isMath=*/false))
     return failed("the program has errors");
+  if (frontend.program().hasThreads) {
+    seq::SyncOptions inDocument{.alternatives = MaxFixes, .editsHeaders = false};
+    return mutationAnswer(snapshot, seq::repairSynchronization(frontend, inDocument, budget), "the program");
+  }
   std::vector<seq::SourceFile> files = {{snapshot.document.path, snapshot.parsed.text()}};
   seq::MutationRepairOptions options = mutationOptions();
   options.checkUndefined = true;

@@ -37,18 +37,29 @@ static void writeHeading(const MutationReport &report, bool isQuiet, raw_ostream
 /// `repair 1: 2 changes, 68 of 68 passing runs as before`
 static void writeTitle(size_t number, const MutationReport &report, raw_ostream &os) {
   const MutationReport::Repair &repair = report.repairs[number - 1];
-  os << "repair " << number << ": " << countOf(repair.size, "change") << ", ";
-  if (report.tests)
-    os << "passes all tests\n";
+  os << "repair " << number << ": " << countOf(repair.size, "change");
+  if (report.isSynchronization)
+    os << '\n';
+  else if (report.tests)
+    os << ", passes all tests\n";
   else
-    os << repair.sameRuns << " of " << countOf(repair.runs, "passing run") << " as before"
+    os << ", " << repair.sameRuns << " of " << countOf(repair.runs, "passing run") << " as before"
        << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
+  for (const std::string &change : repair.changes)
+    os << "  " << change << '\n';
+  for (const std::string &ground : repair.grounds)
+    os << "  checked: " << ground << '\n';
   for (const std::string &cost : repair.costs)
     os << "  but: " << cost << '\n';
 }
 
 static void writeStatistics(const MutationReport &report, raw_ostream &os) {
   const MutationStatistics &statistics = report.statistics;
+  if (report.isSynchronization) {
+    os << formatv("{0} edits proposed, {1} candidates checked; {2:F2} s\n", statistics.mutations, statistics.candidates,
+                  statistics.seconds);
+    return;
+  }
   if (report.isComponent() || report.tests) {
     os << formatv("{0} candidates, {1} refuted by known runs, {2} checks; {3:F2} s\n", statistics.candidates,
                   statistics.refutedByRuns, statistics.solverCalls, statistics.seconds);
@@ -88,7 +99,7 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
   json.attribute("kind", "repair");
   json.attribute("system", report.system);
   json.attribute("property", report.isComponent() ? json::Value(report.property) : nullptr);
-  json.attribute("method", "mutation");
+  json.attribute("method", report.isSynchronization ? "synchronization" : "mutation");
   if (report.isComponent()) {
     json.attribute("component", report.component);
     json.attribute("trivial_candidates", static_cast<int64_t>(report.trivial));
@@ -115,7 +126,11 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
     if (!repair.cut.empty())
       json.attribute("cut", utf8(repair.cut));
     writeTexts(json, "places", repair.places);
-    if (report.isComponent())
+    if (report.isSynchronization) {
+      writeTexts(json, "changes", repair.changes);
+      writeTexts(json, "grounds", repair.grounds);
+    }
+    if (report.isComponent() || report.isSynchronization)
       writeTexts(json, "costs", repair.costs);
     json.attribute("diff", utf8(repair.diff));
   });

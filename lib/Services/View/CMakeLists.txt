@@ -1,5 +1,6 @@
 tenon_add_library(View OPTIMIZE g
-                  DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CRun CThreads CCheck CRepair Report Workspace)
+                  DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CRun CThreads CCheck CRepair CSync
+                          Report Workspace)
 
 if(NOT EMSCRIPTEN)
   # The files of the page become part of the library; see Assets.cpp.

@@ -5,6 +5,7 @@
 
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
+#include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Services/Report/MutationOutput.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -14,6 +15,16 @@
 using namespace llvm;
 
 namespace tenon {
+
+static MutationReport repairsForPage(CFrontend &frontend, ArrayRef<seq::SourceFile> texts,
+                                     const ProgramPageOptions &options, const Budget &budget) {
+  constexpr size_t UsualAlternatives = 3;
+  size_t alternatives = options.mutation.maxRepairs ? options.mutation.maxRepairs : UsualAlternatives;
+  if (frontend.program().hasThreads)
+    return seq::repairSynchronization(frontend, {options.check.threads, alternatives}, budget);
+  seq::MutationRepairResult repaired = seq::repairByMutation(frontend.program(), options.mutation, budget);
+  return reportOf(frontend.program(), repaired, texts, options.mutation, budget);
+}
 
 Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget) {
@@ -36,10 +47,8 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
                   Runs::writePlain(*run, i, json);
             });
             json.attributeArray("repairs", [&] {
-              if (results.front().verdict != Verdict::Violated || frontend.program().hasThreads)
-                return;
-              seq::MutationRepairResult repaired = seq::repairByMutation(frontend.program(), options.mutation, budget);
-              writeJson(reportOf(frontend.program(), repaired, texts, options.mutation, budget), json);
+              if (any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
+                writeJson(repairsForPage(frontend, texts, options, budget), json);
             });
           })};
 }

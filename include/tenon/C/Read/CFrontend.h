@@ -42,6 +42,8 @@ public:
   const std::deque<ast::CFile> &files() const { return parsed; }
   /// The texts of the program's own headers, by their paths.
   const std::map<std::string, llvm::StringRef> &headers() const { return included; }
+  const std::map<std::string, std::string> &givenMacros() const { return macros; }
+  const std::vector<std::string> &headerFolders() const { return folders; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
   DiagnosticEngine &diagnosticEngine() { return diagnostics; }
   /// Returns the program, which exists only after analyze(). Mutants are added to it.

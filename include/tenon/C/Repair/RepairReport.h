@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// The patch that gives the files these texts.
+std::string diffOfProgram(llvm::ArrayRef<seq::SourceFile> files, llvm::ArrayRef<std::string> texts);
+
 /// Builds the report for a program. The report refers to the texts of the files.
 MutationReport reportOf(const seq::Program &program, const seq::MutationRepairResult &result,
                         llvm::ArrayRef<seq::SourceFile> files, const seq::MutationRepairOptions &options,

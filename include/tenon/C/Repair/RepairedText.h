@@ -26,7 +26,8 @@ struct ReadingOptions {
   unsigned bound = 5;                        ///< Of the check.
   bool checkBounds = false;
   bool checkUndefined = false;
-  std::vector<std::string> folders = {}; ///< Of headers.
+  std::vector<std::string> folders = {};   ///< Of headers.
+  std::vector<std::string> arguments = {}; ///< A program with threads gets them.
 };
 
 /// The files that were parsed, then their headers.

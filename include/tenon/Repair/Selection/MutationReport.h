@@ -16,6 +16,8 @@ struct MutationReport {
     std::string source; ///< Of the first file.
     std::string diff;   ///< Of all files.
     std::vector<std::string> places, costs;
+    /// A repair of synchronization says in words what it changes, and what has been checked.
+    std::vector<std::string> changes = {}, grounds = {};
   };
   struct Refuted {
     std::string changes;
@@ -29,6 +31,7 @@ struct MutationReport {
   std::vector<std::string> notes;     ///< They stand in front of the repairs.
   std::vector<std::string> references;
   bool isComplete = false, isVacuous = false;
+  bool isSynchronization = false;     ///< The program has threads, so its statements were edited and no runs compared.
   size_t tests = 0, failingTests = 0; ///< Where tests are the specification.
   size_t finishedSize = 0;
   MutationStatistics statistics;

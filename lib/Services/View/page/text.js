@@ -63,6 +63,8 @@ function diffTable(diff) {
 function repairOutcome(repair) {
   const isDone = repair.repaired ? Boolean(repair.repaired.diff) : Boolean((repair.repairs || []).length);
   if (repair.repaired?.kind === "guess") return { kind: "unknown", sign: "?", text: repair.repaired.costs?.length ? "only a guess, and at a cost" : "only a guess" };
+  if (isDone && repair.method === "synchronization" && repair.verdict !== "holds")
+    return { kind: "unknown", sign: "?", text: repair.verdict === "violated" ? "repaired only in part" : "not proved" };
   if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
   if (isDone) return { kind: "holds", sign: "✓", text: "repaired" };
   if (repair.verdict === "holds") return { kind: "holds", sign: "✓", text: "nothing to repair" };
@@ -87,7 +89,8 @@ function repairSection(repair, number) {
   const who = repaired ? repaired.component : repair.component || repair.system;
   const alternatives = repaired?.alternatives || [], isChoice = alternatives.length > 1;
   const diffs = repaired ? alternatives.map((one, i) => ({ ...one, title: isChoice ? `Alternative ${i + 1}${i ? "" : ", the best"}` : "" }))
-    : (repair.repairs || []).map((one, i) => ({ ...one, title: `Repair ${i + 1}: ${count(one.size, "change")}, ${one.same_runs} of ${count(one.runs, "passing run")} as before` }));
+    : (repair.repairs || []).map((one, i) => ({ ...one, title: `Repair ${i + 1}: ${count(one.size, "change")}` +
+      (one.changes ? "" : `, ${one.same_runs} of ${count(one.runs, "passing run")} as before`) }));
   return make("section", { class: "repair", id: `repair-${number}` },
     make("h2", {}, `${repaired?.kind === "guess" ? "Guessed change" : "Repair"} of ${who}`, repair.property ? ` for ${repair.property}` : "", make("span", { class: `badge ${outcome.kind}` }, `${outcome.sign} ${outcome.text}`)),
     repair.reason ? make("p", {}, sentence(repair.reason)) : null,
@@ -101,7 +104,7 @@ function repairSection(repair, number) {
 function alternativeBlock(alternative, heading) {
   const { diff, changes = [], costs = [], difference, kind, grounds = [] } = alternative;
   return make("div", {}, heading ? make("h3", {}, heading) : null, changes.map((change) => make("p", {}, withCode(sentence(change)))),
-    kind ? make("p", { class: "grounds" }, make("strong", {}, kind === "guess" ? "This is only a guess. " : `Kind of repair: ${kind}. `),
+    kind || grounds.length ? make("p", { class: "grounds" }, make("strong", {}, !kind ? "Checked: " : kind === "guess" ? "This is only a guess. " : `Kind of repair: ${kind}. `),
       withCode(grounds.map(sentence).join(" "))) : null,
     difference ? make("p", {}, withCode(sentence(difference))) : null, costs.length ? costsBlock(costs) : null, diffTable(diff));
 }

@@ -1,0 +1,33 @@
+//===- tenon/C/Sync/SyncRepair.h - Patches for threads --------------------===//
+//
+// This repairs the synchronization of a C program (docs/c-threads.md). Edits are proposed by rules of thumb, but
+// nothing that is said of a patch rests on them: its text is read and searched like any other program.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_SYNC_SYNCREPAIR_H
+#define TENON_C_SYNC_SYNCREPAIR_H
+
+#include "tenon/C/Read/CFrontend.h"
+#include "tenon/C/Threads/ThreadCheck.h"
+#include "tenon/Repair/Selection/MutationReport.h"
+
+namespace tenon::seq {
+
+struct SyncOptions {
+  ThreadOptions check = {};
+  size_t alternatives = 1;
+  size_t maxSize = 0; ///< The most edits in one patch. 0 means any number.
+  std::vector<std::string> fixedFunctions = {};
+  bool editsHeaders = true;
+  bool hasTimeLimit = false; ///< The user has set one, so a search without a result does not give up before it.
+  std::optional<llvm::StringRef> tried = {}; ///< This new text of the first file is judged, and nothing is searched.
+};
+
+/// The front end must have analyzed a program with threads. The report refers to its texts, and depends on the clock
+/// only through the budget.
+MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_SYNC_SYNCREPAIR_H

@@ -1,0 +1,49 @@
+//===- tenon/C/Threads/ThreadSurvey.h - All that goes wrong ---------------===//
+//
+// A check shows one run for each goal. A repair needs every place at which something goes wrong, and has to know what
+// the other runs do. A survey collects both during the same search.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_THREADS_THREADSURVEY_H
+#define TENON_C_THREADS_THREADSURVEY_H
+
+#include "tenon/C/Threads/ThreadCheck.h"
+
+#include "llvm/ADT/BitVector.h"
+
+#include <set>
+
+namespace tenon::seq {
+
+/// A thread fails here, races with another, or waits in a deadlock.
+struct Symptom {
+  CheckKind goal = CheckKind::Safety;
+  std::vector<llvm::SMRange> calls = {}; ///< The place itself, and then the calls around it from the inside out.
+  bool isWrite = false;
+  VarId variable = None; ///< A race is for this variable,
+  TypeId block = None;   ///< or for a block of the heap with this type.
+};
+
+struct ThreadSurvey {
+  std::vector<Symptom> symptoms;
+  std::string fault;       ///< Why `safety` is violated, if it is.
+  bool isComplete = false; ///< All runs have been followed.
+  bool hasGap = false;     ///< Some run cannot be followed, however long the search takes.
+  bool canEnd = false;
+  bool canSpin = false;    ///< A complete search has a state after which all runs are endless.
+  llvm::BitVector reached; ///< By statement.
+  std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
+
+  bool violates(CheckKind goal) const {
+    return llvm::any_of(symptoms, [&](const Symptom &symptom) { return symptom.goal == goal; });
+  }
+};
+
+/// Searches as searchThreads() does, and also keeps the transitions in memory.
+ThreadSurvey surveyThreads(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
+                           const Budget &budget);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_THREADS_THREADSURVEY_H

@@ -1,0 +1,1 @@
+tenon_add_library(CSync OPTIMIZE g DEPENDS Support Goals Edits Selection CRead CRun CThreads CRepair)

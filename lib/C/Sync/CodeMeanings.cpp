@@ -1,0 +1,185 @@
+//===- CodeMeanings.cpp - What written statements do ----------------------===//
+
+#include "CodeOutline.h"
+
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+/// Wrappers are followed through so many calls, which also ends a recursion.
+static constexpr unsigned MostWrappers = 4;
+
+static unsigned roleOf(const Function &function) {
+  StringRef name = function.name;
+  if (!function.isLibrary)
+    return 0;
+  if (name.starts_with("atomic_") || name.starts_with("__atomic_") || name.starts_with("__sync_"))
+    return name.contains("compare") ? IsAtomic | Exchanges : IsAtomic;
+  return StringSwitch<unsigned>(name)
+      .Cases("pthread_mutex_lock", "pthread_spin_lock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock", "mtx_lock",
+             Locks)
+      .Cases("pthread_mutex_unlock", "pthread_spin_unlock", "pthread_rwlock_unlock", "mtx_unlock", Unlocks)
+      .Case("sem_wait", CountsDown)
+      .Case("sem_post", CountsUp)
+      .Cases("pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait", Waits)
+      .Cases("pthread_cond_signal", "cnd_signal", Signals)
+      .Cases("pthread_cond_broadcast", "cnd_broadcast", Broadcasts)
+      .Cases("pthread_create", "thrd_create", Creates)
+      .Cases("pthread_join", "thrd_join", Joins)
+      .Case("pthread_barrier_wait", Meets)
+      .Cases("pthread_mutex_init", "pthread_spin_init", "pthread_rwlock_init", "pthread_cond_init",
+             "pthread_barrier_init", "sem_init", "mtx_init", "cnd_init", Initializes)
+      .Cases("pthread_exit", "thrd_exit", EndsThread)
+      .Default(0);
+}
+
+/// Whether the expression is a constant other than 0, or nothing if it is no constant.
+static std::optional<bool> truthOf(const Program &program, ExprId id) {
+  const Expr &expr = program.expr(id);
+  if (expr.op == Op::Constant)
+    return expr.constant != 0;
+  if (expr.op == Op::Convert || expr.op == Op::Negate || (expr.op == Op::NotEqual && expr.isImplicit))
+    return truthOf(program, expr.operands[0]);
+  if (expr.op == Op::And && truthOf(program, expr.operands[0]) == false)
+    return false;
+  return std::nullopt;
+}
+
+static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
+  if (id == None || depth > MostWrappers)
+    return false;
+  const Stmt &statement = program.stmt(id);
+  if (statement.kind == StmtKind::Assert || statement.kind == StmtKind::Assume)
+    return truthOf(program, statement.expr) == false;
+  for (StmtId item : statement.items) {
+    if (alwaysFails(program, item, depth))
+      return true;
+    if (program.stmt(item).first != None)
+      return false;
+  }
+  if (statement.kind != StmtKind::Evaluate || program.expr(statement.expr).op != Op::Call)
+    return false;
+  const Expr &call = program.expr(statement.expr);
+  const Function &callee = program.functions[call.callee];
+  if (callee.isLibrary && callee.name == "exit")
+    return truthOf(program, call.operands[0]) == true;
+  return alwaysFails(program, callee.body, depth + 1);
+}
+
+static unsigned effectsOf(const Program &program, const Expr &expr) {
+  const Variable *variable = expr.variable == None ? nullptr : &program.variables[expr.variable];
+  bool isMemory = variable && (variable->function == None || variable->isObject());
+  if (expr.op == Op::Store || (expr.op == Op::Assign && isMemory))
+    return UsesMemory | WritesMemory | Assigns;
+  if (expr.op == Op::Assign)
+    return Assigns;
+  if (expr.op == Op::CallThrough || (expr.op == Op::Call && !program.functions[expr.callee].isLibrary))
+    return UsesMemory | CallsOwn;
+  if (isMemory || expr.op == Op::Load || expr.op == Op::Call || expr.op == Op::Primitive)
+    return UsesMemory;
+  return 0;
+}
+
+void CodeOutline::attachProgram() {
+  for (auto [id, expr] : enumerate(program.exprs)) {
+    Node *node = find(expr.source.range.Start);
+    if (!node)
+      continue;
+    node->effects |= effectsOf(program, expr);
+    if (expr.isAtomic)
+      node->roles |= IsAtomic;
+    if (expr.op == Op::Call) {
+      node->calls.push_back(id);
+      node->roles |= roleOf(program.functions[expr.callee]);
+    }
+  }
+  for (auto [id, statement] : enumerate(program.stmts)) {
+    Node *node = find(statement.range.Start);
+    if (!node || statement.kind == StmtKind::Block || statement.kind == StmtKind::Declare)
+      continue;
+    node->statements.push_back(id);
+    node->fails = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
+    if (statement.kind == StmtKind::Assert)
+      node->effects |= Asserts;
+    if (node->isLoop())
+      node->effects |= Repeats;
+  }
+}
+
+void CodeOutline::spreadEffects() {
+  std::vector<std::pair<const Node *, Node *>> flows;
+  for (Node &node : reverse(nodes)) {
+    for (ExprId call : node.calls)
+      if (const Node *body = bodyOf(program.expr(call).callee))
+        flows.emplace_back(body, &node);
+    if (node.parent)
+      flows.emplace_back(&node, node.parent);
+  }
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (auto [from, to] : flows) {
+      hasGrown |= (from->roles & ~to->roles) || (from->effects & ~to->effects);
+      to->roles |= from->roles;
+      to->effects |= from->effects;
+    }
+}
+
+/// Variables count by their names, so that `&q->lock` is the same in each function that has a `q`.
+std::string CodeOutline::objectOf(ExprId id, const Bindings &bindings) const {
+  const Expr &expr = program.expr(id);
+  if (expr.op == Op::Convert)
+    return objectOf(expr.operands[0], bindings);
+  if (auto bound = bindings.find(expr.variable); bound != bindings.end())
+    return bound->second;
+  std::string key = "(" + std::to_string(static_cast<int>(expr.op)) + " " + std::to_string(expr.constant) + " ";
+  if (expr.variable != None)
+    key += program.variables[expr.variable].name;
+  if (expr.op == Op::Call)
+    key += program.functions[expr.callee].name;
+  for (ExprId operand : expr.operands)
+    key += objectOf(operand, bindings);
+  return key + ")";
+}
+
+Operation CodeOutline::operationOf(const Node &node, const Bindings &bindings, unsigned depth) const {
+  bool handlesError = node.form == Form::If && !node.isElseIf && node.children.size() == 1 && !node.children[0]->roles;
+  bool isSimple = node.form == Form::Expression || node.form == Form::Declare || (depth && node.form == Form::Return);
+  if (!isPowerOf2_32(node.roles) || node.roles == IsAtomic || !(isSimple || handlesError) || depth > MostWrappers)
+    return {};
+  auto synchronizing = to_vector(make_filter_range(node.calls, [&](ExprId id) {
+    const Node *body = bodyOf(program.expr(id).callee);
+    return body ? body->roles : roleOf(program.functions[program.expr(id).callee]);
+  }));
+  if (synchronizing.size() != 1)
+    return {};
+  const Expr &call = program.expr(synchronizing.front());
+  const Function &callee = program.functions[call.callee];
+  Operation found;
+  if (const Node *body = bodyOf(call.callee)) {
+    auto inner = to_vector(make_filter_range(body->children, std::mem_fn(&Node::roles)));
+    if (inner.size() != 1 || body->effects & WritesMemory)
+      return {};
+    Bindings passed;
+    for (auto [parameter, operand] : zip(callee.parameters, call.operands))
+      passed[parameter] = objectOf(operand, bindings);
+    found = operationOf(*inner.front(), passed, depth + 1);
+  } else {
+    found = {node.roles, callee.name, objectOf(call.operands.front(), bindings)};
+  }
+  if (call.source.isInMacro() && node.effects & WritesMemory)
+    return {};
+  found.call = textAt(call.source.range);
+  found.argument = {};
+  for (const ast::CExpr *written : node.expressions) {
+    if (written->kind != ExprForm::Call || written->name != callee.name)
+      continue;
+    for (auto [operand, argument] : zip(call.operands, written->operands))
+      if (StringRef typed = textAt(argument->source.origin);
+          encloses(found.call, typed) && objectOf(operand, bindings) == found.object)
+        found.argument = typed;
+  }
+  return found;
+}
+
+} // namespace tenon::seq::sync

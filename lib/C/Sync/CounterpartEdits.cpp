@@ -1,0 +1,194 @@
+//===- CounterpartEdits.cpp - Missing and surplus halves ------------------===//
+
+#include "Proposals.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+/// Gives a lock back on each way out of its section that does not.
+static void addUnlocks(Proposer &proposer, const Node &taker) {
+  std::optional<Lock> lock = proposer.locks.lockOf(taker);
+  if (!lock || taker.parent->form != Form::Block)
+    return;
+  auto offer = [&](const Node &last, unsigned total) {
+    Rewriter rewriter(proposer.outline);
+    Region section{&taker, &last};
+    for (const Node *node : section.all())
+      if (section.isLeftBy(*node) && takerOf(*node, lock->object))
+        giveBefore(*node, lock->give, rewriter);
+    if (!last.isJump() && !last.is(Gives, lock->object))
+      rewriter.after(last, lock->give);
+    proposer.offer(rewriter, total, "release " + lock->name + " on every way out", taker);
+  };
+  if (const Node *giver = giverOf(taker))
+    return offer(*giver, price::Slip);
+  unsigned total = taker.is(Locks) ? price::Slip : price::ForeignMeans;
+  for (const Node *last = &taker; last; last = last->next) {
+    bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
+    if (isEnd || last->next->roles & (Takes | NeedsOthers))
+      offer(*last, total + !isEnd);
+    if (isEnd && last->next && last->next->is(Locks)) {
+      Rewriter rewriter(proposer.outline);
+      rewriter.replace(*last->next, lock->give);
+      proposer.offer(rewriter, total, "release " + lock->name + " instead of taking it again", taker);
+    }
+    if (isEnd)
+      return;
+  }
+}
+
+/// A thread may wait for a lock that it holds, or release one that it does not.
+static void removeSurplus(Proposer &proposer, const Node &node) {
+  if (!proposer.has(node.is(Locks) ? proposer.waits : proposer.faults, node))
+    return;
+  if (node.is(Unlocks) || takerOf(node, node.operation.object)) {
+    Rewriter rewriter(proposer.outline);
+    rewriter.remove(node);
+    proposer.offer(rewriter, price::OwnMeans + price::Wider, "remove " + quote(node.text), node);
+  }
+  std::optional<Lock> lock = node.is(Locks) ? proposer.locks.lockOf(node) : std::nullopt;
+  if (!lock || !giverOf(node))
+    return;
+  for (const Site &site : proposer.waits) {
+    if (!is_contained(site.nodes, &node) || !site.holds(*lock))
+      continue;
+    Rewriter inner(proposer.outline);
+    for (const Node *part : Region{&node, giverOf(node)}.all())
+      if (part->is(Locks | Unlocks, lock->object))
+        inner.remove(*part);
+    proposer.offer(inner, price::OwnMeans + 1, "do not take " + lock->name + " a second time", node);
+  }
+}
+
+/// The variables in the test around a wait, without those that only lead to the condition variable.
+static Names awaitedBy(const Node &wait) {
+  const Node *test = wait.parent;
+  while (test && test->form == Form::Block)
+    test = test->parent;
+  Names names = test ? namesIn(test->syntax->expr) : Names();
+  std::erase_if(names, [&](StringRef name) { return wait.mentioned.contains(name); });
+  return names;
+}
+
+static std::string wakingCall(const Proposer &proposer, const Operation &other, bool wakesAll) {
+  return proposer.locks.callOf(other.primitive.rsplit('_').first.str() + (wakesAll ? "_broadcast" : "_signal"),
+                               other.argument);
+}
+
+static void addSignals(Proposer &proposer, const Node &wait) {
+  Names awaited = awaitedBy(wait);
+  for (const Node *node : proposer.nodes)
+    for (bool wakesAll : {false, true}) {
+      std::string call = wakingCall(proposer, wait.operation, wakesAll);
+      Rewriter rewriter(proposer.outline);
+      if (node->is(wakesAll ? Broadcasts : Signals) && node->operation.object != wait.operation.object) {
+        rewriter.replaceText(node->operation.call, StringRef(call).drop_back().str());
+        proposer.offer(rewriter, price::OwnMeans, "write " + quote(call) + " for " + quote(node->operation.call),
+                       *node);
+      } else if (node->children.empty() && !node->isJump() && haveCommonName(node->assigned, awaited)) {
+        rewriter.after(*node, call);
+        proposer.offer(rewriter, price::OwnMeans + 1, "add " + quote(call) + " behind " + quote(node->text), *node);
+      }
+    }
+}
+
+static void broadcast(Proposer &proposer, const Node &signal) {
+  Rewriter one(proposer.outline), all(proposer.outline);
+  std::string call = wakingCall(proposer, signal.operation, /*wakesAll=*/true);
+  call.pop_back();
+  one.replaceText(signal.operation.call, call);
+  proposer.offer(one, price::Slip, "wake all threads with " + quote(call), signal);
+  for (const Node *node : proposer.nodes)
+    if (node->is(Signals, signal.operation.object))
+      all.replaceText(node->operation.call, call);
+  proposer.offer(all, price::OwnMeans, "always wake all threads with " + quote(call));
+}
+
+/// A semaphore is counted up where another function has finished a piece of its work.
+static void addPosts(Proposer &proposer, const Node &wait) {
+  std::optional<Lock> semaphore = proposer.locks.lockOf(wait);
+  if (!semaphore)
+    return;
+  for (const Node *node : proposer.nodes) {
+    bool isLast = node->parent->form == Form::Block && (!node->next || node->next->isJump());
+    if (node->function == wait.function || node->isJump() || node->isDoomed() || !(isLast || node->is(Gives)))
+      continue;
+    Rewriter rewriter(proposer.outline);
+    rewriter.after(*node, semaphore->give);
+    proposer.offer(rewriter, price::OwnMeans + 1, "add " + quote(semaphore->give) + " behind " + quote(node->text),
+                   *node);
+  }
+}
+
+/// The code that joins what a statement or its loop starts. It is empty if the function does so already.
+static std::string missingJoin(const Proposer &proposer, const Node &start, const Rewriter &rewriter) {
+  StringRef pointer = start.operation.argument;
+  const Node *loop = start.loop();
+  if (pointer.empty() || (loop && (loop->form != Form::For || loop->loop())))
+    return "";
+  std::string handle = pointer.starts_with("&") ? pointer.drop_front().str() : "*(" + pointer.str() + ")";
+  for (const Node *node : proposer.nodes)
+    if (node->function == start.function && node->is(Joins) && node->operation.argument == handle)
+      return "";
+  std::string call = start.operation.primitive.rsplit('_').first.str() + "_join(" + handle + ", NULL);";
+  if (!loop)
+    return call;
+  StringRef head = between(loop->text.begin(), loop->children.front()->text.begin());
+  return head.rtrim().str() + "\n" + rewriter.indented(call, start);
+}
+
+static void addJoins(Proposer &proposer, const Node &next) {
+  Rewriter all(proposer.outline);
+  unsigned total = next.effects & WritesMemory ? price::LastResort : price::Slip;
+  for (const Node *start : proposer.nodes) {
+    if (!start->is(Creates) || start->function != next.function)
+      continue;
+    if (start->text.end() > next.text.begin() || (start->loop() && encloses(start->loop()->text, next.text)))
+      return;
+    std::string code = missingJoin(proposer, *start, all);
+    if (code.empty())
+      continue;
+    Rewriter one(proposer.outline);
+    one.before(next, code);
+    all.before(next, code);
+    proposer.offer(one, total + 1,
+                   "join " + quote(start->operation.argument.ltrim('&')) + " before " + quote(next.text), next);
+  }
+  proposer.offer(all, total, "join what has been started before " + quote(next.text), next);
+}
+
+static void addMeetings(Proposer &proposer, const Node &meeting) {
+  for (const Node *node : meeting.parent->children) {
+    if (!proposer.has(proposer.races, *node))
+      continue;
+    Rewriter rewriter(proposer.outline);
+    rewriter.after(*node, meeting.operation.statement());
+    proposer.offer(rewriter, price::OwnMeans, "add " + quote(meeting.operation.call) + " behind " + quote(node->text),
+                   *node);
+  }
+}
+
+void proposeCounterparts(Proposer &proposer) {
+  for (const Node &node : proposer.outline.nodes) {
+    if (node.is(Waits) && !node.operation.argument.empty() && proposer.has(proposer.waits, node))
+      addSignals(proposer, node);
+    if (node.is(CountsDown) && !giverOf(node) && proposer.has(proposer.waits, node))
+      addPosts(proposer, node);
+  }
+  for (const Node *node : proposer.nodes) {
+    if (node->is(Takes) && !proposer.waits.empty())
+      addUnlocks(proposer, *node);
+    if (node->is(Locks | Unlocks))
+      removeSurplus(proposer, *node);
+    if (node->is(Signals) && !node->operation.argument.empty() && !proposer.waits.empty())
+      broadcast(proposer, *node);
+    if (node->is(Meets))
+      addMeetings(proposer, *node);
+    if (proposer.has(proposer.races, *node) || proposer.has(proposer.faults, *node) ||
+        (node->isJump() && !proposer.faults.empty()))
+      addJoins(proposer, *node);
+  }
+}
+
+} // namespace tenon::seq::sync

@@ -1,0 +1,126 @@
+//===- LockStyles.cpp - How a program writes its locks --------------------===//
+
+#include "LockStyles.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+LockStyles::LockStyles(const CodeOutline &outline) : outline(outline) {
+  auto add = [&](std::optional<Lock> lock) {
+    auto isSame = [&](const Lock &other) { return other.name == lock->name; };
+    if (lock && none_of(known, isSame))
+      known.push_back(std::move(*lock));
+  };
+  // A wrapper does nothing else, and a semaphore is only a lock if who counts it down also counts it up.
+  for (const Node &node : outline.nodes)
+    if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(Takes) && giverOf(node)))
+      add(lockOf(node));
+  for (const Variable &variable : outline.program.variables) {
+    auto takesIt = [&](const Node &node) { return node.is(Takes) && node.mentioned.contains(variable.name); };
+    if (variable.function == None && !variable.isHidden && none_of(outline.nodes, takesIt))
+      add(declaredLock(variable.layout, variable.name));
+  }
+}
+
+bool LockStyles::uses(StringRef prefix) const {
+  return any_of(outline.program.functions, [&](const Function &function) {
+    return function.isLibrary && StringRef(function.name).starts_with(prefix);
+  });
+}
+
+std::string LockStyles::callOf(StringRef primitive, StringRef argument) const {
+  const Operation *model = nullptr;
+  for (const Node &node : outline.nodes)
+    if (const Operation &one = node.operation; one.primitive == primitive && !one.argument.empty() &&
+                                               !one.call.contains(',') &&
+                                               (!model || model->call.starts_with(primitive)))
+      model = &one;
+  return model ? model->statementFor(argument) : (primitive + "(" + argument + ");").str();
+}
+
+std::optional<Lock> LockStyles::lockOf(const Node &taker) const {
+  const Operation &taking = taker.operation;
+  Lock lock{taking.argument.empty() ? "the lock of " + quote(taking.call) : quote(taking.argument.ltrim('&')),
+            taking.statement(), "", taking.object};
+  StringRef family = taking.primitive.rsplit('_').first;
+  const Node *giver = giverOf(taker);
+  for (const Node &node : reverse(outline.nodes))
+    if (!giver && node.is(Gives, taking.object))
+      giver = &node;
+  if (giver)
+    lock.give = giver->operation.statement();
+  else if (!taking.argument.empty())
+    lock.give = callOf(taker.is(Locks) ? family.str() + "_unlock" : "sem_post", taking.argument);
+  else
+    return std::nullopt;
+  if (family == "pthread_rwlock" && !taking.argument.empty()) {
+    lock.take = callOf("pthread_rwlock_wrlock", taking.argument);
+    lock.takeToRead = callOf("pthread_rwlock_rdlock", taking.argument);
+  }
+  return lock;
+}
+
+std::optional<Lock> LockStyles::declaredLock(TypeId type, const std::string &name) const {
+  if (type == None || !outline.program.types[type].isOpaque)
+    return std::nullopt;
+  std::string address = "&" + name;
+  for (const Lock &lock : known)
+    if (lock.name == quote(name))
+      return lock;
+  StringRef tag = outline.program.types[type].tag;
+  if (tag == "pthread_rwlock_t")
+    return Lock{quote(name), callOf("pthread_rwlock_wrlock", address), callOf("pthread_rwlock_unlock", address), "",
+                callOf("pthread_rwlock_rdlock", address)};
+  // The front end has one type for these three, which a compiler tells apart.
+  SmallVector<std::string> families;
+  for (const char *family : {"pthread_mutex_", "pthread_spin_", "mtx_"})
+    if (any_of(outline.nodes, [&](const Node &node) { return node.operation.primitive.starts_with(family); }))
+      families.push_back(family);
+  if (families.empty() && !uses("thrd_"))
+    families.push_back("pthread_mutex_");
+  if (tag != "pthread_mutex_t" || families.size() != 1)
+    return std::nullopt;
+  return Lock{quote(name), callOf(families[0] + "lock", address), callOf(families[0] + "unlock", address)};
+}
+
+std::optional<Lock> LockStyles::memberLock(const Node &node, StringRef part) const {
+  for (const ast::CExpr *expr : node.expressions) {
+    StringRef access = textAt(expr->source.origin);
+    if (expr->kind != ExprForm::Member || !encloses(part, access) || !access.consume_back(expr->name))
+      continue;
+    for (const ObjectType &type : outline.program.types) {
+      if (none_of(type.members, [&](const ObjectType::Member &member) { return member.name == expr->name; }))
+        continue;
+      for (const ObjectType::Member &member : type.members)
+        if (std::optional<Lock> lock = declaredLock(member.type, access.str() + member.name))
+          return lock;
+    }
+  }
+  return std::nullopt;
+}
+
+Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewriter &rewriter) const {
+  StringRef subject =
+      guarded.empty() ? regions.front().first->function->name.name : outline.program.variables[guarded.front()].name;
+  std::string name = rewriter.freshName(subject.str() + "_lock");
+  std::map<const SourceFile *, const ast::CFunction *> firstUsers;
+  for (Region region : regions)
+    firstUsers.emplace(outline.fileOf(region.text()), region.first->function);
+  // Each file that includes a header would get a mutex of its own from it.
+  if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1)
+    if (const Node *entry = outline.bodyOf(outline.program.entry))
+      firstUsers.emplace(outline.fileOf(entry->text), entry->function);
+  for (auto [file, function] : firstUsers) {
+    std::string declared = "pthread_mutex_t " + name;
+    if (file != firstUsers.begin()->first)
+      declared.insert(0, "extern ");
+    else
+      declared += " = PTHREAD_MUTEX_INITIALIZER";
+    rewriter.include(*function, "pthread.h");
+    rewriter.declare(*function, guarded, (firstUsers.size() == 1 ? "static " : "") + declared + ";");
+  }
+  return {"a new mutex " + quote(name), "pthread_mutex_lock(&" + name + ");", "pthread_mutex_unlock(&" + name + ");"};
+}
+
+} // namespace tenon::seq::sync

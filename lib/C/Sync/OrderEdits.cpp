@@ -1,0 +1,160 @@
+//===- OrderEdits.cpp - Synchronization in another order ------------------===//
+
+#include "Proposals.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+/// A loop that only starts, joins or initializes moves as a whole. An atomic store may publish what is written near it.
+static bool isMovable(const Node &node) {
+  if (node.isLoop())
+    return node.roles == Joins || node.roles == Creates || node.roles == Initializes;
+  return node.is(~EndsThread) ||
+         (node.form == Form::Expression && node.roles == IsAtomic && !(node.effects & (CallsOwn | Asserts)));
+}
+
+/// Whether the thread computes the same in either order, and the other threads still run side by side.
+static bool mayPass(const Node &moved, const Node &other) {
+  if (other.isJump() || other.form == Form::Label || other.form == Form::Case)
+    return false;
+  if ((moved.roles & Joins && other.roles & Creates) || (moved.roles & Creates && other.roles & Joins))
+    return false;
+  if (moved.is(Takes | Gives) && other.is(Takes | Gives, moved.operation.object))
+    return false;
+  if (moved.roles == IsAtomic)
+    return !haveCommonName(moved.mentioned, other.mentioned) && !haveCommonName(moved.mentioned, other.assigned) &&
+           !(other.effects & Asserts);
+  Names used = moved.mentioned, set = moved.assigned;
+  // Two loops may count with the same variable, since each sets it first.
+  if (moved.form == Form::For && other.form == Form::For)
+    for (StringRef counter : namesIn(moved.syntax->step)) {
+      used.erase(counter);
+      set.erase(counter);
+    }
+  return !haveCommonName(used, other.assigned) && !haveCommonName(set, other.mentioned);
+}
+
+/// What it costs that a statement no longer runs beside a thread, or no longer under a lock.
+static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, const Node &other, bool isForward) {
+  bool works = other.effects & WritesMemory || other.roles & ~(Joins | Initializes);
+  if (moved.roles == Joins && !isForward && works)
+    return price::LastResort;
+  if (moved.roles == Creates && isForward && works) {
+    auto writesElsewhere = [&](const Site &site) {
+      return site.symptom->isWrite && site.nodes.back()->function != other.function;
+    };
+    return other.roles & ~Initializes || any_of(proposer.races, writesElsewhere) ? price::LastResort : 0;
+  }
+  return moved.is(isForward ? Locks : Unlocks) && other.effects & UsesMemory && !other.roles ? price::Wider : 0;
+}
+
+static void moveStatement(Proposer &proposer, const Node &first, const Node &last, bool isForward) {
+  constexpr unsigned MostPassed = 6;
+  unsigned total = price::OwnMeans, passed = 0;
+  auto offer = [&](const Node &other) {
+    Rewriter rewriter(proposer.outline);
+    for (const Node *moved = &first; moved != last.next; moved = moved->next) {
+      rewriter.remove(*moved);
+      if (isForward)
+        rewriter.after(other, rewriter.codeOf(*moved));
+      else
+        rewriter.before(other, rewriter.codeOf(*moved));
+    }
+    std::string what = &first == &last ? quote(first.text) : "the joins";
+    proposer.offer(rewriter, total + passed / 2,
+                   "move " + what + (isForward ? " behind " : " before ") + quote(other.text), first);
+  };
+  auto beyond = [&](const Node *node) { return isForward ? node->next : node->previous; };
+  const Node *other = beyond(isForward ? &last : &first);
+  for (; other && passed < MostPassed && mayPass(first, *other) && mayPass(last, *other); other = beyond(other)) {
+    // A section must not become empty.
+    if (first.is(isForward ? Takes : Gives) && beyond(other) &&
+        beyond(other)->is(Takes | Gives, first.operation.object))
+      return;
+    total += priceOfPassing(proposer, first, *other, isForward);
+    if (other->roles || proposer.has(proposer.races, *other) || proposer.has(proposer.faults, *other) ||
+        (first.roles == Joins && other->effects & UsesMemory)) {
+      offer(*other);
+      ++passed;
+    }
+  }
+  const Node *outer = first.parent->parent;
+  if (!other && outer && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
+      first.parent->form == Form::Block)
+    offer(*outer);
+}
+
+static void orderByAddress(const Node &first, const Node &second, Rewriter &rewriter) {
+  auto numberOf = [](StringRef pointer) {
+    bool isSum = pointer.find_first_of("+?") != StringRef::npos && !pointer.starts_with("&");
+    return "(uintptr_t)" + (isSum ? "(" + pointer.str() + ")" : pointer.str());
+  };
+  auto both = [&](const Node &a, const Node &b) {
+    return rewriter.indented(rewriter.codeOf(a) + "\n" + rewriter.codeOf(b), first);
+  };
+  rewriter.include(*first.function, "stdint.h");
+  rewriter.replace(first, "if (" + numberOf(first.operation.argument) + " < " + numberOf(second.operation.argument) +
+                              ") {\n" + both(first, second) + "\n} else {\n" + both(second, first) + "\n}");
+  rewriter.remove(second);
+}
+
+static void orderLocks(Proposer &proposer, const Node &first) {
+  for (const Node *second = first.next; second && !second->is(Gives, first.operation.object); second = second->next) {
+    if (!second->is(Takes) || !proposer.has(proposer.waits, *second) ||
+        !all_of(Region{&first, second->previous}.all(), [&](const Node *node) { return mayPass(*second, *node); }))
+      continue;
+    std::string both = quote(first.operation.call) + " and " + quote(second->operation.call);
+    if (!(Region{&first, second}.effects() & WritesMemory)) {
+      Rewriter exchange(proposer.outline);
+      exchange.replace(first, exchange.codeOf(*second));
+      exchange.replace(*second, exchange.codeOf(first));
+      proposer.offer(exchange, price::Slip, "exchange " + both, first);
+    }
+    // The search knows one order of addresses. Only two locks that change places from call to call are like any order.
+    bool isComputed = any_of(proposer.outline.program.variables, [&](const Variable &variable) {
+      return encloses(textAt(first.function->range), textAt(variable.range)) && first.mentioned.contains(variable.name);
+    });
+    if (!isComputed || first.operation.argument.empty() || second->operation.argument.empty() ||
+        first.operation.primitive != second->operation.primitive)
+      continue;
+    Rewriter sorting(proposer.outline);
+    orderByAddress(first, *second, sorting);
+    proposer.offer(sorting, price::OwnMeans, "do " + both + " in the order of the addresses", first);
+  }
+}
+
+/// A thread may have to let go of its lock while it waits.
+static void pauseSection(Proposer &proposer, const Node &waiting) {
+  for (const Lock &lock : proposer.locks.known) {
+    if (!takerOf(waiting, lock.object) || waiting.is(Takes, lock.object) || waiting.is(Waits) || waiting.isJump())
+      continue;
+    Rewriter rewriter(proposer.outline);
+    rewriter.before(waiting, lock.give);
+    rewriter.after(waiting, lock.take);
+    proposer.offer(rewriter, price::LastResort, "release " + lock.name + " during " + quote(waiting.text), waiting);
+  }
+}
+
+void proposeOrders(Proposer &proposer) {
+  // The earlier text sets the order of locks, so the later one is changed first.
+  for (const Node *node : reverse(proposer.nodes))
+    if (node->is(Takes))
+      orderLocks(proposer, *node);
+  for (const Node *node : proposer.nodes) {
+    if (node->children.empty() && proposer.has(proposer.waits, *node))
+      pauseSection(proposer, *node);
+    if (!isMovable(*node))
+      continue;
+    const Node *last = node;
+    while (last->is(Joins) && last->next && last->next->is(Joins))
+      last = last->next;
+    for (bool isForward : {false, true}) {
+      moveStatement(proposer, *node, *node, isForward);
+      if (last != node)
+        moveStatement(proposer, *node, *last, isForward);
+    }
+  }
+}
+
+} // namespace tenon::seq::sync

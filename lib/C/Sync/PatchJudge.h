@@ -1,0 +1,62 @@
+//===- PatchJudge.h - What is true of a new text --------------------------===//
+
+#ifndef TENON_LIB_C_SYNC_PATCHJUDGE_H
+#define TENON_LIB_C_SYNC_PATCHJUDGE_H
+
+#include "Proposals.h"
+
+namespace tenon::seq::sync {
+
+/// The texts of all files after some edits.
+struct Draft {
+  std::vector<std::string> texts;
+  std::vector<std::string> changes = {};
+  unsigned price = 0;
+};
+
+/// Symptoms in a form that stays when other statements change: the goal, the function and the code.
+using Complaints = std::set<std::tuple<CheckKind, std::string, std::string>>;
+Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey);
+/// One sentence for each goal that is violated.
+std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm::SourceMgr &sources);
+
+struct Judgement {
+  enum class Standing {
+    Repaired,
+    Unproved, ///< Nothing wrong was found, but not all runs were followed.
+    Partial,  ///< Races and deadlocks are gone, and a fault of the original remains.
+    Faulty,
+    Dropped, ///< It cannot be read, or it meets the goals by doing less.
+  };
+  Standing standing = Standing::Dropped;
+  unsigned surcharge = 0;
+  std::vector<std::string> grounds, costs;
+  Complaints complaints;
+  std::vector<Proposal> proposals; ///< Further edits for what is still wrong.
+};
+
+class PatchJudge {
+public:
+  PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options);
+
+  /// Reads the draft and searches it within the budget, but only for so long after a violation.
+  Judgement judge(const Draft &draft, Work workAfterFinding, const Budget &budget) const;
+  /// These are the two halves of that. The front end is null if the draft has an error.
+  std::unique_ptr<CFrontend> reread(const Draft &draft) const;
+  Judgement judge(const CodeOutline &outline, Work workAfterFinding, const Budget &budget) const;
+
+private:
+  std::vector<const Node *> lostStatements(const CodeOutline &outline, const ThreadSurvey &after) const;
+  bool keepsWork(const CodeOutline &outline, const ThreadSurvey &after, Judgement &judgement) const;
+  void noteVarying(const Program &program, const ThreadSurvey &after, Judgement &judgement) const;
+
+  const CodeOutline &original;
+  const ThreadSurvey &before;
+  const SyncOptions &options;
+  Complaints complaints;
+  size_t earlyUses;
+};
+
+} // namespace tenon::seq::sync
+
+#endif // TENON_LIB_C_SYNC_PATCHJUDGE_H

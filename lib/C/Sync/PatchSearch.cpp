@@ -1,0 +1,126 @@
+//===- PatchSearch.cpp - Combining edits ----------------------------------===//
+
+#include "PatchSearch.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/xxhash.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+using Standing = Judgement::Standing;
+
+static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000;
+/// A faulty draft is searched so much further for its other symptoms.
+static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
+/// Each draft gets the first amount. If that proves none, the best get the second.
+static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 15'000 * WorkPerMillisecond;
+/// The search goes on for so long without a patch, and for each wanted one after the first has been found.
+static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
+static constexpr Work NoEnd = UINT64_MAX / 2;
+static constexpr unsigned MostDetours = 2, DelayOfDetour = 8;
+
+static uint64_t hashOf(const Draft &draft) {
+  return xxh3_64bits(join(draft.texts, "\f")) >> 1;
+}
+
+PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
+                         const Budget &budget)
+    : options(options), budget(budget), judge(original, survey, options),
+      lastWork(options.hasTimeLimit ? NoEnd : WorkOfSearch) {
+  Draft unchanged;
+  for (const SourceFile &file : original.files)
+    unchanged.texts.push_back(file.text.str());
+  tried.insert(hashOf(unchanged));
+  extend({unchanged, complaintsOf(original, survey)}, proposeEdits(original, survey, options));
+}
+
+void PatchSearch::extend(Base base, std::vector<Proposal> proposals) {
+  if (base.detours > MostDetours || (options.maxSize && base.draft.changes.size() >= options.maxSize))
+    return;
+  const Base &kept = bases.emplace_back(std::move(base));
+  statistics.mutations += proposals.size();
+  for (Proposal &proposal : proposals) {
+    unsigned turn = kept.draft.price / 2 + kept.detours * DelayOfDetour + proposal.price;
+    open.emplace(turn, std::pair(&kept, std::move(proposal)));
+  }
+}
+
+Judgement PatchSearch::judgeWithin(const Draft &draft, Work limit, Work afterFinding) {
+  spent += WorkOfReading;
+  for (const std::string &text : draft.texts)
+    spent += text.size() * WorkOfByte;
+  Budget own;
+  own.inherit(budget);
+  own.onWork = [this, end = spent + limit](Work more) { return (spent += more) < end; };
+  return judge.judge(draft, afterFinding, own);
+}
+
+static bool hasAllChangesOf(const Draft &draft, const Draft &other) {
+  return all_of(other.changes, [&](const std::string &change) { return is_contained(draft.changes, change); });
+}
+
+bool PatchSearch::isWorthTrying(const Draft &draft) const {
+  return found.size() < options.alternatives ||
+         std::pair(Standing::Repaired, draft.price) < found[options.alternatives - 1].rank();
+}
+
+/// A patch is no alternative if it only adds to one that is as good.
+void PatchSearch::keep(Draft draft, Judgement judgement) {
+  Found fresh{std::move(draft), std::move(judgement)};
+  auto outdoes = [](const Found &a, const Found &b) {
+    return a.rank() <= b.rank() && hasAllChangesOf(b.draft, a.draft);
+  };
+  if (any_of(found, [&](const Found &other) { return outdoes(other, fresh); }))
+    return;
+  erase_if(found, [&](const Found &other) { return outdoes(fresh, other); });
+  bool isPartial = fresh.judgement.standing == Standing::Partial;
+  lastWork = std::min(lastWork, spent + (isPartial ? WorkOfSearch : WorkForBetter * options.alternatives));
+  auto place = std::ranges::upper_bound(found, fresh.rank(), {}, &Found::rank);
+  found.insert(place, std::move(fresh));
+}
+
+void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
+  Draft draft = base.draft;
+  draft.price += proposal.price;
+  if (!isWorthTrying(draft))
+    return;
+  draft.changes.push_back(proposal.change);
+  for (auto [text, edits] : zip(draft.texts, proposal.edits))
+    text = applyEdits(text, edits);
+  if (!tried.insert(hashOf(draft)).second)
+    return;
+  ++statistics.candidates;
+  Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
+  if (const Complaints &now = judgement.complaints; !now.empty()) {
+    // To mend one fault may bring another to light, but an edit that only adds faults leads nowhere.
+    bool hasNew = !std::ranges::includes(base.complaints, now), hasAll = std::ranges::includes(now, base.complaints);
+    if (!hasNew || !hasAll)
+      extend({draft, now, base.detours + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));
+  }
+  if (judgement.standing < Standing::Faulty)
+    keep(std::move(draft), std::move(judgement));
+}
+
+std::vector<PatchSearch::Found> PatchSearch::run() {
+  auto hasTime = [&] { return budget.exceeded() == Budget::Limit::None; };
+  while (!open.empty() && spent < lastWork && hasTime()) {
+    auto entry = open.extract(open.begin());
+    tryEdit(*entry.mapped().first, entry.mapped().second);
+  }
+  hasGivenUp = !open.empty() && !options.hasTimeLimit;
+  while (!found.empty() && found.front().judgement.standing == Standing::Unproved && hasTime()) {
+    Judgement &best = found.front().judgement;
+    best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof, WorkOfTrial);
+    if (best.standing <= Standing::Unproved)
+      break;
+    found.erase(found.begin());
+  }
+  while (!found.empty() &&
+         (found.size() > options.alternatives || found.back().judgement.standing != found.front().judgement.standing))
+    found.pop_back();
+  return std::move(found);
+}
+
+} // namespace tenon::seq::sync

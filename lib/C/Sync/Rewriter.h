@@ -1,0 +1,70 @@
+//===- Rewriter.h - Edits in the layout of a file -------------------------===//
+
+#ifndef TENON_LIB_C_SYNC_REWRITER_H
+#define TENON_LIB_C_SYNC_REWRITER_H
+
+#include "CodeOutline.h"
+
+#include "tenon/Repair/Edits/SourceEdit.h"
+
+#include "llvm/ADT/MapVector.h"
+
+namespace tenon::seq::sync {
+
+/// The edits of each file of a program.
+using FileEdits = std::vector<std::vector<SourceEdit>>;
+
+/// Collects changes of statements, and gives them the indentation, the braces and the line ends that they need. New
+/// code may have several lines, which are indented as if it began in the first column.
+class Rewriter {
+public:
+  explicit Rewriter(const CodeOutline &outline) : outline(outline) {}
+
+  void before(const Node &node, std::string code) { plans[&node].before.push_back(std::move(code)); }
+  void after(const Node &node, std::string code) { plans[&node].after.push_back(std::move(code)); }
+  void remove(const Node &node) { plans[&node].isRemoved = true; }
+  void replace(const Node &node, std::string code);
+  /// Replaces any part of a file.
+  void replaceText(llvm::StringRef part, std::string text) { splices.push_back({part, std::move(text)}); }
+  /// Puts lines at the top level before a function, and behind the last of the variables that is declared before it.
+  void declare(const ast::CFunction &function, llvm::ArrayRef<VarId> variables, const std::string &code);
+  /// Includes a standard header before a function, unless its file does so.
+  void include(const ast::CFunction &function, llvm::StringRef header);
+
+  /// The statement as new code, with the comment at the end of its line.
+  std::string codeOf(const Node &node) const;
+  /// The code, one level deeper in the way of the function that has this statement.
+  std::string indented(llvm::StringRef code, const Node &near) const;
+  llvm::StringRef indentationAt(const char *place) const;
+  /// A name like this that the program does not have.
+  std::string freshName(const std::string &wanted) const;
+
+  /// There is no result if changes overlap, or lie in no file.
+  std::optional<FileEdits> finish();
+
+private:
+  struct Plan {
+    std::vector<std::string> before, after;
+    bool isRemoved = false;
+  };
+  struct Splice {
+    llvm::StringRef part;
+    std::string text;
+    int order = 0; ///< It decides among insertions at one place.
+  };
+
+  llvm::StringRef lineBefore(const char *place) const;
+  llvm::StringRef lineAfter(const char *place) const;
+  bool beginsLine(const Node &node) const { return lineBefore(node.text.begin()).trim().empty(); }
+  bool endsLine(const Node &node) const;
+  void layOutInLine(const Node &node, const Plan &plan, int depth, bool needsBraces);
+  void layOut(const Node &node, const Plan &plan);
+
+  const CodeOutline &outline;
+  llvm::MapVector<const Node *, Plan> plans;
+  std::vector<Splice> splices;
+};
+
+} // namespace tenon::seq::sync
+
+#endif // TENON_LIB_C_SYNC_REWRITER_H

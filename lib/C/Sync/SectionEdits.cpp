@@ -1,0 +1,257 @@
+//===- SectionEdits.cpp - New and wider critical sections -----------------===//
+
+#include "Proposals.h"
+
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+namespace {
+
+/// Which accesses of a function come into one section.
+enum class Grain { Related, Function, Statement };
+
+/// The statements that are to hold a lock.
+struct Guarded {
+  Lock lock;
+  std::set<const Node *> nodes = {};
+};
+
+/// Guards the sites of some races, in the function that lies `level` calls outside of each.
+class RaceGuard {
+public:
+  RaceGuard(Proposer &proposer, ArrayRef<Site> sites, size_t level, Grain grain);
+
+  void withKnownLock(const Lock &lock);
+  void withMemberLocks();
+  void withNewLock();
+
+private:
+  const Node *nodeOf(const Site &site) const;
+  bool belongTogether(Region earlier, const Node &later, const Lock &lock) const;
+  std::vector<Region> regionsOf(const Guarded &guarded) const;
+  void offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total);
+
+  Proposer &proposer;
+  ArrayRef<Site> sites;
+  size_t level;
+  Grain grain;
+  std::vector<VarId> globals;
+};
+
+} // namespace
+
+RaceGuard::RaceGuard(Proposer &proposer, ArrayRef<Site> sites, size_t level, Grain grain)
+    : proposer(proposer), sites(sites), level(level), grain(grain) {
+  for (const Site &site : sites)
+    if (VarId id = site.symptom->variable; id != None && !proposer.outline.program.variables[id].declared.empty() &&
+                                           !proposer.outline.program.variables[id].isHidden)
+      globals.push_back(id);
+}
+
+const Node *RaceGuard::nodeOf(const Site &site) const {
+  size_t position = std::min(level, site.nodes.size() - 1);
+  while (position + 1 < site.nodes.size() && !proposer.mayEdit(*site.nodes[position]))
+    ++position;
+  return site.nodes[position];
+}
+
+bool RaceGuard::belongTogether(Region earlier, const Node &later, const Lock &lock) const {
+  if (earlier.first->function != later.function || grain == Grain::Statement)
+    return false;
+  Region both = hull(*earlier.first, later);
+  for (const Node *node : both.all())
+    if (node->children.empty() && node->roles & (NeedsOthers | Creates) && !node->is(Takes, lock.object) &&
+        !node->is(Waits))
+      return false;
+  if (grain == Grain::Function || (earlier.first->loop() == both.first->loop() && later.loop() == both.first->loop()))
+    return true;
+  // A loop is only taken in if a value flows from the one access to the other.
+  return any_of(earlier.all(), [&](const Node *node) {
+    return !(node->effects & WritesMemory) && haveCommonName(node->assigned, later.mentioned);
+  });
+}
+
+std::vector<Region> RaceGuard::regionsOf(const Guarded &guarded) const {
+  std::vector<Region> regions;
+  for (const Node &node : proposer.outline.nodes) {
+    if (!guarded.nodes.contains(&node) || (!regions.empty() && encloses(regions.back().text(), node.text)))
+      continue;
+    bool joins = !regions.empty() && belongTogether(regions.back(), node, guarded.lock);
+    Region region = withWholeSections(hull(joins ? *regions.back().first : node, node), guarded.lock);
+    while (!regions.empty() && encloses(region.text(), regions.back().last->text))
+      regions.pop_back();
+    regions.push_back(region);
+  }
+  // A region all of whose accesses hold the lock stays as it is.
+  erase_if(regions, [&](Region region) {
+    return none_of(sites, [&](const Site &site) {
+      return encloses(region.text(), nodeOf(site)->text) && !site.holds(guarded.lock);
+    });
+  });
+  return regions;
+}
+
+static bool hasSeparateRounds(Region region) {
+  const Node &loop = *region.first;
+  return &loop == region.last && loop.form == Form::While && !(loop.roles & Waits) && !loop.children.empty() &&
+         loop.children[0]->form == Form::Block && !loop.children[0]->children.empty();
+}
+
+void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
+  SetVector<StringRef> functions, names;
+  for (const Guarded &guarded : all)
+    for (Region region : regionsOf(guarded)) {
+      functions.insert(region.first->function->name.name);
+      names.insert(guarded.lock.name);
+      if (grain != Grain::Function && hasSeparateRounds(region)) {
+        const Node *last = nullptr;
+        for (const Node *item : region.first->children[0]->children)
+          if (proposer.has(sites, *item) || item->is(Gives, guarded.lock.object))
+            last = item;
+        encloseRounds(*region.first, last, guarded.lock, rewriter);
+      } else if (!enclose(region, guarded.lock, proposer.outline, rewriter)) {
+        return;
+      }
+    }
+  total += price::Wider * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::Splintered : 0);
+  proposer.offer(rewriter, total,
+                 "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
+                     " around the accesses that race");
+}
+
+void RaceGuard::withKnownLock(const Lock &lock) {
+  Guarded guarded{lock};
+  bool isOwn = lock.object.empty(), isNested = false;
+  for (const Site &site : sites) {
+    const Node *node = nodeOf(site);
+    if (!site.holds(lock) || takerOf(*node, lock.object))
+      guarded.nodes.insert(node);
+    isOwn |= site.holds(lock) || takerOf(*node, lock.object);
+    isNested |= !site.holds(lock) && proposer.holdsAnyLock(site);
+  }
+  Rewriter rewriter(proposer.outline);
+  offer(guarded, rewriter, (isOwn ? price::OwnMeans : price::ForeignMeans) + (isNested ? price::Splintered : 0));
+}
+
+void RaceGuard::withMemberLocks() {
+  std::map<std::string, Guarded> byName;
+  for (const Site &site : sites) {
+    std::optional<Lock> lock = proposer.locks.memberLock(*nodeOf(site), nodeOf(site)->text);
+    if (lock && (takerOf(*nodeOf(site), lock->object) || !proposer.holdsAnyLock(site)))
+      byName.try_emplace(lock->name, Guarded{*lock}).first->second.nodes.insert(nodeOf(site));
+  }
+  Rewriter rewriter(proposer.outline);
+  offer(to_vector<2>(make_second_range(byName)), rewriter, price::OwnMeans);
+}
+
+void RaceGuard::withNewLock() {
+  Guarded guarded{};
+  for (const Site &site : sites)
+    guarded.nodes.insert(nodeOf(site));
+  Rewriter rewriter(proposer.outline);
+  guarded.lock = proposer.locks.newLock(regionsOf(guarded), globals, rewriter);
+  bool isNested = any_of(sites, [&](const Site &site) { return proposer.holdsAnyLock(site); });
+  offer(guarded, rewriter, price::NewLock + (isNested ? price::Splintered : 0));
+}
+
+static void guardRaces(Proposer &proposer, ArrayRef<Site> sites) {
+  constexpr size_t MostLevels = 3;
+  size_t levels = 0;
+  for (const Site &site : sites)
+    levels = std::max(levels, std::min(site.nodes.size(), MostLevels));
+  for (size_t level = 0; level < levels; ++level)
+    for (Grain grain : {Grain::Related, Grain::Function, Grain::Statement}) {
+      RaceGuard guard(proposer, sites, level, grain);
+      for (const Lock &lock : proposer.locks.known)
+        guard.withKnownLock(lock);
+      guard.withMemberLocks();
+      guard.withNewLock();
+    }
+}
+
+/// A section with a race may have the wrong lock.
+static void exchangeLock(Proposer &proposer, const Node &taker) {
+  std::optional<Lock> wrong = proposer.locks.lockOf(taker);
+  const Node *giver = giverOf(taker);
+  if (!wrong || !giver)
+    return;
+  std::vector<const Node *> section = Region{&taker, giver}.all();
+  if (none_of(section, [&](const Node *node) { return proposer.has(proposer.races, *node); }))
+    return;
+  for (const Lock &lock : proposer.locks.known) {
+    if (lock.object == wrong->object || none_of(proposer.races, [&](const Site &site) { return site.holds(lock); }))
+      continue;
+    Rewriter rewriter(proposer.outline);
+    for (const Node *node : section)
+      if (node->is(Takes | Gives, wrong->object))
+        rewriter.replaceText(node->operation.call,
+                             StringRef(node->is(Takes) ? lock.take : lock.give).drop_back().str());
+    proposer.offer(rewriter, price::OwnMeans + 1, "take " + lock.name + " instead of " + wrong->name, taker);
+  }
+}
+
+/// Each step of the region is safe by itself, but another thread may come between them.
+static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
+  if (region.roles() & (Creates | Joins | Meets))
+    return;
+  if (any_of(region.all(), std::mem_fn(&Node::isLoop)))
+    extra += price::Wider;
+  // A lock around all that a thread does hides any fault.
+  if (any_of(proposer.outline.program.pointedFunctions,
+             [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
+    extra += price::Wider;
+  auto offer = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
+    if (enclose(whole, lock, proposer.outline, rewriter))
+      proposer.offer(
+          rewriter, base + extra,
+          "hold " + lock.name + " without a break from " +
+              quote(
+                  (whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first)->text) +
+              " on",
+          *whole.first);
+  };
+  for (const Lock &lock : proposer.locks.known) {
+    Rewriter rewriter(proposer.outline);
+    bool isOwn =
+        any_of(region.all(), [&](const Node *node) { return node->is(Takes, lock.object) || node->is(Waits); });
+    offer(withWholeSections(region, lock), lock, rewriter, isOwn ? price::OwnMeans : price::ForeignMeans);
+  }
+  Rewriter rewriter(proposer.outline);
+  offer(region, proposer.locks.newLock(region, {}, rewriter), rewriter, price::NewLock);
+}
+
+static void joinStepsFrom(Proposer &proposer, const Node &first) {
+  constexpr unsigned MostSteps = 4;
+  unsigned steps = 0;
+  for (const Node *last = &first; last && steps < MostSteps && !last->is(Unlocks); last = last->next) {
+    if (!last->roles)
+      continue;
+    if (const Node *giver = last->is(Takes) ? giverOf(*last) : nullptr)
+      last = giver;
+    // Two steps are the usual case. A single statement has to have them within.
+    ++steps;
+    joinSteps(proposer, {&first, last}, steps == 1 ? 1 : steps - 2);
+  }
+}
+
+void proposeSections(Proposer &proposer) {
+  guardRaces(proposer, proposer.races);
+  std::map<std::pair<VarId, TypeId>, std::vector<Site>> byObject;
+  for (const Site &site : proposer.races)
+    byObject[{site.symptom->variable, site.symptom->block}].push_back(site);
+  if (byObject.size() > 1)
+    for (ArrayRef<Site> sites : make_second_range(byObject))
+      guardRaces(proposer, sites);
+  for (const Node *node : proposer.nodes) {
+    if (node->is(Takes))
+      exchangeLock(proposer, *node);
+    if (proposer.races.empty() && node->roles && node->form != Form::Block)
+      joinStepsFrom(proposer, *node);
+  }
+}
+
+} // namespace tenon::seq::sync

@@ -1,0 +1,182 @@
+//===- Sections.cpp - Critical sections in the text -----------------------===//
+
+#include "Sections.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+std::vector<const Node *> Region::all() const {
+  std::vector<const Node *> found;
+  for (const Node *item = first; item != last->next; item = item->next)
+    append_range(found, item->all());
+  return found;
+}
+
+unsigned Region::roles() const {
+  unsigned found = 0;
+  for (const Node *item = first; item != last->next; item = item->next)
+    found |= item->roles;
+  return found;
+}
+
+unsigned Region::effects() const {
+  unsigned found = 0;
+  for (const Node *item = first; item != last->next; item = item->next)
+    found |= item->effects;
+  return found;
+}
+
+bool Region::isLeftBy(const Node &jump) const {
+  if (jump.form == Form::Goto)
+    return none_of(all(), [&](const Node *node) {
+      return node->form == Form::Label && node->syntax->label == jump.syntax->label;
+    });
+  if (jump.form == Form::Break || jump.form == Form::Continue)
+    for (const Node *at = &jump; at != first->parent; at = at->parent)
+      if (at->isLoop() || (at->form == Form::Switch && jump.form == Form::Break))
+        return false;
+  return jump.isJump();
+}
+
+Region hull(const Node &a, const Node &b) {
+  for (const Node *x = &a; x; x = x->parent)
+    for (const Node *y = &b; y; y = y->parent)
+      if (x == y ? !x->isElseIf : x->parent && x->parent == y->parent && x->parent->form == Form::Block)
+        return x->text.begin() < y->text.begin() ? Region{x, y} : Region{y, x};
+  llvm_unreachable("the body of the function has both");
+}
+
+const Node *takerOf(const Node &node, StringRef object) {
+  for (const Node *level = &node; level; level = level->parent)
+    for (const Node *at = level->previous; at; at = at->previous)
+      if (at->is(Takes | Gives, object))
+        return at->is(Takes) ? at : nullptr;
+  return nullptr;
+}
+
+const Node *giverOf(const Node &taker) {
+  for (const Node *at = taker.next; at; at = at->next)
+    if (at->is(Takes | Gives, taker.operation.object))
+      return at->is(Gives) ? at : nullptr;
+  return nullptr;
+}
+
+/// The type of the result, ready for a name to follow.
+static std::string resultTypeOf(const ast::CFunction &function) {
+  SmallVector<StringRef> words;
+  SplitString(textAt({function.range.Start, function.name.source.range.Start}), words);
+  erase_if(words, [](StringRef word) { return word == "static" || word == "extern" || word.trim('_') == "inline"; });
+  std::string type = words.empty() ? "int" : join(words, " ");
+  return type.back() == '*' ? type : type + " ";
+}
+
+void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
+  if (jump.form != Form::Return || !(jump.effects & UsesMemory))
+    return rewriter.before(jump, give);
+  std::string name = rewriter.freshName("result");
+  bool isVoid = jump.function->result.kind == ast::CType::Kind::Void;
+  rewriter.before(jump, (isVoid ? "" : resultTypeOf(*jump.function) + name + " = ") + jump.condition().str() + ";");
+  rewriter.before(jump, give);
+  rewriter.replaceText(between(jump.text.begin(), jump.condition().end()), isVoid ? "return" : "return " + name);
+}
+
+Region withWholeSections(Region region, const Lock &lock) {
+  if (const Node *taker = takerOf(*region.first, lock.object))
+    region = hull(*taker, *region.last);
+  const Node *open = region.last->next ? takerOf(*region.last->next, lock.object) : nullptr;
+  if (const Node *giver = open ? giverOf(*open) : nullptr)
+    region = hull(*region.first, *giver);
+  return region;
+}
+
+/// If the call only takes the lock and reads something, this is what it reads in the terms of the caller.
+static std::string readingOf(const Expr &call, const Node &caller, const Lock &lock, const CodeOutline &outline) {
+  const Node *body = outline.bodyOf(call.callee);
+  if (!body || call.source.isInMacro() || body->effects & WritesMemory ||
+      outline.fileOf(body->text) != outline.fileOf(caller.text))
+    return "";
+  auto items = to_vector(make_filter_range(body->children, [](const Node *item) { return !item->statements.empty(); }));
+  if (items.size() != 4 || !items[0]->is(Takes, lock.object) || giverOf(*items[0]) != items[2] ||
+      items[1]->statements.size() != 1 || !items[1]->calls.empty() || items[3]->form != Form::Return)
+    return "";
+  const Program &program = outline.program;
+  const Stmt &reading = program.stmt(items[1]->statements[0]), &result = program.stmt(items[3]->statements[0]);
+  if (reading.kind != StmtKind::Evaluate || result.expr == None)
+    return "";
+  const Expr &copy = program.expr(reading.expr), &returned = program.expr(result.expr);
+  if (copy.op != Op::Assign || returned.op != Op::Variable || returned.variable != copy.variable)
+    return "";
+  const Expr &value = program.expr(copy.operands[0]);
+  Names outer = items[1]->mentioned;
+  outer.erase(program.variables[copy.variable].name);
+  for (auto [parameter, operand] : zip(program.functions[call.callee].parameters, call.operands)) {
+    if (textAt(program.expr(operand).source.range) != program.variables[parameter].name)
+      return "";
+    outer.erase(program.variables[parameter].name);
+  }
+  bool isHidden = any_of(program.variables, [&](const Variable &local) {
+    return encloses(textAt(caller.function->range), textAt(local.range)) && outer.contains(local.name);
+  });
+  bool isPlace = value.op == Op::Variable || value.op == Op::Element || value.op == Op::Load;
+  return isPlace && !isHidden ? textAt(value.source.range).str() : "";
+}
+
+/// Whether one can jump into the region, or a condition of the preprocessor has only one of its ends.
+static bool hasSideEntrance(Region region) {
+  return region.text().count("#if") != region.text().count("#endif") || any_of(region.all(), [&](const Node *node) {
+           return node->form == Form::Label || (node->form == Form::Case && node->parent == region.first->parent);
+         });
+}
+
+bool enclose(Region region, const Lock &lock, const CodeOutline &outline, Rewriter &rewriter) {
+  if (hasSideEntrance(region))
+    return false;
+  std::string take = lock.takeToRead.empty() || region.effects() & WritesMemory ? lock.take : lock.takeToRead;
+  if (!region.first->is(Takes, lock.object))
+    rewriter.before(*region.first, take);
+  else if (region.first->operation.statement() == lock.takeToRead)
+    rewriter.replaceText(region.first->operation.call, StringRef(take).drop_back().str());
+  auto givesOnExit = [&](const Node *node) {
+    return node && node->is(Gives, lock.object) &&
+           (node == region.last || (node->next && region.isLeftBy(*node->next) && !(node->next->effects & UsesMemory)));
+  };
+  for (const Node *node : region.all()) {
+    if (node->is(Takes | Gives, lock.object)) {
+      if (node != region.first && !givesOnExit(node))
+        rewriter.remove(*node);
+    } else if (region.isLeftBy(*node) && !givesOnExit(node->previous)) {
+      giveBefore(*node, lock.give, rewriter);
+    }
+    for (ExprId id : node->calls)
+      if (std::string reading = readingOf(outline.program.expr(id), *node, lock, outline); !reading.empty())
+        rewriter.replaceText(textAt(outline.program.expr(id).source.range), reading);
+  }
+  if (!region.last->isJump() && !givesOnExit(region.last))
+    rewriter.after(*region.last, lock.give);
+  return true;
+}
+
+void encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
+  const Node &first = *loop.children.front()->children.front();
+  const ast::CExpr &test = *loop.syntax->expr;
+  bool isNegation = test.kind == ExprForm::Unary && loop.condition().starts_with("!");
+  std::string opposite = isNegation ? loop.condition().drop_front().str() : "!(" + loop.condition().str() + ")";
+  rewriter.replaceText(loop.condition(), "1");
+  rewriter.before(first, lock.take);
+  rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.give + "\nbreak;", loop) + "\n}");
+  if (!last)
+    return rewriter.before(first, lock.give);
+  Region round{&first, last};
+  for (const Node *node : round.all())
+    if (node->is(Takes | Gives, lock.object))
+      rewriter.remove(*node);
+    else if (round.isLeftBy(*node))
+      giveBefore(*node, lock.give, rewriter);
+  if (!last->isJump())
+    rewriter.after(*last, lock.give);
+}
+
+} // namespace tenon::seq::sync

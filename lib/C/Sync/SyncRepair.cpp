@@ -1,0 +1,127 @@
+//===- SyncRepair.cpp - Patches for threads -------------------------------===//
+
+#include "PatchSearch.h"
+
+#include "tenon/C/Repair/RepairReport.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/Plural.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+static constexpr Work WorkForAllSymptoms = 500 * WorkPerMillisecond;
+
+static MutationReport::Repair describePatch(const sync::PatchSearch::Found &patch, ArrayRef<SourceFile> files) {
+  MutationReport::Repair repair;
+  repair.size = patch.draft.changes.size();
+  repair.source = patch.draft.texts.front();
+  repair.diff = diffOfProgram(files, patch.draft.texts);
+  repair.changes = patch.draft.changes;
+  repair.grounds = patch.judgement.grounds;
+  repair.costs = patch.judgement.costs;
+  for (auto [file, text] : zip(files, patch.draft.texts))
+    for (const SourceEdit &edit : lineEdits(file.text, text))
+      addPlace(repair.places, file.name, file.text.take_front(edit.offset).count('\n') + 1);
+  return repair;
+}
+
+static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options,
+                          const Budget &budget, MutationReport &report) {
+  sync::PatchSearch search(outline, survey, options, budget);
+  std::vector<sync::PatchSearch::Found> patches = search.run();
+  report.statistics = search.statistics;
+  for (const sync::PatchSearch::Found &patch : patches)
+    report.repairs.push_back(describePatch(patch, outline.files));
+  bool isLate = budget.exceeded() != Budget::Limit::None;
+  std::string tried = countOf(search.statistics.candidates, "candidate");
+  if (patches.empty()) {
+    report.verdict = isLate ? Verdict::Unknown : Verdict::Violated;
+    report.summary = "no repair of the synchronization found among " + tried;
+    if (search.hasGivenUp && !isLate)
+      report.summary += optionAdvice("; with --timeout the search goes on");
+  } else if (patches.front().judgement.standing == sync::Judgement::Standing::Partial) {
+    report.verdict = Verdict::Violated;
+    report.summary = ", only in part; no patch for the rest was found among " + tried;
+  } else if (patches.front().judgement.standing == sync::Judgement::Standing::Unproved) {
+    report.summary = ", not proved; 'tenon check' on the new text says what is in the way";
+  } else {
+    report.verdict = Verdict::Holds;
+    report.summary = "; there may be others";
+  }
+}
+
+/// The assertions of a program, each with its function and without blanks.
+static std::multiset<std::string> assertionsOf(const sync::CodeOutline &outline) {
+  std::multiset<std::string> found;
+  for (const sync::Node &node : outline.nodes) {
+    bool asserts =
+        any_of(node.statements, [&](StmtId id) { return outline.program.stmt(id).kind == StmtKind::Assert; });
+    if ((!asserts && !node.fails) || node.operation.role)
+      continue;
+    std::string text = (node.function->name.name + ":" + node.text).str();
+    erase_if(text, isSpace);
+    found.insert(text);
+  }
+  return found;
+}
+
+static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, const ThreadSurvey &survey,
+                           const SyncOptions &options, const Budget &budget, MutationReport &report) {
+  using Standing = sync::Judgement::Standing;
+  sync::Draft draft{{text.str()}, {"take the given text"}};
+  for (const SourceFile &file : drop_begin(outline.files))
+    draft.texts.push_back(file.text.str());
+  sync::PatchJudge judge(outline, survey, options);
+  std::unique_ptr<CFrontend> read = judge.reread(draft);
+  sync::Judgement judgement;
+  if (!read || !read->program().hasThreads) {
+    judgement.costs = {"in the place of the old text, the new one is no program with threads"};
+  } else if (sync::CodeOutline given(*read); !std::ranges::includes(assertionsOf(given), assertionsOf(outline))) {
+    judgement.costs = {"the new text changes or removes an assertion"};
+  } else {
+    judgement = judge.judge(given, WorkForAllSymptoms, budget);
+  }
+  if (judgement.standing == Standing::Repaired) {
+    report.repairs = {describePatch({draft, judgement}, outline.files)};
+    report.verdict = Verdict::Holds;
+  } else if (judgement.standing == Standing::Unproved) {
+    report.summary = join(judgement.costs, "; ");
+  } else {
+    report.verdict = Verdict::Violated;
+    report.summary = "no repair: " + join(judgement.costs, "; ");
+  }
+}
+
+MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget) {
+  Stopwatch watch;
+  sync::CodeOutline outline(frontend);
+  MutationReport report;
+  report.isSynchronization = true;
+  report.files = outline.files;
+  report.system = outline.program.functions[outline.program.entry].name;
+  ThreadOptions check = options.check;
+  check.workAfterFinding = WorkForAllSymptoms;
+  ThreadSurvey survey = surveyThreads(outline.program, frontend.sourceManager(), check, budget);
+  report.notes = sync::describeSymptoms(survey, frontend.sourceManager());
+  if (options.tried) {
+    judgeGivenText(*options.tried, outline, survey, options, budget, report);
+  } else if (!survey.symptoms.empty()) {
+    searchPatches(outline, survey, options, budget, report);
+  } else if (survey.isComplete) {
+    report.verdict = Verdict::Holds;
+    report.isComplete = true;
+    report.summary = "safety, no race and no deadlock hold: nothing to repair";
+  } else {
+    report.summary = "no violation was found, but not all runs could be followed";
+  }
+  if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None && !report.isComplete)
+    report.summary += "; " + budget.describe(limit);
+  report.statistics.seconds = watch.seconds();
+  return report;
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,107 @@
+//===- TestEdits.cpp - Tests that go stale --------------------------------===//
+
+#include "Proposals.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+static bool isPlainIf(const Node &node) {
+  return node.form == Form::If && !node.isElseIf && node.children.size() == 1;
+}
+
+/// Within a loop, a `break` or `continue` would mean something else.
+static bool canRepeat(const Node &node) {
+  return isPlainIf(node) && node.roles & (Waits | Exchanges) && !node.is(Waits) &&
+         none_of(node.all(), [&](const Node *part) {
+           return (part->isLoop() && part->roles) ||
+                  ((part->form == Form::Break || part->form == Form::Continue) && Region{&node, &node}.isLeftBy(*part));
+         });
+}
+
+static void repeatTests(Proposer &proposer) {
+  Rewriter all(proposer.outline);
+  for (const Node *node : proposer.nodes) {
+    if (!canRepeat(*node))
+      continue;
+    Rewriter one(proposer.outline);
+    one.replaceText(node->text.take_front(2), "while");
+    proposer.offer(one, price::Slip, "test " + quote(node->condition()) + " again, with `while` for `if`", *node);
+    if (node->roles & Waits)
+      all.replaceText(node->text.take_front(2), "while");
+  }
+  proposer.offer(all, price::OwnMeans, "test again after each wait, with `while` for `if`");
+}
+
+/// A failed exchange stores what it has found. If the new value is computed from that, the same call can try again.
+static void retryExchange(Proposer &proposer, const Node &node) {
+  const ast::CExpr *call = node.syntax->expr;
+  if (!call || call->kind != ExprForm::Call || call->operands.size() < 3 || node.effects & CallsOwn ||
+      call->operands[1]->kind != ExprForm::Address ||
+      !haveCommonName(namesIn(call->operands[1]), namesIn(call->operands[2])))
+    return;
+  Rewriter rewriter(proposer.outline);
+  rewriter.replace(node, "while (!" + node.condition().str() + ")\n" + rewriter.indented("continue;", node));
+  proposer.offer(rewriter, price::OwnMeans, "repeat " + quote(node.text) + " until it succeeds", node);
+}
+
+/// An expression without `!`, `== 0` and `!= 0` around it, and whether these have negated it.
+static std::pair<StringRef, bool> coreOf(const Program &program, ExprId id) {
+  const Expr &expr = program.expr(id);
+  bool isWithZero = false;
+  if (expr.op == Op::Equal || expr.op == Op::NotEqual) {
+    const Expr *other = &program.expr(expr.operands[1]);
+    while (other->op == Op::Convert)
+      other = &program.expr(other->operands[0]);
+    isWithZero = other->op == Op::Constant && other->constant == 0;
+  }
+  if (expr.op != Op::Not && !isWithZero)
+    return {textAt(expr.source.range), false};
+  auto [core, isNegated] = coreOf(program, expr.operands[0]);
+  return {core, isNegated != (expr.op != Op::NotEqual)};
+}
+
+/// A test without the lock can go if all that the section changes stands under the same test.
+static void dropFastPath(Proposer &proposer, const Node &test) {
+  const Program &program = proposer.outline.program;
+  const Node &branch = *test.children.front();
+  const Node &first = branch.form == Form::Block && !branch.children.empty() ? *branch.children.front() : branch;
+  bool returnsEarly = first.form == Form::Return;
+  const Node *taker = returnsEarly ? test.next : &first;
+  if (!taker || !taker->is(Takes) || !giverOf(*taker) || !isPlainIf(*taker->next) || !test.calls.empty() ||
+      (returnsEarly && (test.parent->parent || test.effects & (Assigns | CallsOwn))))
+    return;
+  auto [outer, isOuterNegated] = coreOf(program, program.stmt(test.statements.front()).expr);
+  auto [inner, isInnerNegated] = coreOf(program, program.stmt(taker->next->statements.front()).expr);
+  if (outer != inner || (isOuterNegated != isInnerNegated) != returnsEarly)
+    return;
+  // The slow path has to return the same, possibly through a copy.
+  Names results{first.condition()};
+  for (const Node *rest = taker->next->next; rest; rest = rest->next) {
+    bool isCopy = rest->form == Form::Declare && !rest->expressions.empty() &&
+                  results.contains(textAt(rest->expressions.front()->source.range));
+    if (isCopy)
+      results.insert(rest->syntax->declaration.items.front().name.name);
+    else if (!rest->is(Gives) && !(returnsEarly && rest->form == Form::Return && results.contains(rest->condition())))
+      return;
+  }
+  Rewriter rewriter(proposer.outline);
+  rewriter.remove(test);
+  if (!returnsEarly)
+    for (const Node *item : branch.children)
+      rewriter.before(test, rewriter.codeOf(*item));
+  proposer.offer(rewriter, price::Slip, "drop the test " + quote(test.condition()) + " that comes before the lock",
+                 test);
+}
+
+void proposeTests(Proposer &proposer) {
+  repeatTests(proposer);
+  for (const Node *node : proposer.nodes) {
+    if (node->form == Form::Expression && node->roles & Exchanges)
+      retryExchange(proposer, *node);
+    if (isPlainIf(*node) && proposer.has(proposer.races, *node))
+      dropFastPath(proposer, *node);
+  }
+}
+
+} // namespace tenon::seq::sync

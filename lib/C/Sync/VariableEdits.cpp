@@ -1,0 +1,141 @@
+//===- VariableEdits.cpp - Atomic variables and copies --------------------===//
+
+#include "Proposals.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+/// Writes `x += e` for `x = x + e`, which is one step if x is atomic. Returns whether the statement has that form.
+static bool makeCompound(const Node &node, Rewriter &rewriter) {
+  const ast::CExpr *update = node.form == Form::Expression ? node.syntax->expr : nullptr;
+  if (!update || update->kind != ExprForm::Assign || update->isCompound || update->source.isInMacro())
+    return false;
+  const ast::CExpr &value = *update->operands[1];
+  StringRef target = textAt(update->operands[0]->source.range), sign = textAt(value.mark.range);
+  if (value.kind != ExprForm::Binary || textAt(value.operands[0]->source.range) != target ||
+      !is_contained({"+", "-", "*", "|", "&", "^"}, sign) || !node.calls.empty())
+    return false;
+  rewriter.replaceText(node.condition(), (target + " " + sign + "= " + textAt(value.operands[1]->source.range)).str());
+  return true;
+}
+
+/// A variable that is declared with others gets a declaration of its own.
+static void declareAtomic(const ast::CDeclaration &declaration, size_t position, Rewriter &rewriter) {
+  const ast::CDeclarator &item = declaration.items[position];
+  StringRef whole = textAt(declaration.range), name = textAt(item.name.source.range);
+  StringRef specifiers = textAt({declaration.range.Start, declaration.items[0].name.source.range.Start}).rtrim("* \t");
+  StringRef type = specifiers;
+  if (type.consume_front("static") || type.consume_front("extern"))
+    type = type.ltrim();
+  if (item.type.kind == ast::CType::Kind::Pointer)
+    return rewriter.replaceText(name.take_front(0), "_Atomic ");
+  std::string restart = ";\n" + rewriter.indentationAt(whole.begin()).str();
+  auto commaBefore = [&](size_t later) {
+    StringRef head = textAt({declaration.range.Start, declaration.items[later].name.source.range.Start});
+    StringRef rest = head.substr(head.rfind(','));
+    return between(rest.begin(), rest.substr(1).ltrim().begin());
+  };
+  if (position == 0)
+    rewriter.replaceText(type.take_front(0), "_Atomic ");
+  else
+    rewriter.replaceText(commaBefore(position), restart + withPart(specifiers, type.take_front(0), "_Atomic ") + " ");
+  if (position + 1 < declaration.items.size())
+    rewriter.replaceText(commaBefore(position + 1), restart + specifiers.str() + " ");
+}
+
+static void makeAtomic(Proposer &proposer, VarId id) {
+  const Variable &variable = proposer.outline.program.variables[id];
+  // A pointer to the variable would need another type, and floating point would need another library.
+  if (variable.isObject() || variable.isHidden || variable.type.isFloat || variable.declared.empty())
+    return;
+  Rewriter rewriter(proposer.outline);
+  std::set<const char *> open;
+  for (SMRange name : variable.declared)
+    open.insert(name.Start.getPointer());
+  for (const ast::CFile &file : proposer.outline.frontend.files())
+    for (const ast::CExternal &external : file.items)
+      for (size_t i = 0; external.declaration && i < external.declaration->items.size(); ++i)
+        if (open.erase(external.declaration->items[i].name.source.range.Start.getPointer()))
+          declareAtomic(*external.declaration, i, rewriter);
+  // If a function reads and later writes, atomic accesses would only hide that an update can be lost.
+  unsigned total = price::Atomic;
+  std::set<const ast::CFunction *> readers;
+  for (const Node &node : proposer.outline.nodes) {
+    auto isHere = [&](const Site &site) { return site.symptom->variable == id && site.nodes.front() == &node; };
+    auto site = find_if(proposer.races, isHere);
+    if (site == proposer.races.end())
+      continue;
+    if (proposer.holdsAnyLock(*site))
+      total = price::LastResort;
+    auto uses = count_if(node.expressions, [&](const ast::CExpr *expr) { return expr->name == variable.name; });
+    bool writes = any_of(proposer.races, [&](const Site &one) { return isHere(one) && one.symptom->isWrite; });
+    if (writes && uses > 1 && (uses > 2 || !makeCompound(node, rewriter)))
+      return;
+    if (writes && readers.contains(node.function))
+      return;
+    bool spins = node.isLoop() && !node.assigned.contains(variable.name);
+    if (!writes && !spins)
+      readers.insert(node.function);
+    // One that writes and later reads may expect its own value.
+    if (!writes && !spins && node.parent->assigned.contains(variable.name))
+      total = price::LastResort;
+  }
+  proposer.offer(rewriter, total, "make " + quote(variable.name) + " atomic");
+}
+
+/// The declaration of a local variable, as one of an array with another name. It is empty if that cannot be written.
+static std::string asArray(const Proposer &proposer, const Variable &variable, const std::string &declarator) {
+  const Node *node = proposer.outline.nodeAt(variable.range.Start);
+  if (!node || node->syntax->declaration.items.empty() || variable.isArray || variable.type.isPointer())
+    return "";
+  const ast::CDeclaration &declaration = node->syntax->declaration;
+  return textAt({declaration.range.Start, declaration.items[0].name.source.range.Start}).rtrim("* \t").str() + " " +
+         declarator + ";";
+}
+
+/// A loop may hand the address of the same variable to all its threads.
+static void copyArgument(Proposer &proposer, const Node &start) {
+  const Node *loop = start.loop();
+  const ast::CExpr *test = loop ? loop->syntax->expr : nullptr;
+  if (!test || test->kind != ExprForm::Binary || test->operands[0]->kind != ExprForm::Name)
+    return;
+  StringRef relation = textAt(test->mark.range);
+  std::string length = textAt(test->operands[1]->source.range).str() + (relation == "<=" ? " + 1" : "");
+  for (const Expr &expr : proposer.outline.program.exprs) {
+    StringRef address = textAt(expr.source.origin);
+    if (expr.op != Op::Address || !encloses(start.operation.call, address) ||
+        encloses(start.operation.argument, address))
+      continue;
+    const Variable &variable = proposer.outline.program.variables[expr.variable];
+    if (!loop->assigned.contains(variable.name) && none_of(proposer.races, [&](const Site &site) {
+          return site.symptom->variable == expr.variable && site.symptom->isWrite && proposer.has(site, *loop);
+        }))
+      continue;
+    Rewriter rewriter(proposer.outline);
+    std::string name = rewriter.freshName(variable.name + "_copies");
+    std::string declaration = asArray(proposer, variable, (Twine(name) + "[" + length + "]").str());
+    std::string element = name + "[" + test->operands[0]->name.str() + "]";
+    if (declaration.empty() || !address.contains(variable.name))
+      continue;
+    rewriter.before(*loop, declaration);
+    rewriter.before(start, element + " = " + variable.name + ";");
+    rewriter.replaceText(address.substr(address.rfind(variable.name), variable.name.size()), element);
+    proposer.offer(rewriter, price::Slip, "give each thread its own copy of " + quote(variable.name), start);
+  }
+}
+
+void proposeVariables(Proposer &proposer) {
+  std::set<VarId> racy;
+  for (const Site &site : proposer.races)
+    if (VarId id = site.symptom->variable; id != None && racy.insert(id).second)
+      makeAtomic(proposer, id);
+  for (const Node *node : proposer.nodes) {
+    if (node->is(Creates))
+      copyArgument(proposer, *node);
+    if (Rewriter rewriter(proposer.outline); node->roles == IsAtomic && makeCompound(*node, rewriter))
+      proposer.offer(rewriter, price::Slip, "do " + quote(node->text) + " in one step", *node);
+  }
+}
+
+} // namespace tenon::seq::sync
