@@ -82,7 +82,7 @@ static bool checkProgramRepair(const Options &options) {
   if (options.reference && !isCFile(*options.reference))
     return usageError("--reference takes a C program, a file that ends in .c");
   if (options.tried && !isCFile(*options.tried))
-    return usageError("--try takes the whole new version of the first C file, in a file that ends in .c");
+    return usageError("--try with such a file is for models; the new version of a C program ends in .c");
   if (options.tried && (options.alternatives || !options.forMutations.empty()))
     return usageError((options.alternatives ? "--alternatives" : options.forMutations) +
                       " is for a search, and --try searches nothing");

@@ -23,7 +23,12 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   };
   if (const Node *giver = giverOf(taker))
     return offer(*giver, price::Slip);
-  unsigned total = taker.is(Locks) ? price::Slip : price::ForeignMeans;
+  // Another function may be there to give it back.
+  if (any_of(proposer.nodes, [&](const Node *node) {
+        return node->is(Gives, lock->object) && node->function != taker.function && !takerOf(*node, lock->object);
+      }))
+    return;
+  unsigned total = taker.is(Locks) ? price::Slip : price::OwnMeans;
   for (const Node *last = &taker; last; last = last->next) {
     bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
     if (isEnd || last->next->roles & (Takes | NeedsOthers))

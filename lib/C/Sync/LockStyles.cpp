@@ -101,8 +101,13 @@ std::optional<Lock> LockStyles::memberLock(const Node &node, StringRef part) con
 }
 
 Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewriter &rewriter) const {
-  StringRef subject =
-      guarded.empty() ? regions.front().first->function->name.name : outline.program.variables[guarded.front()].name;
+  StringRef subject = regions.front().first->function->name.name;
+  for (Region region : reverse(regions))
+    if (const Node &last = *region.last;
+        last.effects & WritesMemory && last.assigned.size() == 1 && !last.assigned.contains(""))
+      subject = *last.assigned.begin();
+  if (!guarded.empty())
+    subject = outline.program.variables[guarded.front()].name;
   std::string name = rewriter.freshName(subject.str() + "_lock");
   std::map<const SourceFile *, const ast::CFunction *> firstUsers;
   for (Region region : regions)

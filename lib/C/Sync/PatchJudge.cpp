@@ -5,6 +5,8 @@
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Run/BoundedChecker.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon::seq::sync {
@@ -32,6 +34,16 @@ std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const Sour
       lines.back() += " at " + placeOf(sources, symptom->calls.front());
   }
   return lines;
+}
+
+static std::string describeProofs(const ThreadSurvey &survey) {
+  SmallVector<StringRef> absent;
+  for (auto [goal, words] : {std::pair(CheckKind::Safety, "no violation of safety"),
+                             std::pair(CheckKind::Race, "no race"), std::pair(CheckKind::Deadlock, "no deadlock")})
+    if (survey.proved.contains(goal))
+      absent.push_back(words);
+  StringRef last = absent.pop_back_val();
+  return "the new text has " + join(absent, ", ") + (absent.empty() ? "" : " and ") + last.str();
 }
 
 /// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.
@@ -164,13 +176,20 @@ Judgement PatchJudge::judge(const CodeOutline &outline, Work workAfterFinding, c
   check.workAfterFinding = workAfterFinding;
   ThreadSurvey after = surveyThreads(outline.program, outline.frontend.sourceManager(), check, budget);
   Judgement judgement;
-  if (after.symptoms.empty() && !after.isComplete) {
+  if (!after.proved.empty())
+    judgement.grounds = {describeProofs(after)};
+  if (after.symptoms.empty() && !after.provesAll()) {
     judgement.standing = Unproved;
     judgement.surcharge = before.canEnd && !after.canEnd ? price::LastResort : 0;
-    judgement.costs = {"it is not proved: no violation was found, but not all runs could be followed"};
+    judgement.costs = {"not all goals are proved: no violation was found, but not all runs could be followed"};
   } else if (after.symptoms.empty()) {
-    judgement.grounds = {"safety, no race and no deadlock hold for the new text"};
-    judgement.standing = keepsWork(outline, after, judgement) ? Repaired : Dropped;
+    bool keeps = keepsWork(outline, after, judgement);
+    judgement.standing = keeps || !after.isComplete ? Repaired : Dropped;
+    // A proof without numbers does not say what really runs.
+    if (!after.isComplete && !judgement.costs.empty()) {
+      judgement.costs = {"it is not known whether all statements still run, and whether the program can end"};
+      judgement.surcharge += price::Varying;
+    }
     noteVarying(outline.program, after, judgement);
   } else {
     auto isInStep = [](const ThreadSurvey &survey) {
@@ -178,12 +197,9 @@ Judgement PatchJudge::judge(const CodeOutline &outline, Work workAfterFinding, c
     };
     judgement.complaints = complaintsOf(outline, after);
     judgement.proposals = proposeEdits(outline, after, options);
-    judgement.grounds = {"no race and no deadlock hold for the new text"};
     bool isPartial = after.isComplete && isInStep(after) && !isInStep(before) &&
                      std::ranges::includes(complaints, judgement.complaints) && keepsWork(outline, after, judgement);
     judgement.standing = isPartial ? Partial : Faulty;
-    if (!isPartial)
-      judgement.grounds.clear();
     for (const std::string &symptom : describeSymptoms(after, outline.frontend.sourceManager()))
       judgement.costs.push_back("in the new text, " + symptom);
   }

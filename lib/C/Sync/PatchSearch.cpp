@@ -15,7 +15,7 @@ static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000
 /// A faulty draft is searched so much further for its other symptoms.
 static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
 /// Each draft gets the first amount. If that proves none, the best get the second.
-static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 15'000 * WorkPerMillisecond;
+static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 8000 * WorkPerMillisecond;
 /// The search goes on for so long without a patch, and for each wanted one after the first has been found.
 static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
 static constexpr Work NoEnd = UINT64_MAX / 2;
@@ -112,7 +112,8 @@ std::vector<PatchSearch::Found> PatchSearch::run() {
   hasGivenUp = !open.empty() && !options.hasTimeLimit;
   while (!found.empty() && found.front().judgement.standing == Standing::Unproved && hasTime()) {
     Judgement &best = found.front().judgement;
-    best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof, WorkOfTrial);
+    best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof,
+                       options.hasTimeLimit ? WorkOfProof : WorkOfTrial);
     if (best.standing <= Standing::Unproved)
       break;
     found.erase(found.begin());

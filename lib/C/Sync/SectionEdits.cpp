@@ -198,8 +198,10 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
 static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (region.roles() & (Creates | Joins | Meets))
     return;
-  if (any_of(region.all(), std::mem_fn(&Node::isLoop)))
+  bool joinsRounds = any_of(region.all(), [](const Node *node) { return node->isLoop() && node->roles & ~Waits; });
+  if (joinsRounds)
     extra += price::Wider;
+  std::string ending = joinsRounds ? " on, so that others wait for all rounds of a loop" : " on";
   // A lock around all that a thread does hides any fault.
   if (any_of(proposer.outline.program.pointedFunctions,
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
@@ -211,7 +213,7 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
           "hold " + lock.name + " without a break from " +
               quote(
                   (whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first)->text) +
-              " on",
+              ending,
           *whole.first);
   };
   for (const Lock &lock : proposer.locks.known) {

@@ -111,10 +111,10 @@ MutationReport repairSynchronization(const CFrontend &frontend, const SyncOption
     judgeGivenText(*options.tried, outline, survey, options, budget, report);
   } else if (!survey.symptoms.empty()) {
     searchPatches(outline, survey, options, budget, report);
-  } else if (survey.isComplete) {
+  } else if (survey.provesAll()) {
     report.verdict = Verdict::Holds;
     report.isComplete = true;
-    report.summary = "safety, no race and no deadlock hold: nothing to repair";
+    report.summary = "all three goals hold: nothing to repair";
   } else {
     report.summary = "no violation was found, but not all runs could be followed";
   }

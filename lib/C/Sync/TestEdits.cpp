@@ -33,6 +33,28 @@ static void repeatTests(Proposer &proposer) {
   proposer.offer(all, price::OwnMeans, "test again after each wait, with `while` for `if`");
 }
 
+/// A wait without any test misses a signal that comes first. For an event that happens once, a flag can remember it.
+static void rememberSignal(Proposer &proposer, const Node &wait) {
+  if (wait.parent->parent || wait.parent->roles == Waits ||
+      any_of(proposer.nodes, [&](const Node *node) { return node->loop() && node->roles & (Waits | Wakes); }))
+    return;
+  Rewriter rewriter(proposer.outline);
+  std::string flag = rewriter.freshName("signalled");
+  const Node *first = nullptr;
+  for (const Node *node : proposer.nodes) {
+    if (!node->is(Waits | Wakes, wait.operation.object))
+      continue;
+    if (node->is(Waits) && node != &wait)
+      return;
+    if (node->is(Wakes))
+      rewriter.before(*node, flag + " = 1;");
+    first = first ? first : node;
+  }
+  rewriter.declare(*first->function, {}, "static int " + flag + ";");
+  rewriter.replace(wait, "while (!" + flag + ")\n" + rewriter.indented(rewriter.codeOf(wait), wait));
+  proposer.offer(rewriter, price::Slip, "wait until a new flag " + quote(flag) + " is set with the signal", wait);
+}
+
 /// A failed exchange stores what it has found. If the new value is computed from that, the same call can try again.
 static void retryExchange(Proposer &proposer, const Node &node) {
   const ast::CExpr *call = node.syntax->expr;
@@ -99,6 +121,8 @@ void proposeTests(Proposer &proposer) {
   for (const Node *node : proposer.nodes) {
     if (node->form == Form::Expression && node->roles & Exchanges)
       retryExchange(proposer, *node);
+    if (node->is(Waits))
+      rememberSignal(proposer, *node);
     if (isPlainIf(*node) && proposer.has(proposer.races, *node))
       dropFastPath(proposer, *node);
   }

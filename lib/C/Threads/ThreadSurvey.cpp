@@ -2,7 +2,7 @@
 
 #include "tenon/C/Threads/ThreadSurvey.h"
 
-#include "InterleavingSearch.h"
+#include "SearchTurns.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -76,7 +76,6 @@ public:
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
-  void noteRaces(Word state, const Outlook &outlook);
   void noteEnd(Word state);
 
   Machine &machine;
@@ -109,23 +108,6 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
     survey.symptoms.push_back(std::move(symptom));
 }
 
-void Surveyor::noteRaces(Word state, const Outlook &outlook) {
-  SmallVector<std::pair<const Step *, const Use *>> racy;
-  for (const Step &step : outlook.steps())
-    for (const Use &used : step.uses)
-      if (machine.places[used.place].isRacy)
-        racy.emplace_back(&step, &used);
-  for (auto [step, used] : racy) {
-    std::optional<Outlook::Race> race = outlook.raceWithEarlier(*step, *used);
-    if (!race)
-      continue;
-    note(state, *step, CheckKind::Race, *used);
-    for (auto [other, otherUse] : racy)
-      if (other->thread != step->thread && otherUse->place == used->place && areRacing(otherUse->modes, used->modes))
-        note(state, *other, CheckKind::Race, *otherUse);
-  }
-}
-
 void Surveyor::noteEnd(Word state) {
   if (!std::exchange(survey.canEnd, true))
     firstEnd = state;
@@ -153,9 +135,10 @@ void Surveyor::examined(Word state, Outlook &outlook, bool hasRace) {
       noteEnd(machine.successor(step));
     if (isDeadlock && step.end == Step::End::Blocks)
       note(state, step, CheckKind::Deadlock);
+    for (const Use &used : step.uses)
+      if (hasRace && machine.places[used.place].isRacy && outlook.raceWithEarlier(step, used))
+        note(state, step, CheckKind::Race, used);
   }
-  if (hasRace)
-    noteRaces(state, outlook);
   if (isLast)
     lastStates.push_back(state);
 }
@@ -184,7 +167,16 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
   threads::Surveyor surveyor(machine, survey);
   threads::InterleavingSearch search(machine, sources, budget);
   search.watcher = &surveyor;
-  search.run();
+  // Most candidates fail at once, and then only the exact search is of use.
+  constexpr Work FirstLook = 20 * WorkPerMillisecond;
+  search.advance(FirstLook);
+  if (!survey.symptoms.empty() && options.workAfterFinding) {
+    search.advance(*options.workAfterFinding);
+  } else {
+    options.wantsCoverage = false;
+    for (const auto &proof : searchInTurns(search, machine, sources, budget))
+      survey.proved.insert(proof.first);
+  }
   // The search has the last word on the goals.
   for (auto [goal, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
                                std::pair(CheckKind::Deadlock, &search.deadlock)})
@@ -192,8 +184,10 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
       survey.symptoms.push_back({goal});
   if (search.fault)
     survey.fault = search.fault->reason;
-  survey.hasGap = machine.gap.has_value();
-  survey.isComplete = search.isComplete && !survey.hasGap;
+  survey.isComplete = search.isComplete && !machine.gap;
+  for (CheckKind goal : {CheckKind::Safety, CheckKind::Race, CheckKind::Deadlock})
+    if (survey.isComplete && !survey.violates(goal))
+      survey.proved.insert(goal);
   survey.canSpin = search.isComplete && surveyor.canSpin();
   for (threads::Address start : machine.code.statements)
     survey.reached.push_back(start != None && machine.visited[start]);

@@ -27,14 +27,15 @@ struct Symptom {
 
 struct ThreadSurvey {
   std::vector<Symptom> symptoms;
-  std::string fault;       ///< Why `safety` is violated, if it is.
-  bool isComplete = false; ///< All runs have been followed.
-  bool hasGap = false;     ///< Some run cannot be followed, however long the search takes.
+  std::set<CheckKind> proved; ///< The goals that hold.
+  std::string fault;          ///< Why `safety` is violated, if it is.
+  bool isComplete = false;    ///< All runs have been followed.
   bool canEnd = false;
   bool canSpin = false;    ///< A complete search has a state after which all runs are endless.
   llvm::BitVector reached; ///< By statement.
   std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
 
+  bool provesAll() const { return proved.size() == 3; }
   bool violates(CheckKind goal) const {
     return llvm::any_of(symptoms, [&](const Symptom &symptom) { return symptom.goal == goal; });
   }
