@@ -43,6 +43,38 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   }
 }
 
+/// A lock is released that nobody has taken, or a semaphore is counted up that nobody waits for.
+static void addTakers(Proposer &proposer, const Node &giver) {
+  const Operation &giving = giver.operation;
+  auto known = std::ranges::find(proposer.locks.known, giving.object, &Lock::object);
+  std::string take;
+  if (known != proposer.locks.known.end())
+    take = known->take;
+  else if (!giving.argument.empty())
+    take = proposer.locks.callOf(giver.is(CountsUp) ? "sem_wait" : giving.primitive.rsplit('_').first.str() + "_lock",
+                                 giving.argument);
+  bool isTakenHere = false, isTaken = false;
+  for (const Node &node : proposer.outline.nodes) {
+    isTaken |= node.is(Takes, giving.object);
+    isTakenHere |= node.is(Takes, giving.object) && node.function == giver.function;
+  }
+  if (take.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
+    return;
+  for (const Node *node : proposer.nodes) {
+    bool isWrong = proposer.has(proposer.races, *node) || proposer.has(proposer.faults, *node);
+    bool opensSection =
+        node->parent == giver.parent && node->text.begin() < giver.text.begin() && node->effects & UsesMemory;
+    bool awaitsPost =
+        giver.is(CountsUp) && !isTaken && node->function != giver.function && (isWrong || node->is(Takes));
+    if (!opensSection && !awaitsPost)
+      continue;
+    Rewriter rewriter(proposer.outline);
+    rewriter.before(*node, take);
+    proposer.offer(rewriter, isWrong ? price::Slip : price::OwnMeans,
+                   "add " + quote(take) + " before " + quote(node->text), *node);
+  }
+}
+
 /// A thread may wait for a lock that it holds, or release one that it does not.
 static void removeSurplus(Proposer &proposer, const Node &node) {
   if (!proposer.has(node.is(Locks) ? proposer.waits : proposer.faults, node))
@@ -143,6 +175,16 @@ static std::string missingJoin(const Proposer &proposer, const Node &start, cons
   return head.rtrim().str() + "\n" + rewriter.indented(call, start);
 }
 
+/// What only reads before a statement, such as a line that prints the result, has to wait for the threads as well.
+static const Node *firstReader(const Node &node) {
+  const Node *first = &node;
+  for (const Node *at = node.previous; at && !(at->effects & WritesMemory) && !(at->roles & (Creates | NeedsOthers));
+       at = at->previous)
+    if (at->effects & CallsOwn || haveCommonName(at->mentioned, node.mentioned))
+      first = at;
+  return first;
+}
+
 static void addJoins(Proposer &proposer, const Node &next) {
   Rewriter all(proposer.outline);
   unsigned total = next.effects & WritesMemory ? price::LastResort : price::Slip;
@@ -184,6 +226,8 @@ void proposeCounterparts(Proposer &proposer) {
   for (const Node *node : proposer.nodes) {
     if (node->is(Takes) && !proposer.waits.empty())
       addUnlocks(proposer, *node);
+    if (node->is(Gives))
+      addTakers(proposer, *node);
     if (node->is(Locks | Unlocks))
       removeSurplus(proposer, *node);
     if (node->is(Signals) && !node->operation.argument.empty() && !proposer.waits.empty())
@@ -192,7 +236,8 @@ void proposeCounterparts(Proposer &proposer) {
       addMeetings(proposer, *node);
     if (proposer.has(proposer.races, *node) || proposer.has(proposer.faults, *node) ||
         (node->isJump() && !proposer.faults.empty()))
-      addJoins(proposer, *node);
+      for (const Node *next : {firstReader(*node), node})
+        addJoins(proposer, *next);
   }
 }
 

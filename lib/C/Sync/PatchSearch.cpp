@@ -15,7 +15,7 @@ static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000
 /// A faulty draft is searched so much further for its other symptoms.
 static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
 /// Each draft gets the first amount. If that proves none, the best get the second.
-static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 8000 * WorkPerMillisecond;
+static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 5000 * WorkPerMillisecond;
 /// The search goes on for so long without a patch, and for each wanted one after the first has been found.
 static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
 static constexpr Work NoEnd = UINT64_MAX / 2;

@@ -133,6 +133,9 @@ void RaceGuard::withKnownLock(const Lock &lock) {
     isOwn |= site.holds(lock) || takerOf(*node, lock.object);
     isNested |= !site.holds(lock) && proposer.holdsAnyLock(site);
   }
+  for (VarId id : globals)
+    for (const Node &node : proposer.outline.nodes)
+      isOwn |= node.mentioned.contains(proposer.outline.program.variables[id].name) && takerOf(node, lock.object);
   Rewriter rewriter(proposer.outline);
   offer(guarded, rewriter, (isOwn ? price::OwnMeans : price::ForeignMeans) + (isNested ? price::Splintered : 0));
 }
@@ -241,6 +244,15 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
 }
 
 void proposeSections(Proposer &proposer) {
+  // Who only reads what has been set up under a lock may need none.
+  std::vector<Site> ofWriters;
+  for (const Site &site : proposer.races)
+    if (any_of(proposer.races, [&](const Site &other) {
+          return other.symptom->isWrite && other.nodes.front()->function == site.nodes.front()->function;
+        }))
+      ofWriters.push_back(site);
+  if (ofWriters.size() < proposer.races.size())
+    guardRaces(proposer, ofWriters);
   guardRaces(proposer, proposer.races);
   std::map<std::pair<VarId, TypeId>, std::vector<Site>> byObject;
   for (const Site &site : proposer.races)

@@ -94,6 +94,15 @@ expect("nothing was checked" in message(client) and client.diagnostics(URI), mes
 client.open("file:///a.c", "int x;\nint main(void) { assert(x); }\n", "c")
 expect(titles(client, 1, uri="file:///a.c") == ["Check: the program", "Look for a repair: the program"])
 
+# A program with threads gets a fix of its synchronization.
+RACY = "#include <pthread.h>\nint x;\nvoid *f(void *p) { x++; return p; }\n" \
+       "int main(void) { pthread_t t; pthread_create(&t, 0, f, 0); x++; pthread_join(t, 0); }\n"
+client.open("file:///racy.c", RACY, "c")
+choose(client, actions(client, 3, uri="file:///racy.c")[1])
+fixes = actions(client, 3, uri="file:///racy.c", only=["quickfix"])
+expect("make `x` atomic" in fixes[0]["title"], fixes)
+expect(edited(RACY, edits_of(choose(client, fixes[0]))["file:///racy.c"]) == RACY.replace("int x", "_Atomic int x"))
+
 # Actions are answered while a check runs, and one of them ends it.
 client.replace(URI, ENDLESS)
 running = client.request("workspace/executeCommand", command_of(actions(client, 2)[0]))
