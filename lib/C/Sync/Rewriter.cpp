@@ -172,7 +172,8 @@ void Rewriter::layOut(const Node &node, const Plan &plan) {
 
 std::optional<FileEdits> Rewriter::finish() {
   for (const auto &[node, plan] : plans) {
-    if (!node->parent || node->isElseIf)
+    // The braces of a function, a branch or a loop are no statement of their own.
+    if (!node->parent || node->isElseIf || (node->form == Form::Block && node->parent->form != Form::Block))
       return std::nullopt;
     layOut(*node, plan);
   }
