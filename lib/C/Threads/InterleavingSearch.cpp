@@ -23,6 +23,8 @@ void InterleavingSearch::restart() {
   outlook.forget();
   hasLearned = isOutdated = machine.hasIgnored = machine.mayHideFault = machine.hasRefined = false;
   statistics = {};
+  if (watcher)
+    watcher->restarted();
 }
 
 bool InterleavingSearch::isOver() const {
@@ -58,6 +60,8 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
     race = isExact ? describeRace(machine, sources, path(), *found) : Finding();
   if (!deadlock && outlook.isDeadlock())
     deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
+  if (watcher)
+    watcher->examined(state, outlook, found.has_value());
   hasLearned |= futures.learn(outlook);
   return true;
 }
@@ -66,6 +70,8 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, size_t delay
   ++statistics.transitions;
   meter.count(WorkOfStep);
   auto [entry, isNew] = nodeOfState.try_emplace(machine.successor(step), nodes.size());
+  if (watcher)
+    watcher->moved(nodes[parent].state, step, entry->first);
   if (!isNew)
     return entry->second;
   uint32_t depth = nodes[parent].depth + 1;

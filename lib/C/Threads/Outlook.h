@@ -34,6 +34,8 @@ public:
   std::vector<ThreadId> waitCycle() const;
   /// Whether all threads block, or some in a cycle.
   bool isDeadlock();
+  /// A race of this use with a step of another thread, if the program is to blame for it.
+  std::optional<Race> raceWithEarlier(const Step &later, const Use &used);
 
 private:
   /// The steps of a thread. Those beyond the count only keep their memory for later ones.
@@ -44,7 +46,6 @@ private:
   };
 
   void update(ThreadId thread, Word state);
-  std::optional<Race> raceWithEarlier(const Step &later, const Use &used);
 
   Machine &machine;
   std::vector<Known> known; ///< By thread.
