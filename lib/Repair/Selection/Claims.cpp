@@ -84,7 +84,8 @@ bool ClaimProver::isAbout(EventId event, ArrayRef<std::string> words) const {
 EventId ClaimProver::inFull(EventId event, ArrayRef<std::string> exempt) {
   using enum RunEvent::Kind;
   RunEvent::Kind kind = events[event].kind;
-  if (kind == ThreadEnd || kind == Failure || (kind == Store && events[event].isNew) || isAbout(event, exempt))
+  if (kind == ThreadEnd || kind == Failure || kind == Assertion || (kind == Store && events[event].isNew) ||
+      isAbout(event, exempt))
     return LabelTable::Tau;
   return kind <= Call ? events.byAnyone(event) : event;
 }
@@ -143,7 +144,8 @@ std::string ClaimProver::proveSynchronization(const Revision &revision, const Ev
 }
 
 std::string ClaimProver::proveCondition(const EventGraph &repaired) {
-  auto view = [&](EventId event) { return inFull(event); };
+  // A call whose only effect is to assert something must not be skipped where it has been harmless.
+  auto view = [&](EventId event) { return events[event].kind == RunEvent::Kind::Assertion ? event : inFull(event); };
   // To keep all good runs says nothing if they are not known, if there are none, or if the edit only lets a step go
   // without waiting.
   if (!terms.hasAskedGoal || !hasGoodRuns() || !keeps(repaired, view, {.onlyGood = true}).holds() ||

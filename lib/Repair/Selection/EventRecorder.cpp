@@ -14,6 +14,15 @@ static bool answersCall(const ProgramTransition &transition) {
   return transition.action.kind == ActionKind::Read && transition.action.isOperation();
 }
 
+/// The two outcomes of an `assert` by itself are two transitions, of which the failing one has the cause.
+static bool hasAssertion(const Program &program, const ProgramTransition &step) {
+  for (const ProgramTransition &outcome : program.from(step.from))
+    for (const FailureCauses::Cause &cause : outcome.action.causes.all)
+      if (cause.kind == FailureCauses::Kind::Assertion && outcome.range.Start == step.range.Start)
+        return true;
+  return false;
+}
+
 static const std::string &shownNameOf(const Program &program) {
   return program.shownName.empty() ? program.name : program.shownName;
 }
@@ -149,6 +158,10 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
       continue;
     }
     addHiddenUses(mover, part);
+    if (step.action.label == LabelTable::Tau && !onlySynchronizes(step.action) &&
+        hasAssertion(system->components[mover.first], step))
+      part.first.push_back(
+          events.add({.kind = RunEvent::Kind::Assertion, .name = "", .threads = bits[mover.first], .isMeans = true}));
     if (system->components[mover.first].locations[step.to].end)
       close(RunEvent::Kind::ThreadEnd);
   }

@@ -26,7 +26,8 @@ struct RunEvent {
     Link,      ///< A thread spawns, starts, joins, or tells its parent of its end.
     ThreadEnd, ///< These two count only for a synchronization.
     Failure,
-    End, ///< The whole system has ended properly.
+    Assertion, ///< A step has one, which holds. This counts only for a condition.
+    End,       ///< The whole system has ended properly.
   };
   Kind kind = Kind::Action;
   std::string name;     ///< It has the values. The kind, the name and the threads tell events apart.
