@@ -148,6 +148,25 @@ Octagon IntervalAnalysis::initialState() const {
   return state;
 }
 
+/// Puts each update before those of the variables that it reads, as far as cycles allow.
+static std::vector<std::pair<VariableId, Term>> readersFirst(const GraphStep &step, const TermOctagon &meaning) {
+  DenseMap<VariableId, Term> pending;
+  for (const auto &[variable, value] : step.updates)
+    if (meaning.dimensionOf(variable))
+      pending[variable] = value;
+  std::vector<std::pair<VariableId, Term>> ordered;
+  std::function<void(VariableId)> place = [&](VariableId variable) {
+    Term value = pending.lookup(variable);
+    if (!pending.erase(variable))
+      return;
+    for_each(variablesOf(value), place);
+    ordered.emplace_back(variable, value);
+  };
+  for_each(make_first_range(reverse(step.updates)), place);
+  std::ranges::reverse(ordered);
+  return ordered;
+}
+
 /// Values are over the variables before the step: what is used by a later update is not changed before it.
 Octagon IntervalAnalysis::after(const Octagon &state, const GraphStep &step) const {
   Octagon result = state;
@@ -158,7 +177,7 @@ Octagon IntervalAnalysis::after(const Octagon &state, const GraphStep &step) con
   Octagon before = result;
   DenseSet<VariableId> changed;
   std::vector<std::pair<VariableId, Term>> late;
-  for (const auto &[variable, value] : step.updates) {
+  for (const auto &[variable, value] : readersFirst(step, meaning)) {
     bool usesChanged = any_of(variablesOf(value), [&](VariableId id) { return changed.contains(id); });
     if (usesChanged)
       late.emplace_back(variable, value);

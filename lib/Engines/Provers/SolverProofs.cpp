@@ -3,6 +3,7 @@
 #include "SolverProofs.h"
 
 #include "BackwardSearch.h"
+#include "GuessCheck.h"
 #include "HornEngine.h"
 #include "IntervalAnalysis.h"
 #include "SymbolicSearch.h"
@@ -223,6 +224,11 @@ ProgramAnswer SolverProofs::askSpacer(bool quantifiers) {
     return isInWorker ? solveBySpacer(blocks, quantifiers, 0, limits) : solveInAttempts(blocks, quantifiers, limits);
   };
   return answerOf(ProgramEngine::Spacer, apart(work));
+}
+
+ProgramAnswer SolverProofs::guessAndCheck() {
+  auto work = [this](const Budget &limits, bool) { return checkGuesses(*graph, lemmasOfFacts(facts), limits); };
+  return answerOf(ProgramEngine::Induction, apart(work));
 }
 
 ProgramAnswer SolverProofs::searchBackwards() {

@@ -35,6 +35,8 @@ public:
   /// These may learn that a violation exists, but leave its run to the searches, which find the canonical one.
   ProgramAnswer askSpacer(bool quantifiers);
   ProgramAnswer searchBackwards();
+  /// This one builds on those facts, too. See GuessedProof.h.
+  ProgramAnswer guessAndCheck();
   /// The facts, for Task::handover of an engine with another context of terms.
   std::any handover() const;
 

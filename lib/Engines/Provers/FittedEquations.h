@@ -1,0 +1,17 @@
+//===- FittedEquations.h - Polynomials through points ---------------------===//
+
+#ifndef TENON_LIB_ENGINES_PROVERS_FITTEDEQUATIONS_H
+#define TENON_LIB_ENGINES_PROVERS_FITTEDEQUATIONS_H
+
+#include "SampledStates.h"
+
+namespace tenon {
+
+/// Equations between products of these integers that seem to hold in all the states, with small coefficients and low
+/// degrees. None is a multiple of an earlier one. They are computed modulo a prime, so they are only guesses.
+std::vector<Term> fitEquations(const StepGraph &graph, llvm::ArrayRef<Term> factors,
+                               llvm::ArrayRef<SampledState> states);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_PROVERS_FITTEDEQUATIONS_H

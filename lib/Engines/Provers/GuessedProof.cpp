@@ -1,0 +1,26 @@
+//===- GuessedProof.cpp - Guess and check ---------------------------------===//
+
+#include "tenon/Engines/Provers/GuessedProof.h"
+
+#include "SolverProofs.h"
+#include "tenon/Support/Host/Worker.h"
+
+namespace tenon {
+
+ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget) {
+  constexpr size_t MostPlaces = 500;
+  Task task{.aim = SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false}, .programs = &system};
+  if (hasWorkers())
+    task.startWorker = Worker::start;
+  ProgramCheckOptions options{.wantInvariant = certifies};
+  SolverProofs proofs(task, options, budget);
+  if (!proofs.hasAllPlaces() || proofs.placeCount() > MostPlaces)
+    return {};
+  ProgramAnswer answer = proofs.analyzeIntervals();
+  if (answer.verdict != Verdict::Holds)
+    answer = proofs.guessAndCheck();
+  answer.engine.reset();
+  return answer;
+}
+
+} // namespace tenon

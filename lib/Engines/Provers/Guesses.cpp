@@ -1,0 +1,231 @@
+//===- Guesses.cpp - Conditions that may be invariants --------------------===//
+
+#include "Guesses.h"
+
+#include "FittedEquations.h"
+#include "tenon/Core/Program/TermInterpreter.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool readsArray(Term term) {
+  return any_of(subtermsOf(term), [](Term part) { return part->sort().kind == SortKind::Array; });
+}
+
+static bool multipliesVariables(Term term) {
+  return any_of(subtermsOf(term), [](Term part) {
+    bool divides = part->op() == TermOp::Divide || part->op() == TermOp::Remainder;
+    return (divides || (part->op() == TermOp::Multiply && !isConstant(part->operand(0)))) &&
+           !isConstant(part->operand(1));
+  });
+}
+
+/// Such a number is the limit of a machine's type rather than something that the program is about.
+static bool isHugeNumber(Term term) {
+  return isConstant(term) && abs(term->constant().numerator) >= INT32_MAX;
+}
+
+namespace {
+
+class Guesser {
+public:
+  Guesser(const StepGraph &graph, const Budget &budget)
+      : graph(graph), terms(graph.terms()), samples(sampleStates(graph, budget)) {}
+
+  std::vector<NodeLemmas> run();
+
+private:
+  /// The guesses of a node grow with the square of these numbers.
+  static constexpr size_t MostNumbers = 10, MostConstants = 6, MostCases = 40;
+
+  void collect(const GraphStep &step);
+  void collectComparison(Term comparison);
+  void collectProperty(Term property, Term index);
+  bool isLiveAt(uint32_t node, Term term) const;
+  std::vector<Term> numbersAt(uint32_t node) const;
+  std::vector<Term> surviving(uint32_t node, std::vector<Term> guesses) const;
+  std::vector<Term> simpleGuesses(uint32_t node) const;
+  std::vector<Term> alternatives(uint32_t node) const;
+  std::vector<Lemma> guessesOnArrays(uint32_t node) const;
+
+  const StepGraph &graph;
+  TermContext &terms;
+  std::vector<std::vector<SampledState>> samples;
+  Term position = terms.variable(graph.firstFree(), Sort::integer());
+  SetVector<Term> constants, remainders;
+  SetVector<Term> cases;      ///< The comparisons of the system, and their negations.
+  SetVector<Term> conditions; ///< Variants of these, and fitted equations.
+  SetVector<Term> properties; ///< What is stored to an element or asked of it, for the element at `position`.
+};
+
+} // namespace
+
+void Guesser::collectProperty(Term property, Term index) {
+  for (Term counter : variableTermsOf(index))
+    if (counter->sort() == position->sort())
+      properties.insert(
+          terms.substitute(property, [&](VariableId id) { return id == counter->variable() ? position : nullptr; }));
+}
+
+void Guesser::collectComparison(Term comparison) {
+  if (readsArray(comparison)) {
+    for (Term part : subtermsOf(comparison))
+      if (part->op() == TermOp::Select)
+        for (Term property : {comparison, terms.notOf(comparison)})
+          collectProperty(property, part->operand(1));
+    return;
+  }
+  cases.insert(comparison);
+  cases.insert(terms.notOf(comparison));
+  // A loop ends just behind the values for which its condition holds.
+  for (unsigned side : {0U, 1U})
+    for (int64_t slack : {0, 1})
+      conditions.insert(
+          terms.lessEqual(comparison->operand(side), terms.add(comparison->operand(1 - side), terms.integer(slack))));
+}
+
+void Guesser::collect(const GraphStep &step) {
+  SmallVector<Term> roots{step.guard};
+  append_range(roots, make_second_range(step.updates));
+  for (Term root : roots)
+    for (Term term : subtermsOf(root)) {
+      bool compares = is_contained({TermOp::Equal, TermOp::Less, TermOp::LessEqual}, term->op());
+      if (isHugeNumber(term) || any_of(term->operands(), isHugeNumber))
+        continue;
+      if (compares && term->operand(0)->sort() == Sort::integer())
+        collectComparison(term);
+      else if (term->op() == TermOp::Store)
+        collectProperty(terms.equal(terms.select(term->operand(0), term->operand(1)), term->operand(2)),
+                        term->operand(1));
+      else if (term->sort() != Sort::integer())
+        continue;
+      else if (isConstant(term) && abs(term->constant().numerator) > 1 && constants.size() < MostConstants)
+        constants.insert(term);
+      else if (term->op() == TermOp::Remainder && isConstant(term->operand(1)) && !readsArray(term))
+        remainders.insert(term);
+    }
+}
+
+bool Guesser::isLiveAt(uint32_t node, Term term) const {
+  return all_of(variablesOf(term), [&](VariableId id) {
+    return id == position->variable() ||
+           (id < graph.view().firstFree() && graph.node(node).live.test(static_cast<unsigned>(graph.positionOf(id))));
+  });
+}
+
+std::vector<Term> Guesser::numbersAt(uint32_t node) const {
+  std::vector<Term> numbers;
+  for (unsigned live : graph.node(node).live.set_bits()) {
+    const CellView::Variable &variable = graph.view().variables()[live];
+    if (variable.term->sort() == Sort::integer() && !variable.element && numbers.size() < MostNumbers)
+      numbers.push_back(variable.term);
+  }
+  return numbers;
+}
+
+/// The guesses that matter at a node, and that none of its samples refutes.
+std::vector<Term> Guesser::surviving(uint32_t node, std::vector<Term> guesses) const {
+  constexpr size_t FewSamples = 48;
+  erase_if(guesses, [&](Term guess) { return guess == terms.boolean(true) || !isLiveAt(node, guess); });
+  for (size_t i = 0; i < samples[node].size(); i += 1 + samples[node].size() / FewSamples) {
+    auto valueOf = [&](VariableId id) {
+      Term value = samples[node][i][graph.positionOf(id)];
+      return DataValue{value->sort(), {value->constant()}};
+    };
+    TermInterpreter interpreter(valueOf);
+    erase_if(guesses, [&](Term guess) { return !interpreter.holds(guess); });
+  }
+  return guesses;
+}
+
+std::vector<Term> Guesser::simpleGuesses(uint32_t node) const {
+  SetVector<Term> guesses = conditions;
+  guesses.set_union(cases);
+  std::vector<Term> numbers = numbersAt(node);
+  Term one = terms.integer(1);
+  for (Term x : numbers) {
+    guesses.insert(terms.lessEqual(terms.integer(0), x));
+    guesses.insert(terms.lessEqual(one, x));
+    for (Term y : numbers) {
+      if (x == y)
+        continue;
+      guesses.insert(terms.lessEqual(x, y));
+      // One number grows by at most, or at least, a constant while the other one counts.
+      for (Term rate : constants) {
+        guesses.insert(terms.lessEqual(x, terms.multiply(rate, y)));
+        guesses.insert(terms.lessEqual(x, terms.multiply(rate, terms.add(y, one))));
+        guesses.insert(terms.lessEqual(terms.multiply(rate, y), x));
+      }
+    }
+  }
+  return surviving(node, {guesses.begin(), guesses.end()});
+}
+
+/// Pairs of which one holds, as in a loop that has phases, or that may have had no round yet.
+std::vector<Term> Guesser::alternatives(uint32_t node) const {
+  SetVector<Term> all = cases;
+  for (Term number : numbersAt(node))
+    all.insert(terms.equal(number, terms.integer(0)));
+  all.set_union(conditions);
+  all.remove_if([&](Term one) { return !isLiveAt(node, one) || multipliesVariables(one); });
+  ArrayRef<Term> chosen = all.getArrayRef().take_front(MostCases);
+  std::vector<Term> pairs;
+  for (auto [i, first] : enumerate(chosen))
+    for (Term second : chosen.take_front(i))
+      if (variablesOf(first) != variablesOf(second))
+        pairs.push_back(terms.orOf({second, first}));
+  return surviving(node, std::move(pairs));
+}
+
+std::vector<Lemma> Guesser::guessesOnArrays(uint32_t node) const {
+  std::vector<Term> numbers = numbersAt(node), spans;
+  for (Term end : concat<const Term>(numbers, constants)) {
+    for (int64_t begin : {0, 1})
+      spans.push_back(terms.andOf({terms.lessEqual(terms.integer(begin), position), terms.less(position, end)}));
+    for (Term begin : numbers)
+      if (begin != end)
+        for (Term isBehind : {terms.lessEqual(begin, position), terms.less(begin, position)})
+          spans.push_back(terms.andOf({isBehind, terms.less(position, end)}));
+  }
+  std::vector<Lemma> guesses;
+  for (Term property : properties.getArrayRef().take_front(MostCases))
+    if (isLiveAt(node, property))
+      for (Term span : spans)
+        guesses.push_back({{position}, terms.implies(span, property)});
+  return guesses;
+}
+
+std::vector<NodeLemmas> Guesser::run() {
+  std::vector<uint32_t> nodes;
+  for (uint32_t node = 0; node < graph.size(); ++node)
+    if (graph.node(node).isRelevant && !graph.node(node).violation)
+      nodes.push_back(node);
+  for (uint32_t node : nodes)
+    for (const GraphStep &step : graph.node(node).steps)
+      collect(step);
+  // What fits one node is tried at all, since no sample may have got behind a long loop.
+  for (uint32_t node : nodes) {
+    std::vector<Term> factors = numbersAt(node);
+    copy_if(remainders, std::back_inserter(factors), [&](Term rest) { return isLiveAt(node, rest); });
+    conditions.set_union(fitEquations(graph, factors, samples[node]));
+  }
+  NodeLemmas linear(graph.size()), onArrays(graph.size()), paired(graph.size()), nonlinear(graph.size());
+  for (uint32_t node : nodes) {
+    for (Term guess : simpleGuesses(node))
+      (multipliesVariables(guess) ? nonlinear : linear)[node].push_back({{}, guess});
+    onArrays[node] = guessesOnArrays(node);
+    paired[node] = linear[node];
+    for (Term guess : alternatives(node))
+      paired[node].push_back({{}, guess});
+  }
+  return {linear, onArrays, paired, nonlinear};
+}
+
+std::vector<NodeLemmas> guessLemmas(const StepGraph &graph, const Budget &budget) {
+  return Guesser(graph, budget).run();
+}
+
+} // namespace tenon

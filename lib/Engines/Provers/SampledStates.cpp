@@ -1,0 +1,107 @@
+//===- SampledStates.cpp - Some states of each place ----------------------===//
+
+#include "SampledStates.h"
+
+#include "tenon/Core/Solver/ReadableTerm.h"
+#include "tenon/Support/Numbers.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+Term valueIn(const StepGraph &graph, const SampledState &state, Term term) {
+  return graph.terms().substitute(term, [&](VariableId id) { return state[graph.positionOf(id)]; });
+}
+
+namespace {
+
+class StateSampler {
+public:
+  explicit StateSampler(const StepGraph &graph) : graph(graph), terms(graph.terms()), samples(graph.size()) {}
+
+  std::vector<std::vector<SampledState>> run(const Budget &budget) {
+    constexpr unsigned MostRuns = 200, MostAttempts = 6000;
+    for (unsigned runs = 0; runs < MostRuns && attempts < MostAttempts; ++runs)
+      if (budget.exceeded() == Budget::Limit::None)
+        walk();
+    return std::move(samples);
+  }
+
+private:
+  /// A value is mostly small. Others are near a constant of the guard, which may admit no small ones.
+  Term draw(const Sort &sort, Term guard, bool hasFailed) {
+    if (sort.kind == SortKind::Array)
+      return terms.fill(draw(sort.elementSort(), guard, hasFailed), sort.length);
+    if (sort.kind == SortKind::Bool)
+      return terms.boolean(random() % 2 != 0);
+    if (std::vector<Rational> near = hasFailed ? numbersIn(guard) : std::vector<Rational>(); !near.empty()) {
+      Rational center = near[random() % near.size()];
+      return terms.number(sort, center + Integer(static_cast<int64_t>(random() % 3) - 1));
+    }
+    return terms.number(sort, Integer(random() % 8 == 0 ? 0 : static_cast<int64_t>(random() % 24) - 3));
+  }
+
+  bool tryStep(const GraphStep &step, bool hasFailed) {
+    ++attempts;
+    DenseMap<VariableId, Term> inputs;
+    for (Term input : step.inputs)
+      inputs[input->variable()] = draw(input->sort(), step.guard, hasFailed);
+    auto valueOf = [&](VariableId id) { return inputs.contains(id) ? inputs[id] : state[graph.positionOf(id)]; };
+    if (terms.substitute(step.guard, valueOf) != terms.boolean(true))
+      return false;
+    SampledState next = state;
+    for (const auto &[variable, value] : step.updates)
+      next[graph.positionOf(variable)] = terms.substitute(value, valueOf);
+    state = std::move(next);
+    node = step.target;
+    return true;
+  }
+
+  bool advance() {
+    constexpr unsigned Tries = 12;
+    ArrayRef<GraphStep> steps = graph.node(node).steps;
+    for (unsigned tries = 0; tries < Tries && !steps.empty(); ++tries)
+      for (size_t i = 0, first = random() % steps.size(); i < steps.size(); ++i) {
+        const GraphStep &step = steps[(first + i) % steps.size()];
+        bool goesOn = graph.node(step.target).isRelevant && !graph.node(step.target).violation;
+        if (goesOn && (tries == 0 || !step.inputs.empty()) && tryStep(step, 2 * tries >= Tries))
+          return true;
+      }
+    return false;
+  }
+
+  void walk() {
+    constexpr size_t LongestRun = 80, MostStates = 160, MostStatesOfRun = 12, MostDigits = 128;
+    auto isHuge = [](Term value) {
+      return value->sort().kind != SortKind::Array &&
+             (!isConstant(value) || digitCountOf(value->constant().numerator) > MostDigits);
+    };
+    state.assign(graph.view().variables().size(), nullptr);
+    DenseMap<uint32_t, size_t> added;
+    bool isGoing = tryStep(graph.initialStep(), /*hasFailed=*/false);
+    for (size_t length = 0; isGoing && length < LongestRun && none_of(state, isHuge); ++length) {
+      std::vector<SampledState> &known = samples[node];
+      if (known.size() < MostStates && !is_contained(known, state) && ++added[node] <= MostStatesOfRun)
+        known.push_back(state);
+      isGoing = advance();
+    }
+  }
+
+  const StepGraph &graph;
+  TermContext &terms;
+  std::vector<std::vector<SampledState>> samples;
+  std::mt19937 random;
+  unsigned attempts = 0;
+  uint32_t node = 0;
+  SampledState state;
+};
+
+} // namespace
+
+std::vector<std::vector<SampledState>> sampleStates(const StepGraph &graph, const Budget &budget) {
+  return StateSampler(graph).run(budget);
+}
+
+} // namespace tenon

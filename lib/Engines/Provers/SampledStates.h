@@ -1,0 +1,20 @@
+//===- SampledStates.h - Some states of each place ------------------------===//
+
+#ifndef TENON_LIB_ENGINES_PROVERS_SAMPLEDSTATES_H
+#define TENON_LIB_ENGINES_PROVERS_SAMPLEDSTATES_H
+
+#include "StepGraph.h"
+
+namespace tenon {
+
+/// A term without variables for each variable of the graph's view.
+using SampledState = std::vector<Term>;
+
+/// Different states for each node of a complete graph, from a fixed number of random steps with small inputs.
+std::vector<std::vector<SampledState>> sampleStates(const StepGraph &graph, const Budget &budget);
+
+Term valueIn(const StepGraph &graph, const SampledState &state, Term term);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_PROVERS_SAMPLEDSTATES_H
