@@ -2,10 +2,12 @@
 //
 // Lowers the definitions of a model to LTSs, runs named passes over each, and prints the
 // results as FSP; or its components to programs, and prints these; or a system with data, and prints the plan of its
-// search; or it prints the IR of its components after one of their passes. For tests.
+// search; or it prints the IR of its components, or of a C program, after one of their passes. For tests.
 //
 //===----------------------------------------------------------------------===//
 
+#include "tenon/C/Lower/Translation.h"
+#include "tenon/C/Read/CFrontend.h"
 #include "tenon/Config/Version.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Formats/Formats.h"
@@ -18,6 +20,7 @@
 #include "tenon/Support/CommandLine.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/Host/Files.h"
+#include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Output.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -264,19 +267,47 @@ static const ir::Pass *findIrPass(StringRef name) {
   return found == ir::allPasses().end() ? nullptr : found;
 }
 
+/// The text of a unit if the options ask for it at its present stage, and else nothing.
+static std::string textIfWanted(const ir::Unit &unit, StringRef wanted, const ir::PrintNames &names) {
+  StringRef pass =
+      unit.stage == ir::Stage::Checked ? "sema" : ir::allPasses()[static_cast<size_t>(unit.stage) - 1].name;
+  if ((wanted != "all" && wanted != pass) || (!only.empty() && unit.name != only))
+    return "";
+  return (wanted == "all" ? "// after " + pass.str() + "\n" : "") + ir::print(unit, names);
+}
+
+static ExitCode printIrOfProgram(StringRef wanted) {
+  CFrontend frontend;
+  const seq::Program *program = frontend.parse(input) ? frontend.analyze(/*isMath=*/false) : nullptr;
+  frontend.diagnosticEngine().print(errs());
+  if (!program)
+    return ExitCode::BadInput;
+  seq::Translation translation = seq::translate(*program, {}, Budget());
+  if (translation.obstacle)
+    return fail("the IR cannot express " + translation.obstacle->what);
+  auto channelName = [](uint32_t channel) { return "input" + std::to_string(channel); };
+  return print([&](raw_ostream &os) {
+    for (ir::Unit &unit : translation.units) {
+      auto show = [&] { os << textIfWanted(unit, wanted, {nullptr, channelName}); };
+      show();
+      ir::runPasses(unit, {frontend.diagnosticEngine()}, show);
+    }
+    return Error::success();
+  });
+}
+
 /// Each pass over the IR needs those before it, so they always run in their own order.
 static ExitCode printIr(StringRef wanted) {
   if (wanted != "all" && wanted != "sema" && !findIrPass(wanted))
     return fail("no pass over the IR is named '" + wanted + "'; --list-passes lists them");
+  if (isCFile(input))
+    return printIrOfProgram(wanted);
   std::string text;
   Frontend frontend;
   SemaOptions options;
   options.afterPass = [&](const ir::Unit &unit, const Model &model) {
-    StringRef pass =
-        unit.stage == ir::Stage::Checked ? "sema" : ir::allPasses()[static_cast<size_t>(unit.stage) - 1].name;
-    if ((wanted == "all" || wanted == pass) && (only.empty() || unit.name == only))
-      text += (wanted == "all" ? "// after " + pass.str() + "\n" : "") +
-              ir::print(unit, {model.labels.get(), [&](uint32_t channel) { return model.channels[channel].name; }});
+    text += textIfWanted(unit, wanted,
+                         {model.labels.get(), [&](uint32_t channel) { return model.channels[channel].name; }});
   };
   bool isGood = frontend.parse(input) && frontend.analyze(options);
   if (isGood && text.empty())

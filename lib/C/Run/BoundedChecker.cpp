@@ -25,7 +25,6 @@ public:
 
   bool isUsed(Term name) const { return used.contains(name->variable()); }
 
-  /// `x`, `a[2]`, and `x#2` for the second that has the name.
   std::vector<Valuation> list(const UnwoundFormula &formula, const SmtSolver &solver, const InputValues &values) {
     std::vector<size_t> position(program.inputs.size());
     std::vector<Valuation> result;
@@ -38,14 +37,8 @@ public:
         Number value = values[instance.input][position[instance.input]++];
         if (!isUsed(name))
           continue;
-        std::string text = input.name;
-        if (input.array != None && program.variables[input.array].isAggregate)
-          text = program.cellName(program.variables[input.array], static_cast<int64_t>(i));
-        else if (input.array != None)
-          text += "[" + std::to_string(i) + "]";
-        if (repeated > 1)
-          text += "#" + std::to_string(repeated);
-        result.push_back({text, DataValue{Sort::integer(), {Rational(value)}}});
+        result.push_back(
+            {nameOfInput(program, instance.input, i, repeated), DataValue{Sort::integer(), {Rational(value)}}});
       }
     }
     return result;
@@ -75,12 +68,6 @@ struct PlainRun : RunObserver {
   Outcome outcome;
   bool hasTaken = false;
 };
-
-RunOptions unboundedRun(const BoundedOptions &options) {
-  RunOptions running{NoBound, options.checkBounds};
-  running.checkUndefined = options.checkUndefined;
-  return running;
-}
 
 /// What the checks with smaller bounds have found out.
 struct EarlierChecks {
@@ -255,11 +242,7 @@ private:
     result.verdict = Verdict::Holds;
     if (options.certify)
       result.notes.emplace_back("not certified: a proof about a C program has no certificate");
-    bool hasClaims =
-        options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
-    result.reason = hasClaims                ? ""
-                    : options.checkUndefined ? "no undefined behavior; there is no assertion"
-                                             : "there is nothing to check: no assertion";
+    result.reason = remarkOnProof(program, options);
   }
 
   void violated(const UnwoundFormula &formula, Term goal) {
@@ -277,17 +260,10 @@ private:
   }
 
   void replay(const InputValues &values, std::vector<Valuation> listed) {
-    Outcome outcome;
-    result.counterexample =
-        describeRun(program, sources, values, unboundedRun(options), Substitution(), std::move(listed), outcome);
-    if (!outcome.isError()) {
-      result.counterexample.reset();
+    std::optional<Answer> violation = replayViolation(program, sources, options, values, std::move(listed));
+    if (!violation)
       return unknown("internal error: the counterexample does not fail when it is replayed; this is a fault in Tenon");
-    }
-    result.verdict = Verdict::Violated;
-    if (options.certify)
-      result.certified = result.isAfterTranslation = true;
-    result.reason = describeError(program, sources, outcome);
+    result = std::move(*violation);
   }
 
   /// Moves the model to inputs that are near to 0, one after the other as far as that is cheap.
@@ -335,6 +311,47 @@ private:
 };
 
 } // namespace
+
+RunOptions unboundedRun(const BoundedOptions &options) {
+  RunOptions running{NoBound, options.checkBounds};
+  running.checkUndefined = options.checkUndefined;
+  return running;
+}
+
+std::optional<Answer> replayViolation(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                                      const InputValues &inputs, std::vector<Valuation> named) {
+  Answer answer;
+  Outcome outcome;
+  answer.counterexample =
+      describeRun(program, sources, inputs, unboundedRun(options), Substitution(), std::move(named), outcome);
+  if (!outcome.isError())
+    return std::nullopt;
+  answer.verdict = Verdict::Violated;
+  if (options.certify)
+    answer.certified = answer.isAfterTranslation = true;
+  answer.reason = describeError(program, sources, outcome);
+  return answer;
+}
+
+std::string remarkOnProof(const Program &program, const BoundedOptions &options) {
+  bool hasClaims =
+      options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
+  return hasClaims                ? ""
+         : options.checkUndefined ? "no undefined behavior; there is no assertion"
+                                  : "there is nothing to check: no assertion";
+}
+
+std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated) {
+  const Input &input = program.inputs[id];
+  std::string text = input.name;
+  if (input.array != None && program.variables[input.array].isAggregate)
+    text = program.cellName(program.variables[input.array], static_cast<int64_t>(element));
+  else if (input.array != None)
+    text += "[" + std::to_string(element) + "]";
+  if (repeated > 1)
+    text += "#" + std::to_string(repeated);
+  return text;
+}
 
 std::string describeImpasse(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
   std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);

@@ -27,6 +27,7 @@ struct BoundedOptions {
   bool checkBounds = false;
   bool certify = false;
   bool checkUndefined = true;
+  bool isBoundGiven = false; ///< The user has asked for this bound, so nothing looks beyond it.
 };
 
 /// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
@@ -37,6 +38,20 @@ struct BoundedOptions {
 /// input.
 Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget);
+
+/// The options of a run that has the same errors as a check, and no bound.
+RunOptions unboundedRun(const BoundedOptions &options);
+
+/// Returns the violation that the program has on these inputs, of which `named` are listed, if it has one.
+std::optional<Answer> replayViolation(const Program &program, const llvm::SourceMgr &sources,
+                                      const BoundedOptions &options, const InputValues &inputs,
+                                      std::vector<Valuation> named);
+
+/// What a proof is worth if the program has no assertion. Otherwise the result is empty.
+std::string remarkOnProof(const Program &program, const BoundedOptions &options);
+
+/// Returns `x` or `a[2]`, and `x#2` for the second input of that name that a run takes.
+std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated);
 
 /// Reports an error, and returns true, if the program has floating point numbers and would need a formula: to be
 /// repaired, or because its run takes an arbitrary input.

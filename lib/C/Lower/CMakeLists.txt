@@ -1,0 +1,1 @@
+tenon_add_library(CLower OPTIMIZE g DEPENDS Support Code CRead)

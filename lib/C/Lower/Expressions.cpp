@@ -1,0 +1,205 @@
+//===- Expressions.cpp - The expressions of C as steps and values ---------===//
+
+#include "Translator.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq::lowering {
+
+bool Translator::hasEffects(ExprId id) {
+  if (auto known = effects.find(id); known != effects.end())
+    return known->second;
+  const Expr &node = program.expr(id);
+  bool hasAny = llvm::is_contained({Op::Input, Op::Call, Op::Assign, Op::Store, Op::Primitive}, node.op) ||
+                llvm::any_of(node.operands, [&](ExprId operand) { return hasEffects(operand); });
+  return effects[id] = hasAny;
+}
+
+std::vector<Value> Translator::values(llvm::ArrayRef<ExprId> ids) {
+  std::vector<Value> all;
+  for (ExprId id : ids) {
+    if (hasEffects(id))
+      for (Value &earlier : all)
+        earlier = writer.keep(earlier);
+    all.push_back(value(id));
+  }
+  return all;
+}
+
+/// An operand without effects needs no branch. Only its checks depend on whether it is evaluated.
+Value Translator::valueIf(const ExprRef &isEvaluated, ExprId id) {
+  llvm::SaveAndRestore within(writer.guard, andOf(writer.guard, isEvaluated));
+  return isEvaluated->isSurely(false) ? Value() : value(id);
+}
+
+Flow Translator::test(ExprId id) {
+  const Expr &node = program.expr(id);
+  if (node.op == Op::Not) {
+    Flow holds = test(node.operands[0]);
+    return std::exchange(writer.flow, std::move(holds));
+  }
+  if ((node.op != Op::And && node.op != Op::Or) || !hasEffects(node.operands[1]))
+    return writer.branch(condition(id));
+  Flow decided = test(node.operands[0]);
+  if (node.op == Op::Or)
+    std::swap(writer.flow, decided);
+  Flow fails = test(node.operands[1]);
+  (node.op == Op::Or ? writer.flow : fails).join(std::move(decided));
+  return fails;
+}
+
+Value Translator::connect(ExprId id) {
+  const Expr &node = program.expr(id);
+  if (!hasEffects(node.operands[1])) {
+    ExprRef first = condition(node.operands[0]);
+    ExprRef second = asCondition(valueIf(node.op == Op::And ? first : notOf(first), node.operands[1]).expr);
+    return {asNumber(node.op == Op::And ? andOf(first, second) : orOf(first, second))};
+  }
+  auto outcome = [](bool holds) { return Value{ir::truth(holds)}; };
+  return {asNumber(valueByBranch(id, outcome).expr)};
+}
+
+Value Translator::valueByBranch(ExprId tested, llvm::function_ref<Value(bool)> valueFor) {
+  Flow other = test(tested);
+  Value first = valueFor(true);
+  if (other.ways.empty())
+    return first;
+  std::swap(writer.flow, other);
+  Value second = valueFor(false);
+  if (other.ways.empty())
+    return second;
+  ExprRef either = writer.newTemporary(first.expr->type);
+  writer.store(either, second.expr);
+  std::swap(writer.flow, other);
+  writer.store(either, first.expr);
+  writer.flow.join(std::move(other));
+  first.targets.merge(second.targets);
+  return {either, first.targets};
+}
+
+Value Translator::choose(const Expr &node) {
+  if (hasEffects(node.operands[1]) || hasEffects(node.operands[2]))
+    return valueByBranch(node.operands[0], [&](bool holds) { return value(node.operands[holds ? 1 : 2]); });
+  ExprRef holds = writer.abbreviate(condition(node.operands[0]));
+  Value first = valueIf(holds, node.operands[1]), second = valueIf(notOf(holds), node.operands[2]);
+  first.targets.merge(second.targets);
+  return {choiceOf(holds, first.expr, second.expr), first.targets};
+}
+
+Value Translator::checked(const Held &held) {
+  writer.check(held.isSet);
+  return lastRead = held.value;
+}
+
+/// A variable that is named is alive.
+Value Translator::readVariable(const Expr &node) {
+  if (auto argument = frame->arguments.find(node.variable); argument != frame->arguments.end())
+    return argument->second;
+  writer.beginAccess();
+  return checked(objects.get(objectFor(node.variable), number(0)));
+}
+
+/// The index or the pointer comes before the value.
+Value Translator::assign(const Expr &node, bool isUsed) {
+  std::vector<Value> operands = values(llvm::to_vector(llvm::reverse(node.operands)));
+  Value now = isUsed ? writer.keep(operands.back()) : operands.back(), before;
+  bool givesOld = isUsed && node.isPostfix;
+  // The new value of `x++` has just been computed from the old one. Another read could see another thread's store.
+  if (givesOld)
+    before = writer.keep(lastRead);
+  if (operands.size() == 1) {
+    writer.beginAccess();
+    objects.put(objectFor(node.variable), number(0), {now});
+  } else {
+    Value pointer = node.op == Op::Store ? operands[0] : movedBy(addressOf(objectFor(node.variable)), operands[0].expr);
+    pointers.store(pointer, node.type, {now});
+  }
+  return givesOld ? before : now;
+}
+
+Value Translator::compare(const Expr &node, const Value &a, const Value &b) {
+  static constexpr ir::Op Comparisons[] = {ir::Op::Less,         ir::Op::LessEqual, ir::Op::Greater,
+                                           ir::Op::GreaterEqual, ir::Op::Equal,     ir::Op::NotEqual};
+  ir::Op op = Comparisons[static_cast<size_t>(node.op) - static_cast<size_t>(Op::Less)];
+  if (node.op < Op::Equal && program.expr(node.operands[0]).type.isPointer())
+    return {asNumber(compute(op, pointers.distance(a, b), number(0)))};
+  return {asNumber(compute(op, a.expr, b.expr))};
+}
+
+/// An operator that evaluates all its operands first.
+Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
+  const Expr &node = program.expr(id);
+  if (node.op == Op::Call || node.op == Op::Primitive) {
+    llvm::SaveAndRestore here(writer.place, node.source.range.isValid() ? node.source.range : writer.place);
+    llvm::SaveAndRestore within(context, findings.within(context, id));
+    return node.op == Op::Call ? invoke(node.callee, operands, !node.isDiscarded) : primitive(node, operands);
+  }
+  const Value &a = operands.front(), &b = operands.back();
+  switch (node.op) {
+  case Op::Element:
+    return checked(pointers.load(movedBy(addressOf(objectFor(node.variable)), a.expr), node.type));
+  case Op::Load:
+    return checked(pointers.load(a, node.type));
+  case Op::Offset:
+    return pointers.offset(a, b.expr, node.constant);
+  case Op::Distance:
+    return {compute(ir::Op::Divide, pointers.distance(a, b), number(node.constant))};
+  case Op::Index:
+    if (pointers.checksBounds())
+      writer.check(andOf(isAtMost(number(0), a.expr), isLess(a.expr, b.expr)));
+    return a;
+  case Op::Not:
+    return {asNumber(notOf(asCondition(a.expr)))};
+  case Op::Complement:
+    return {integers.complement(a.expr, node.type)};
+  case Op::Convert:
+    return convert(a, program.expr(node.operands[0]).type, node.type);
+  case Op::Negate:
+    return {integers.apply(node, number(0), a.expr)};
+  default:
+    assert(node.op >= Op::Add && node.op <= Op::NotEqual && "mutants and floating point are not translated");
+    return node.op >= Op::Less ? compare(node, a, b) : Value{integers.apply(node, a.expr, b.expr)};
+  }
+}
+
+/// Objects have other numbers here than in the interpreter, so only the library may look at an address.
+Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
+  if (from.isPointer() && to.isPointer())
+    return given;
+  bool showsAddress = to.width > 1 && !given.targets.empty() && !program.functions[frame->function].isLibrary;
+  if (showsAddress)
+    writer.check(isBetween(given.expr, INT32_MIN, INT32_MAX));
+  return {integers.convert(given.expr, from, to)};
+}
+
+Value Translator::value(ExprId id, bool isUsed) {
+  if (!visit())
+    return {};
+  const Expr &node = program.expr(id);
+  switch (node.op) {
+  case Op::Constant:
+    return {integers.constant(node.type, node.constant)};
+  case Op::Variable:
+    return readVariable(node);
+  case Op::Address:
+    return addressOf(objectFor(node.variable));
+  case Op::Input:
+    return {integers.input(node.input, node.type)};
+  case Op::And:
+  case Op::Or:
+    return connect(id);
+  case Op::Conditional:
+    return choose(node);
+  case Op::Assign:
+  case Op::Store:
+    return assign(node, isUsed);
+  case Op::Comma:
+    value(node.operands[0], /*isUsed=*/false);
+    return value(node.operands[1], isUsed);
+  default:
+    std::vector<Value> operands = values(node.operands);
+    return writer.isReached() ? operate(id, operands) : Value();
+  }
+}
+
+} // namespace tenon::seq::lowering

@@ -1,0 +1,59 @@
+//===- Integers.h - The integers of C as mathematical ones ----------------===//
+//
+// A value is the number that it stands for, and lies within its type. Sums and comparisons thus stay linear, which
+// suits the provers far better than words do. C/Read/SequentialArithmetic.h defines what the operators compute.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_LOWER_INTEGERS_H
+#define TENON_LIB_C_LOWER_INTEGERS_H
+
+#include "Slots.h"
+
+namespace tenon::seq::lowering {
+
+/// The values of a type on the machine.
+ir::Interval rangeOf(ScalarType type);
+
+class Integers {
+public:
+  Integers(const Program &program, StepWriter &writer, const Slots &slots)
+      : program(program), writer(writer), slots(slots) {}
+
+  /// A value as the program's tables have it.
+  ExprRef constant(ScalarType type, int64_t bits) const;
+  ExprRef input(InputId id, ScalarType type);
+  /// Tells the provers that a value lies within its type.
+  void assumeWithin(const ExprRef &value, ScalarType type);
+  ExprRef convert(const ExprRef &value, ScalarType from, ScalarType to);
+  ExprRef complement(const ExprRef &value, ScalarType type) const;
+  /// An operator from Add to ShiftRight, or Negate as `0 - b`.
+  ExprRef apply(const Expr &node, const ExprRef &a, const ExprRef &b);
+
+private:
+  /// A number with what is known of it.
+  struct Bounded {
+    ExprRef expr;
+    Integer low, high;
+  };
+
+  static Bounded within(const ExprRef &value, ScalarType type);
+  static ExprRef fits(const Bounded &value, ScalarType type);
+  ExprRef modulo(const Bounded &value, unsigned width);
+  ExprRef halve(const Bounded &value, unsigned times);
+  ExprRef wrap(Bounded value, ScalarType type);
+  ExprRef resultOf(const Bounded &exact, ScalarType type);
+  ExprRef addOrMultiply(Op op, ScalarType type, Bounded a, Bounded b);
+  ExprRef divide(const Expr &node, const Bounded &a, const Bounded &b);
+  ExprRef mask(const Bounded &value, const Integer &bits);
+  ExprRef combineBits(const Expr &node, const Bounded &a, const Bounded &b);
+  ExprRef shift(const Expr &node, const Bounded &a, const ExprRef &count);
+
+  const Program &program;
+  StepWriter &writer;
+  const Slots &slots;
+};
+
+} // namespace tenon::seq::lowering
+
+#endif // TENON_LIB_C_LOWER_INTEGERS_H

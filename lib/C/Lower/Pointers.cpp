@@ -1,0 +1,181 @@
+//===- Pointers.cpp - Accesses through pointers ---------------------------===//
+
+#include "Pointers.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq::lowering {
+
+static ExprRef cellIn(int64_t object, const Value &pointer) {
+  return differenceOf(pointer.expr, number(pointerTo(object)));
+}
+
+/// No pointer is followed further away from its object than this allows.
+static ExprRef belongsTo(int64_t object, const Value &pointer) {
+  return isBetween(cellIn(object, pointer), -2 * MostCells, 2 * MostCells);
+}
+
+/// Whether some cells in a row of objects have exactly this type, and lie in one member.
+ExprRef Pointers::isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const {
+  const ObjectType &inner = program.types[program.innermost(layout)];
+  if (inner.kind != ObjectType::Kind::Struct)
+    return ir::truth(inner.scalar.isLike(type) && inner.scalar.isSigned == type.isSigned);
+  ExprRef position = compute(ir::Op::Remainder, cell, number(inner.cells)), isInAny = ir::truth(false);
+  for (const ObjectType::Member &member : inner.members) {
+    ExprRef own = differenceOf(position, number(member.cell));
+    ExprRef isInside =
+        andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(program.types[member.type].cells)));
+    if (!isInside->isSurely(false))
+      isInAny = orOf(isInAny, andOf(isInside, isInMember(member.type, own, type, count)));
+  }
+  return isInAny;
+}
+
+std::vector<Pointers::Place> Pointers::placesOf(const Value &pointer, std::optional<ScalarType> type,
+                                                const ExprRef &count, bool isWrite) {
+  writer.beginAccess();
+  std::vector<Place> places;
+  for (int64_t target : pointer.targets) {
+    Object &object = objects.numbered(target);
+    ExprRef cell = cellIn(target, pointer), end = sumOf(cell, count);
+    bool isProtected = isWrite && object.variable && object.variable->isLiteral && writer.options.checkUndefined;
+    if (isProtected || isBetween(end, 0, object.capacity)->isSurely(false))
+      continue;
+    ExprRef isInside = andOf(isAtMost(number(0), cell), isAtMost(end, slots.read(object.extent)));
+    if (!type || !objects.structOf(object)) {
+      if (ScalarType own = objects.typeAt(object, 0); !type || own.isLike(*type))
+        places.push_back({&object, cell, own, isInside});
+      continue;
+    }
+    for (bool isSigned : {false, true}) {
+      ScalarType own = *type;
+      own.isSigned = isSigned;
+      places.push_back({&object, cell, own, andOf(isInside, isInMember(object.layout, cell, own, count))});
+    }
+  }
+  llvm::erase_if(places, [](const Place &place) { return place.condition->isSurely(false); });
+  return places;
+}
+
+bool Pointers::expectAny(llvm::ArrayRef<Place> places, bool isRequired) {
+  ExprRef isAny = ir::truth(false);
+  for (const Place &place : places)
+    isAny = orOf(isAny, place.condition);
+  return writer.expect(isAny, isRequired)->isSurely(true);
+}
+
+Held Pointers::load(const Value &pointer, ScalarType type) {
+  std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/false);
+  bool isSure = expectAny(places, checksBounds());
+  Held result;
+  for (const Place &place : llvm::reverse(places)) {
+    llvm::SaveAndRestore within(writer.guard,
+                                isSure && places.size() == 1 ? writer.guard : andOf(writer.guard, place.condition));
+    Held held = objects.get(*place.object, place.cell);
+    if (place.object->isIndexed)
+      integers.assumeWithin(held.value.expr, place.type);
+    ExprRef isMeant = isSure && &place == &places.back() ? ir::truth(true) : place.condition;
+    result.value.expr = choiceOf(isMeant, integers.convert(held.value.expr, place.type, type), result.value.expr);
+    if (!areSameConstant(held.isSet, result.isSet))
+      result.isSet = choiceOf(isMeant, held.isSet, result.isSet);
+    if (type.width == ScalarType::wide().width)
+      result.value.targets.merge(held.value.targets);
+  }
+  result.value.expr = writer.abbreviate(result.value.expr);
+  return result;
+}
+
+void Pointers::store(const Value &pointer, ScalarType type, const Held &held) {
+  std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/true);
+  if (expectAny(places, checksBounds()) && !places.empty())
+    places.back().condition = ir::truth(true);
+  Flow done;
+  for (const Place &place : places) {
+    Flow others = writer.branch(place.condition);
+    Value converted{integers.convert(held.value.expr, type, place.type), held.value.targets};
+    objects.put(*place.object, place.cell, {converted, held.isSet});
+    done.join(std::exchange(writer.flow, std::move(others)));
+  }
+  writer.flow.join(std::move(done));
+}
+
+Value Pointers::offset(const Value &pointer, const ExprRef &index, int64_t step) {
+  if (knownValueOf(index) == 0)
+    return pointer;
+  writer.beginAccess();
+  ExprRef cells = productOf(index, number(step));
+  Value moved = movedBy(pointer, cells);
+  ExprRef staysNear = checksBounds() ? isEqual(index, number(0)) : andOf(belongsTo(0, pointer), belongsTo(0, moved));
+  for (int64_t target : pointer.targets) {
+    ExprRef isMeant = belongsTo(target, pointer), cell = cellIn(target, moved), stays = belongsTo(target, moved);
+    if (checksBounds() && !isMeant->isSurely(false))
+      stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.numbered(target).extent)));
+    staysNear = orOf(staysNear, andOf(isMeant, stays));
+  }
+  writer.check(checksBounds() ? staysNear : andOf(staysNear, isBetween(cells, -MostCells, MostCells)));
+  return moved;
+}
+
+ExprRef Pointers::distance(const Value &a, const Value &b) {
+  ExprRef cells = differenceOf(a.expr, b.expr);
+  writer.check(isBetween(cells, -4 * MostCells, 4 * MostCells));
+  return cells;
+}
+
+Value Pointers::allocate(Object &object, const ExprRef &count) {
+  ExprRef succeeds = writer.keep(writer.expect(isBetween(count, 0, MostCells)));
+  objects.create(object, choiceOf(succeeds, count, number(-1)));
+  Value pointer = addressOf(object);
+  pointer.expr = choiceOf(succeeds, pointer.expr, number(0));
+  return pointer;
+}
+
+void Pointers::free(const Value &pointer) {
+  Flow done;
+  for (int64_t target : pointer.targets) {
+    Object &object = objects.numbered(target);
+    ExprRef isMeant = isEqual(pointer.expr, number(object.address));
+    if (object.variable || isMeant->isSurely(false))
+      continue;
+    writer.beginAccess();
+    Flow others = writer.branch(andOf(isMeant, isAtMost(number(0), slots.read(object.extent))));
+    slots.write(object.extent, number(-1));
+    done.join(std::exchange(writer.flow, std::move(others)));
+  }
+  writer.check(ir::truth(!writer.options.checkUndefined));
+  writer.flow.join(std::move(done));
+}
+
+ExprRef Pointers::extent(const Value &pointer) {
+  writer.beginAccess();
+  ExprRef count = number(-1);
+  for (int64_t target : pointer.targets)
+    count = choiceOf(belongsTo(target, pointer), slots.read(objects.numbered(target).extent), count);
+  return count;
+}
+
+void Pointers::checkSpan(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite) {
+  writer.check(isAtMost(number(0), count));
+  expectAny(placesOf(pointer, type, count, isWrite), /*isRequired=*/true);
+}
+
+Flow Pointers::fillWhole(const Value &pointer, int64_t byte, const ExprRef &count) {
+  Flow done;
+  for (const Place &place : placesOf(pointer, std::nullopt, count, /*isWrite=*/true)) {
+    Object &object = *place.object;
+    // Other threads may see some cells filled before the others.
+    bool isWatched = object.row
+                         ? object.row->value.isContested
+                         : llvm::any_of(object.cells, [](const auto &cell) { return cell.second.value.isContested; });
+    if ((byte != 0 && objects.structOf(object)) || (isWatched && writer.hasThreads()))
+      continue;
+    Flow others = writer.branch(andOf(isEqual(place.cell, number(0)), isEqual(count, slots.read(object.extent))));
+    objects.fill(object, integers.constant(place.type, filledWith(place.type, byte)));
+    done.join(std::exchange(writer.flow, std::move(others)));
+  }
+  return done;
+}
+
+} // namespace tenon::seq::lowering

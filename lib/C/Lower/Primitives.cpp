@@ -1,0 +1,126 @@
+//===- Primitives.cpp - What the library of C is built from ---------------===//
+
+#include "Translator.h"
+
+#include "tenon/C/Read/CLibraryFaults.h"
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+namespace tenon::seq::lowering {
+
+/// An operation on more cells than this is not written out for each.
+static constexpr int64_t MostCopiedCells = 128;
+
+/// Goes through the cells of a Fill or a Copy, upwards or downwards.
+void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprRef &goesUp,
+                             llvm::function_ref<void(const ExprRef &, ScalarType)> visitCell) {
+  if (!writer.isReached())
+    return;
+  std::optional<ScalarType> scalar = scalarPointee(program, node);
+  auto cellAfter = [&](const ExprRef &done) {
+    return choiceOf(goesUp, done, differenceOf(sumOf(count, number(-1)), done));
+  };
+  if (std::optional<int64_t> known = knownValueOf(count); known && *known <= MostCopiedCells) {
+    Flow other = writer.branch(goesUp);
+    for (bool isUpwards : {true, false}) {
+      for (int64_t done = 0; done < *known && visit(); ++done) {
+        int64_t cell = isUpwards ? done : *known - 1 - done;
+        if (ScalarType type = program.cellType(node.type.pointee, cell); !type.isTruth())
+          visitCell(number(cell), type);
+      }
+      std::swap(writer.flow, other);
+    }
+    return writer.flow.join(std::move(other));
+  }
+  if (!scalar)
+    return writer.decline("the operation on a long or varying row of structs");
+  ExprRef done = writer.newTemporary();
+  writer.store(done, number(0));
+  Flow finished;
+  repeat(findings.loops[{context, None}], [&] {
+    finished = writer.branch(isLess(done, count));
+    visitCell(cellAfter(done), *scalar);
+    writer.store(done, sumOf(done, number(1)));
+  });
+  writer.flow = std::move(finished);
+}
+
+void Translator::fill(const Expr &node, const Value &to, const ExprRef &byte, const ExprRef &count) {
+  std::optional<int64_t> known = knownValueOf(byte);
+  if (!known)
+    return writer.decline("the filling of memory with a byte that is not constant");
+  pointers.checkSpan(to, scalarPointee(program, node), count, /*isWrite=*/true);
+  Flow whole = pointers.fillWhole(to, *known, count);
+  forEachCell(node, count, ir::truth(true), [&](const ExprRef &cell, ScalarType type) {
+    pointers.checkSpan(movedBy(to, cell), type, number(1), /*isWrite=*/true);
+    pointers.store(movedBy(to, cell), type, {{integers.constant(type, filledWith(type, *known))}});
+  });
+  writer.flow.join(std::move(whole));
+}
+
+void Translator::copy(const Expr &node, const Value &to, const Value &from, const ExprRef &count) {
+  auto checkBoth = [&](const ExprRef &cell, std::optional<ScalarType> type, const ExprRef &cells) {
+    pointers.checkSpan(movedBy(to, cell), type, cells, /*isWrite=*/true);
+    pointers.checkSpan(movedBy(from, cell), type, cells, /*isWrite=*/false);
+  };
+  checkBoth(number(0), scalarPointee(program, node), count);
+  bool mayOverlap = llvm::any_of(to.targets, [&](int64_t target) { return from.targets.contains(target); });
+  ExprRef goesUp = mayOverlap ? isLess(to.expr, from.expr) : ir::truth(true);
+  forEachCell(node, count, goesUp, [&](const ExprRef &cell, ScalarType type) {
+    checkBoth(cell, type, number(1));
+    Held held = pointers.load(movedBy(from, cell), type);
+    pointers.store(movedBy(to, cell), type, {held.value, writer.keep(held.isSet)});
+  });
+}
+
+void Translator::takeString(const Stmt &statement) {
+  constexpr ScalarType Character = ScalarType::character();
+  Value pointer = value(statement.expr);
+  std::optional<int64_t> address = knownValueOf(pointer.expr), extent = knownValueOf(pointers.extent(pointer));
+  if (!address || !extent || *extent > MostCopiedCells)
+    return writer.decline("the arbitrary string in a long or varying array");
+  int64_t length = std::max<int64_t>(*extent - cellOf(*address), 1);
+  pointers.checkSpan(pointer, Character, number(length), /*isWrite=*/true);
+  for (int64_t i = 0; i < length && visit(); ++i) {
+    ExprRef letter = i + 1 == length ? number(0) : integers.input(statement.input, Character);
+    pointers.store(movedBy(pointer, number(i)), Character, {{letter}});
+  }
+}
+
+Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
+  if (node.constant == IsStrictPrimitive)
+    return {number(options.checkUndefined)};
+  if (node.constant == IsKnownPrimitive)
+    return {number(1)};
+  if (node.constant >= FirstFaultPrimitive) {
+    writer.check(ir::truth(!options.checkUndefined));
+    return {};
+  }
+  std::vector<Value> given;
+  for (const Value &operand : operands)
+    given.push_back(writer.keep(operand));
+  switch (static_cast<Primitive>(node.constant)) {
+  case Primitive::Allocate:
+    return pointers.allocate(objects.allocation(context, node.type.pointee), given[0].expr);
+  case Primitive::Free:
+    pointers.free(given[0]);
+    return {};
+  case Primitive::Extent:
+    return {pointers.extent(given[0])};
+  case Primitive::Fill:
+    fill(node, given[0], given[1].expr, given[2].expr);
+    return given[0];
+  case Primitive::Copy:
+    copy(node, given[0], given[1], given[2].expr);
+    return given[0];
+  case Primitive::Text:
+  case Primitive::Put:
+    return {};
+  case Primitive::Digits:
+  case Primitive::Span:
+  case Primitive::Real:
+    writer.decline("the floating point numbers");
+  }
+  return {};
+}
+
+} // namespace tenon::seq::lowering

@@ -1,0 +1,152 @@
+//===- Statements.cpp - The statements of C as steps ----------------------===//
+
+#include "Translator.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq::lowering {
+
+void Translator::release(size_t remaining) {
+  for (Object *object : llvm::drop_begin(living, remaining))
+    objects.destroy(*object);
+}
+
+void Translator::leaveBy(Exit &exit) {
+  release(exit.living);
+  exit.flow.join(writer.takeFlow());
+}
+
+void Translator::declare(const Stmt &statement) {
+  const Variable &variable = program.variables[statement.variable];
+  Object &object = objects.local(context, statement.variable);
+  frame->locals[statement.variable] = &object;
+  ExprRef count = statement.expr == None ? number(variable.cells()) : value(statement.expr).expr;
+  ExprRef isValid = writer.expect(isBetween(count, 1, MostCells), options.checkUndefined);
+  objects.create(object, choiceOf(isValid, count, number(0)));
+  if (variable.isObject())
+    living.push_back(&object);
+  if (options.checkUndefined)
+    return;
+  if (statement.input != None)
+    objects.makeArbitrary(object, statement.input);
+  else if (!variable.isObject())
+    objects.put(object, number(0), {});
+}
+
+void Translator::executeBlock(StmtId id) {
+  llvm::ArrayRef<StmtId> items = program.stmt(id).items;
+  std::vector<StmtId> labels;
+  llvm::copy_if(items, std::back_inserter(labels),
+                [&](StmtId item) { return item != None && program.stmt(item).kind == StmtKind::Label; });
+  size_t outer = living.size();
+  for (StmtId item : items) {
+    for (StmtId label : labels)
+      frame->labels[label].living = living.size();
+    if (llvm::is_contained(labels, item))
+      writer.flow.join(std::exchange(frame->labels[item].flow, {}));
+    execute(item);
+  }
+  // Nothing happens after the end of the entry function.
+  if (frame->caller || id != program.functions[program.entry].body)
+    release(outer);
+  living.resize(outer);
+}
+
+void Translator::executeIf(const Stmt &statement) {
+  Flow other = test(statement.expr);
+  execute(statement.first);
+  std::swap(writer.flow, other);
+  execute(statement.second);
+  std::swap(writer.flow, other);
+  writer.flow.join(std::move(other));
+}
+
+void Translator::repeat(Loop &loop, llvm::function_ref<void()> round) {
+  uint32_t head = 0;
+  if (loop.repeats) {
+    head = writer.cut(writer.place);
+    for (const Slot *slot : loop.changed)
+      writer.flow.constants[slot] = nullptr;
+  }
+  unsigned atomicDepth = writer.flow.atomicDepth;
+  slots.loops.push_back(&loop);
+  round();
+  slots.loops.pop_back();
+  if (writer.isReached())
+    findings.note(loop.repeats);
+  writer.flow.hasMixedDepths |= writer.flow.atomicDepth != atomicDepth;
+  writer.jumpTo(head);
+}
+
+void Translator::executeRound(const Stmt &loop, Exit &broken) {
+  Exit continued{living.size()};
+  llvm::SaveAndRestore outerBreak(frame->broken, &broken), outerContinue(frame->continued, &continued);
+  if (loop.expr != None && !loop.isDoWhile)
+    broken.flow.join(test(loop.expr));
+  execute(loop.first);
+  writer.flow.join(std::move(continued.flow));
+  execute(loop.second);
+  if (loop.expr != None && loop.isDoWhile)
+    broken.flow.join(test(loop.expr));
+}
+
+void Translator::executeLoop(StmtId id) {
+  constexpr uint32_t MostCopies = 32;
+  Exit broken{living.size()};
+  if (findings.writtenOut.contains(id)) {
+    // The last copy only finds the condition false.
+    for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
+      llvm::SaveAndRestore within(context, findings.within(context, id, round));
+      executeRound(program.stmt(id), broken);
+    }
+    writer.decline("the many objects or threads that outlast their round of the loop");
+  } else {
+    Loop &loop = findings.loops.try_emplace({context, id}, Loop{id}).first->second;
+    repeat(loop, [&] { executeRound(program.stmt(id), broken); });
+  }
+  writer.flow = std::move(broken.flow);
+}
+
+void Translator::execute(StmtId id) {
+  if (id == None || !visit())
+    return;
+  const Stmt &statement = program.stmt(id);
+  llvm::SaveAndRestore here(writer.place, statement.range.isValid() ? statement.range : writer.place);
+  switch (statement.kind) {
+  case StmtKind::Evaluate:
+    value(statement.expr, /*isUsed=*/false);
+    return;
+  case StmtKind::If:
+    return executeIf(statement);
+  case StmtKind::Loop:
+    return executeLoop(id);
+  case StmtKind::Block:
+    return executeBlock(id);
+  case StmtKind::Break:
+    return leaveBy(*frame->broken);
+  case StmtKind::Continue:
+    return leaveBy(*frame->continued);
+  case StmtKind::Return:
+    return giveBack(statement.expr);
+  case StmtKind::Goto:
+    return leaveBy(frame->labels[statement.label]);
+  case StmtKind::Label:
+    return;
+  case StmtKind::Assume:
+    return writer.halt(test(statement.expr));
+  case StmtKind::Assert:
+    return writer.check(condition(statement.expr));
+  case StmtKind::Arbitrary:
+    return objects.makeArbitrary(objectFor(statement.variable), statement.input);
+  case StmtKind::ArbitraryString:
+    return takeString(statement);
+  case StmtKind::Declare:
+    return declare(statement);
+  case StmtKind::Exit:
+    return writer.halt(writer.takeFlow());
+  case StmtKind::Unsupported:
+    return writer.check(ir::truth(false));
+  }
+}
+
+} // namespace tenon::seq::lowering

@@ -1,0 +1,103 @@
+//===- Translator.cpp - Programs and calls --------------------------------===//
+
+#include "Translator.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+namespace tenon::seq {
+
+static constexpr llvm::StringLiteral TooLarge = "a program that is so large when its calls are written out";
+
+Translation translate(const Program &program, const TranslationOptions &options, const Budget &budget) {
+  constexpr uint64_t MostNodesInAll = 500'000;
+  auto declined = [](Untranslatable obstacle) { return Translation{{}, {}, false, std::move(obstacle)}; };
+  if (program.floating.isValid())
+    return declined({"the floating point numbers", program.floating});
+  lowering::Findings findings;
+  for (uint64_t nodes = 0; nodes < MostNodesInAll && budget.exceeded() == Budget::Limit::None;) {
+    size_t writtenOut = findings.writtenOut.size();
+    lowering::Translator translator(program, options, findings);
+    Translation result = translator.run();
+    nodes += translator.size();
+    if (!std::exchange(findings.hasGrown, false))
+      return result.obstacle ? declined(*result.obstacle) : result;
+    // The objects of such a loop are others from now on.
+    if (findings.writtenOut.size() != writtenOut)
+      findings.writtenOut = std::exchange(findings, {}).writtenOut;
+  }
+  return declined({TooLarge.str(), {}});
+}
+
+namespace lowering {
+
+Translator::Translator(const Program &program, const TranslationOptions &options, Findings &findings)
+    : program(program), options(options), findings(findings), isAssigned(program.variables.size()) {
+  for (const Expr &node : program.exprs)
+    if (node.op == Op::Assign)
+      isAssigned[node.variable] = true;
+}
+
+Translation Translator::run() {
+  Frame outermost{program.entry};
+  llvm::SaveAndRestore within(frame, &outermost);
+  writer.beginUnit(program.functions[program.entry].name);
+  execute(program.start);
+  execute(program.functions[program.entry].body);
+  writer.finishUnit();
+  return std::move(result);
+}
+
+bool Translator::visit() {
+  constexpr uint64_t MostNodes = 30'000;
+  if (writer.isReached() && ++nodes > MostNodes)
+    result.obstacle = {TooLarge.str(), {}};
+  return writer.isReached();
+}
+
+/// The parameters of the entry function count as global.
+Object &Translator::objectFor(VarId variable) {
+  auto local = frame->locals.find(variable);
+  return local != frame->locals.end() ? *local->second : objects.numbered(int64_t(variable) + 1);
+}
+
+Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, bool needsResult) {
+  constexpr unsigned DeepestRecursion = 16;
+  unsigned depth = 0;
+  for (const Frame *open = frame; open; open = open->caller)
+    depth += open->function == function;
+  if (depth > DeepestRecursion)
+    writer.decline("the recursion");
+  const Function &callee = program.functions[function];
+  Frame own{function, frame, needsResult && callee.result};
+  own.returned.living = living.size();
+  llvm::SaveAndRestore within(frame, &own);
+  for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments)) {
+    // A variable has a name that an invariant can show, but it would hide that a number is a truth value.
+    if (!isAssigned[parameter] && (argument.expr->constant || argument.expr->op == ir::Op::ToInt)) {
+      own.arguments[parameter] = writer.keep(argument);
+      continue;
+    }
+    own.locals[parameter] = &objects.local(context, parameter);
+    objects.put(objectFor(parameter), number(0), {argument});
+  }
+  if (callee.result)
+    own.locals[callee.resultVariable] = &objects.local(context, callee.resultVariable);
+  execute(callee.body);
+  giveBack(None);
+  writer.flow = std::move(own.returned.flow);
+  return own.needsResult ? objects.get(objectFor(callee.resultVariable), number(0)).value : Value();
+}
+
+void Translator::giveBack(ExprId returned) {
+  Value given = returned == None ? Value() : value(returned, frame->needsResult);
+  if (!frame->caller)
+    return writer.halt(writer.takeFlow());
+  if (frame->needsResult) {
+    writer.check(ir::truth(returned != None || !options.checkUndefined));
+    objects.put(objectFor(program.functions[frame->function].resultVariable), number(0), {given});
+  }
+  leaveBy(frame->returned);
+}
+
+} // namespace lowering
+} // namespace tenon::seq

@@ -1,0 +1,107 @@
+//===- FailingRuns.cpp - Violations beyond the bound ----------------------===//
+
+#include "FailingRuns.h"
+
+#include "tenon/C/Lower/Translation.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+namespace {
+
+/// Lists the inputs that a run takes.
+struct TakenInputs final : RunObserver {
+  explicit TakenInputs(const Program &program) : program(program) {}
+
+  void took(InputId id, uint64_t element, const Number &value) override {
+    unsigned repeated = counts[program.inputs[id].name] += element == 0;
+    named.push_back({nameOfInput(program, id, element, repeated), DataValue{Sort::integer(), {Rational(value)}}});
+  }
+
+  const Program &program;
+  StringMap<unsigned> counts;
+  std::vector<Valuation> named;
+};
+
+class InputSampler {
+public:
+  explicit InputSampler(const Program &program) : program(program) {
+    for (const Expr &node : program.exprs)
+      if (node.op == Op::Constant && node.source.range.isValid())
+        constants.push_back(node.constant);
+  }
+
+  /// An input either repeats one value, as the condition of a long loop has to, or has a new one each time.
+  std::vector<Number> valuesFor(const Input &input, uint32_t size) {
+    constexpr uint32_t LongestRow = 4096;
+    bool repeats = random() % 2 == 0;
+    std::vector<Number> values(std::min(size, LongestRow), draw(size));
+    InputRange range(program, input.type);
+    for (auto [i, value] : enumerate(values)) {
+      if (input.array != None && program.variables[input.array].isAggregate) {
+        const Variable &whole = program.variables[input.array];
+        range = InputRange(program, program.cellType(whole, static_cast<int64_t>(i) % whole.cells()));
+      }
+      value = range.nearestTo(repeats ? value : draw(size));
+    }
+    return values;
+  }
+
+private:
+  Number draw(uint32_t size) {
+    Number magnitude(static_cast<int64_t>(random() % size));
+    switch (random() % 8) {
+    case 0:
+      return Number(0);
+    case 1:
+      return -magnitude;
+    case 2:
+    case 3:
+      return magnitude % 3 - 1 + constants[random() % constants.size()];
+    default:
+      return magnitude;
+    }
+  }
+
+  const Program &program;
+  std::vector<int64_t> constants{1};
+  std::mt19937 random;
+};
+
+} // namespace
+
+std::optional<Answer> violationOn(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                                  const InputValues &inputs) {
+  TakenInputs taken(program);
+  if (!Interpreter(program).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
+    return std::nullopt;
+  return replayViolation(program, sources, options, inputs, std::move(taken.named));
+}
+
+std::optional<InputValues> sampleFailingInputs(const Program &program, const BoundedOptions &options,
+                                               const Budget &budget) {
+  constexpr uint64_t StepsOfSize = 1'000'000, StepsOfRun = 200, StepsOfValue = 4, StepsOfRound = 100;
+  if (program.inputs.empty())
+    return std::nullopt;
+  InputSampler sampler(program);
+  Interpreter interpreter(program);
+  RunOptions running = unboundedRun(options);
+  for (uint32_t size : {16U, 128U, 1024U, 4096U, 32768U}) {
+    running.maxSteps = StepsOfRound * size;
+    for (uint64_t steps = 0; steps < StepsOfSize && budget.exceeded() == Budget::Limit::None;) {
+      InputValues inputs;
+      for (const Input &input : program.inputs)
+        steps += StepsOfValue * inputs.emplace_back(sampler.valuesFor(input, size)).size();
+      Outcome outcome = interpreter.run(inputs, running);
+      if (outcome.isError())
+        return inputs;
+      steps += StepsOfRun + outcome.steps;
+    }
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon::seq

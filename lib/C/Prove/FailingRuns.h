@@ -1,0 +1,21 @@
+//===- FailingRuns.h - Violations beyond the bound ------------------------===//
+
+#ifndef TENON_LIB_C_PROVE_FAILINGRUNS_H
+#define TENON_LIB_C_PROVE_FAILINGRUNS_H
+
+#include "tenon/C/Run/BoundedChecker.h"
+
+namespace tenon::seq {
+
+/// Runs the program on these inputs, and reports its error if it has one.
+std::optional<Answer> violationOn(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
+                                  const InputValues &inputs);
+
+/// Tries a fixed sample of inputs, the small ones first, for a fraction of a second. That finds many errors which take
+/// more rounds than a solver can follow.
+std::optional<InputValues> sampleFailingInputs(const Program &program, const BoundedOptions &options,
+                                               const Budget &budget);
+
+} // namespace tenon::seq
+
+#endif // TENON_LIB_C_PROVE_FAILINGRUNS_H

@@ -1,0 +1,111 @@
+//===- ProofSearch.cpp - The engines for data on a C program --------------===//
+
+#include "ProofSearch.h"
+
+#include "LoopInvariants.h"
+#include "tenon/Engines/Provers/GuessedProof.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+ProofSearch::ProofSearch(const Program &program, const SourceMgr &sources, const BoundedOptions &options, Replay replay,
+                         const Budget &budget)
+    : program(program), sources(sources), options(options), replay(std::move(replay)), budget(budget) {
+  for (bool isOptimistic : {true, false}) {
+    Translation translation = translate(program, {options.checkBounds, options.checkUndefined, isOptimistic}, budget);
+    obstacle = translation.obstacle;
+    if (std::optional<TranslatedSystem> translated = TranslatedSystem::of(translation))
+      versions.push_back({std::move(*translated)});
+    if (!translation.usesOptimism)
+      break;
+  }
+}
+
+Answer ProofSearch::proofBy(const ProgramSystem &system, const ProgramAnswer &found) const {
+  Answer answer;
+  answer.verdict = Verdict::Holds;
+  answer.method = "symbolic";
+  answer.engine = found.engine ? programEngineName(*found.engine) : "guessing";
+  answer.reason = remarkOnProof(program, options);
+  if (answer.reason.empty())
+    answer.reason = "proved without a bound";
+  if (found.invariant)
+    answer.evidence = InvariantReport{describeLoopInvariants(system, *found.invariant, sources)};
+  // With ProgramCheckOptions::wantInvariant, no engine answers before certifyInvariant() has agreed.
+  if (options.certify)
+    answer.certified = answer.isAfterTranslation = true;
+  return answer;
+}
+
+/// A run has all elements of all arrays in each of its states.
+static bool hasRoomForRuns(const ProgramSystem &system) {
+  constexpr uint64_t LongestArray = 4096;
+  return all_of(system.variables, [](const ProgramVariable &v) { return v.sort.length <= LongestArray; });
+}
+
+std::optional<Answer> ProofSearch::attempt(Version &version, ProgramCheckOptions how, Work work) {
+  if (version.isOver || budget.exceeded() != Budget::Limit::None)
+    return std::nullopt;
+  const ProgramSystem &system = version.translated.system;
+  bool hasAllEngines = !is_contained(how.engines, false);
+  how.wantInvariant = options.certify;
+  // Running the program has done what a search of single states could do.
+  how.engines[static_cast<size_t>(ProgramEngine::States)] = false;
+  how.engines[static_cast<size_t>(ProgramEngine::Search)] &= hasRoomForRuns(system);
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(work);
+  ProgramAnswer found = checkProgram(system, how, share);
+  version.isOver =
+      found.run || (hasAllEngines && share.exceeded() == Budget::Limit::None) ||
+      (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated && &version != &versions.back());
+  version.mayGuess &= !found.run;
+  if (found.verdict == Verdict::Holds)
+    return proofBy(system, found);
+  return found.run ? replay(version.translated.inputsOf(program, *found.run)) : std::nullopt;
+}
+
+std::optional<Answer> ProofSearch::guess(Version &version, Work work) {
+  if (!version.mayGuess || budget.exceeded() != Budget::Limit::None)
+    return std::nullopt;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(work);
+  ProgramAnswer found = proveByGuessing(version.translated.system, options.certify, share);
+  version.mayGuess = share.exceeded() != Budget::Limit::None;
+  return found.verdict == Verdict::Holds ? std::optional(proofBy(version.translated.system, found)) : std::nullopt;
+}
+
+std::optional<Answer> ProofSearch::playUpTo(unsigned last) {
+  constexpr Work FirstWork = 600 * WorkPerMillisecond;
+  constexpr unsigned MostDoublings = 30;
+  for (; round < std::min(last, MostDoublings); ++round) {
+    // The engine that begins a contest seldom proves a loop, while this one often does so at once.
+    ProgramCheckOptions quick{.engines = {}};
+    quick.engines[static_cast<size_t>(ProgramEngine::Intervals)] = true;
+    for (Version &version : versions)
+      if (std::optional<Answer> answer = round == 0 ? attempt(version, quick, FirstWork) : std::nullopt)
+        return answer;
+    for (Version &version : versions) {
+      if (std::optional<Answer> answer = guess(version, FirstWork << round))
+        return answer;
+      if (std::optional<Answer> answer = attempt(version, {}, FirstWork << round))
+        return answer;
+    }
+  }
+  return std::nullopt;
+}
+
+std::string ProofSearch::whyUndecided() const {
+  std::string none = "no proof without a bound was found";
+  if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
+    return none + ": " + budget.describe(limit);
+  if (obstacle) {
+    std::string place = placeOf(sources, obstacle->range);
+    return "a proof without a bound cannot follow " + obstacle->what + (place.empty() ? "" : " at " + place);
+  }
+  return all_of(versions, std::mem_fn(&Version::isOver)) ? none : none + " with little effort; --timeout allows more";
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,61 @@
+//===- SequentialCheck.cpp - C without a bound ----------------------------===//
+
+#include "tenon/C/Prove/SequentialCheck.h"
+
+#include "FailingRuns.h"
+#include "ProofSearch.h"
+
+#include "tenon/Support/Stopwatch.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+static bool hasOwnLoops(const Program &program) {
+  return any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Loop && !s.isUnbounded; });
+}
+
+static Answer checkInTurns(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                           bool hasTimeLimit, const Budget &budget) {
+  // The bounded check cannot be paused, so it begins again if its first turn was too short.
+  constexpr double SecondsOfFirstTurn = 1.5;
+  Budget firstTurn;
+  firstTurn.inherit(budget);
+  if (hasOwnLoops(program))
+    firstTurn.limitTo(SecondsOfFirstTurn);
+  Answer bounded = checkBounded(program, sources, options, firstTurn);
+  bool wasInterrupted = firstTurn.exceeded() != Budget::Limit::None;
+  if (bounded.verdict != Verdict::Unknown || budget.exceeded() != Budget::Limit::None)
+    return bounded;
+
+  auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs); };
+  ProofSearch search(program, sources, options, replay, budget);
+  if (std::optional<Answer> answer = search.playUpTo(1))
+    return *answer;
+  if (std::optional<InputValues> inputs = sampleFailingInputs(program, options, budget))
+    return *replay(*inputs);
+  if (wasInterrupted && budget.exceeded() == Budget::Limit::None)
+    bounded = checkBounded(program, sources, options, budget);
+  if (bounded.verdict != Verdict::Unknown)
+    return bounded;
+  if (std::optional<Answer> answer = search.playUpTo(hasTimeLimit ? UINT_MAX : ProofSearch::ShortRounds))
+    return *answer;
+  bounded.notes.push_back(search.whyUndecided());
+  return bounded;
+}
+
+Answer checkSequential(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                       const CheckOptions &, bool hasTimeLimit, const Budget &budget) {
+  if (options.isBoundGiven || !hasSolver() || program.floating.isValid())
+    return checkBounded(program, sources, options, budget);
+  Stopwatch watch;
+  Answer answer = checkInTurns(program, sources, options, hasTimeLimit, budget);
+  answer.kind = CheckKind::Safety;
+  if (answer.method.empty())
+    answer.method = "symbolic";
+  answer.system = program.functions[program.entry].name;
+  answer.seconds = watch.seconds();
+  return answer;
+}
+
+} // namespace tenon::seq
