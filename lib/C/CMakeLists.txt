@@ -1,6 +1,8 @@
-# Programs in C, which share only terms, the solver and reports with models.
+# Programs in C.
 add_subdirectory(Read)
 add_subdirectory(Run)
 add_subdirectory(Lower)
 add_subdirectory(Prove)
+add_subdirectory(Threads)
+add_subdirectory(Check)
 add_subdirectory(Repair)
