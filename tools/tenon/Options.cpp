@@ -219,7 +219,8 @@ cl::opt<uint64_t>
 cl::opt<unsigned>
     unwind("unwind",
            cl::desc("C: follow a recursion, or a loop without a constant start, step and limit, for at most N rounds; "
-                    "check and test run a program without input beyond that (default: 5)"),
+                    "check and test run a program without input beyond that (default: 5, and then they try a proof "
+                    "without a bound)"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
 cl::opt<unsigned> maxThreads("max-threads", cl::desc("C: follow runs with up to N threads at once (default: 128)"),
@@ -675,6 +676,7 @@ static void readCheckOptions(Options &options) {
   options.coverage = coverage;
   options.meaning = {fair, constraints};
   options.unwind = unwind;
+  options.isUnwindGiven = unwind.getNumOccurrences() != 0;
   options.isMath = integers == Integers::Math;
   options.checkBounds = checkBounds;
   options.checkUndefined = undefinedBehavior == UndefinedBehavior::Error;

@@ -74,6 +74,7 @@ struct Options {
   Meaning meaning;
 
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
+  bool isUnwindGiven = false;
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
   unsigned maxThreads = 0, maxBlocks = 0;

@@ -218,7 +218,7 @@ WorkspaceOptions Session::workspaceOptions() const {
 }
 
 seq::ProgramOptions Session::programOptions() const {
-  return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined},
+  return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined, settings.isUnwindGiven},
           {settings.checkUndefined, settings.checkBounds, settings.maxThreads, settings.maxBlocks, settings.hasSpurious,
            settings.coverage},
           workspaceOptions().check,

@@ -1,1 +1,1 @@
-tenon_add_library(CCheck OPTIMIZE g DEPENDS Support Goals CRead CRun CThreads)
+tenon_add_library(CCheck OPTIMIZE g DEPENDS Support Goals CRead CRun CProve CThreads)

@@ -2,6 +2,9 @@
 
 #include "tenon/C/Check/ProgramCheck.h"
 
+#include "ThreadProofs.h"
+#include "tenon/C/Prove/SequentialCheck.h"
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -12,14 +15,15 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
   if (options.hasTimeLimit)
     searching.workAfterFinding.reset();
   if (!program.hasThreads) {
-    ProgramAnswers result{{checkBounded(program, sources, options.bounded, budget)}};
+    ProgramAnswers result{
+        {checkSequential(program, sources, options.bounded, options.engines, options.hasTimeLimit, budget)}};
     if (searching.wantsCoverage)
       result.coverage = searchThreads(program, sources, searching, budget).coverage;
     return result;
   }
-  ProgramAnswers result = searchThreads(program, sources, searching, budget);
+  ProgramAnswers result = searchAndProve(program, sources, options, searching, budget);
   for (Answer &answer : result.answers)
-    if (options.bounded.certify && answer.verdict != Verdict::Unknown)
+    if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified)
       answer.notes.emplace_back("not certified: the search of a C program with threads has no certificate");
   return result;
 }

@@ -10,7 +10,9 @@ bool Translator::hasEffects(ExprId id) {
   if (auto known = effects.find(id); known != effects.end())
     return known->second;
   const Expr &node = program.expr(id);
-  bool hasAny = llvm::is_contained({Op::Input, Op::Call, Op::Assign, Op::Store, Op::Primitive}, node.op) ||
+  bool hasAny = llvm::is_contained({Op::Input, Op::Call, Op::Assign, Op::Store, Op::Primitive, Op::CallThrough,
+                                    Op::Statements, Op::Thread},
+                                   node.op) ||
                 llvm::any_of(node.operands, [&](ExprId operand) { return hasEffects(operand); });
   return effects[id] = hasAny;
 }
@@ -129,10 +131,12 @@ Value Translator::compare(const Expr &node, const Value &a, const Value &b) {
 /// An operator that evaluates all its operands first.
 Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   const Expr &node = program.expr(id);
-  if (node.op == Op::Call || node.op == Op::Primitive) {
+  if (node.op == Op::Call || node.op == Op::CallThrough || node.op == Op::Primitive) {
     llvm::SaveAndRestore here(writer.place, node.source.range.isValid() ? node.source.range : writer.place);
     llvm::SaveAndRestore within(context, findings.within(context, id));
-    return node.op == Op::Call ? invoke(node.callee, operands, !node.isDiscarded) : primitive(node, operands);
+    if (node.op == Op::Call)
+      return invoke(node.callee, operands, node.isDiscarded ? Result::Dropped : Result::Required);
+    return node.op == Op::CallThrough ? callThrough(node, operands) : primitive(node, operands);
   }
   const Value &a = operands.front(), &b = operands.back();
   switch (node.op) {
@@ -141,7 +145,7 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   case Op::Load:
     return checked(pointers.load(a, node.type));
   case Op::Offset:
-    return pointers.offset(a, b.expr, node.constant);
+    return pointers.offset(a, b.expr, node);
   case Op::Distance:
     return {compute(ir::Op::Divide, pointers.distance(a, b), number(node.constant))};
   case Op::Index:
@@ -175,6 +179,8 @@ Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
 Value Translator::value(ExprId id, bool isUsed) {
   if (!visit())
     return {};
+  if (auto known = evaluated.find(id); known != evaluated.end())
+    return known->second;
   const Expr &node = program.expr(id);
   switch (node.op) {
   case Op::Constant:
@@ -192,7 +198,12 @@ Value Translator::value(ExprId id, bool isUsed) {
     return choose(node);
   case Op::Assign:
   case Op::Store:
-    return assign(node, isUsed);
+    return node.isAtomic ? assignAtomically(node, isUsed) : assign(node, isUsed);
+  case Op::Statements:
+    execute(static_cast<StmtId>(node.constant));
+    return {};
+  case Op::Thread:
+    return threadPrimitive(node);
   case Op::Comma:
     value(node.operands[0], /*isUsed=*/false);
     return value(node.operands[1], isUsed);

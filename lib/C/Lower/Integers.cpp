@@ -77,7 +77,9 @@ ExprRef Integers::halve(const Bounded &value, unsigned times) {
 
 ExprRef Integers::wrap(Bounded value, ScalarType type) {
   ExprRef isInside = fits(value, type);
-  if ((slots.loops.empty() ? isInside : writer.expect(isInside))->isSurely(true))
+  // Before a loop, arbitrary numbers often wrap around. Sizes seldom do.
+  bool isLikely = slots.loops.empty() && type.width < ScalarType::wide().width;
+  if ((isLikely ? isInside : writer.expect(isInside))->isSurely(true))
     return value.expr;
   auto [low, high] = rangeOf(type);
   Integer size = powerOfTwo(type.width);

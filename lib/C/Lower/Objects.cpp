@@ -19,7 +19,7 @@ Object Objects::describe(int64_t id, const Variable *variable, TypeId layout) co
   object.address = pointerTo(id);
   object.variable = variable;
   object.layout = layout;
-  object.isStatic = id <= std::ssize(program.variables);
+  object.isStatic = id <= std::ssize(program.variables) || (variable && variable->isThreadLocal);
   if (variable)
     object.capacity = std::max<int64_t>(variable->cells(), 1);
   object.extent.name = "length(" + nameOf(object) + ")";

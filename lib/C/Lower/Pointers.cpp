@@ -101,14 +101,33 @@ void Pointers::store(const Value &pointer, ScalarType type, const Held &held) {
   writer.flow.join(std::move(done));
 }
 
-Value Pointers::offset(const Value &pointer, const ExprRef &index, int64_t step) {
+/// A pointer that has been cast to a type which its object does not have moves by bytes, which cells cannot express.
+bool Pointers::movesByCells(const Object &object, TypeId pointee) const {
+  const ObjectType &wanted = program.types[program.innermost(pointee)];
+  bool isScalar = wanted.kind == ObjectType::Kind::Scalar;
+  if (!objects.structOf(object))
+    return isScalar && wanted.scalar.isLike(objects.typeAt(object, 0));
+  for (std::vector<TypeId> parts{object.layout}; !parts.empty();) {
+    const ObjectType &part = program.types[program.innermost(parts.back())];
+    parts.pop_back();
+    if (&part == &wanted || (isScalar && part.kind == wanted.kind && part.scalar.isLike(wanted.scalar)))
+      return true;
+    for (const ObjectType::Member &member : part.members)
+      parts.push_back(member.type);
+  }
+  return false;
+}
+
+Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &node) {
   if (knownValueOf(index) == 0)
     return pointer;
   writer.beginAccess();
-  ExprRef cells = productOf(index, number(step));
+  ExprRef cells = productOf(index, number(node.constant));
   Value moved = movedBy(pointer, cells);
   ExprRef staysNear = checksBounds() ? isEqual(index, number(0)) : andOf(belongsTo(0, pointer), belongsTo(0, moved));
   for (int64_t target : pointer.targets) {
+    if (program.hasThreads && !movesByCells(objects.numbered(target), node.type.pointee))
+      continue;
     ExprRef isMeant = belongsTo(target, pointer), cell = cellIn(target, moved), stays = belongsTo(target, moved);
     if (checksBounds() && !isMeant->isSurely(false))
       stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.numbered(target).extent)));
@@ -125,6 +144,8 @@ ExprRef Pointers::distance(const Value &a, const Value &b) {
 }
 
 Value Pointers::allocate(Object &object, const ExprRef &count) {
+  if (program.types[object.layout].kind == ObjectType::Kind::Void)
+    writer.decline("the allocation without a type");
   ExprRef succeeds = writer.keep(writer.expect(isBetween(count, 0, MostCells)));
   objects.create(object, choiceOf(succeeds, count, number(-1)));
   Value pointer = addressOf(object);

@@ -26,11 +26,14 @@ public:
   Pointers(const Program &program, StepWriter &writer, Slots &slots, Integers &integers, Objects &objects)
       : program(program), writer(writer), slots(slots), integers(integers), objects(objects) {}
 
-  bool checksBounds() const { return writer.options.checkBounds || writer.options.checkUndefined; }
+  /// Programs with threads may cast pointers freely, so an access that finds no cell here may still be valid.
+  bool checksBounds() const {
+    return program.hasThreads || writer.options.checkBounds || writer.options.checkUndefined;
+  }
 
   Held load(const Value &pointer, ScalarType type);
   void store(const Value &pointer, ScalarType type, const Held &held);
-  Value offset(const Value &pointer, const ExprRef &index, int64_t step);
+  Value offset(const Value &pointer, const ExprRef &index, const Expr &node);
   ExprRef distance(const Value &a, const Value &b);
 
   // These are the primitives of the same names.
@@ -52,6 +55,7 @@ private:
     ExprRef condition;
   };
 
+  bool movesByCells(const Object &object, TypeId pointee) const;
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
   /// Expects that some place is meant. The last one then needs no condition, which is the result.

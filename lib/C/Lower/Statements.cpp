@@ -42,8 +42,11 @@ void Translator::executeBlock(StmtId id) {
   for (StmtId item : items) {
     for (StmtId label : labels)
       frame->labels[label].living = living.size();
-    if (llvm::is_contained(labels, item))
-      writer.flow.join(std::exchange(frame->labels[item].flow, {}));
+    if (llvm::is_contained(labels, item)) {
+      writer.flow.join(std::move(frame->labels[item].flow));
+      frame->labels.erase(item);
+      llvm::erase(labels, item);
+    }
     execute(item);
   }
   // Nothing happens after the end of the entry function.
@@ -93,13 +96,15 @@ void Translator::executeRound(const Stmt &loop, Exit &broken) {
 void Translator::executeLoop(StmtId id) {
   constexpr uint32_t MostCopies = 32;
   Exit broken{living.size()};
-  if (findings.writtenOut.contains(id)) {
+  bool isAtomic = writer.flow.atomicDepth != 0;
+  if (isAtomic || findings.writtenOut.contains(id)) {
     // The last copy only finds the condition false.
     for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
       llvm::SaveAndRestore within(context, findings.within(context, id, round));
       executeRound(program.stmt(id), broken);
     }
-    writer.decline("the many objects or threads that outlast their round of the loop");
+    writer.decline(isAtomic ? "the varying loop in the atomic operation"
+                            : "the many objects or threads that outlast their round of the loop");
   } else {
     Loop &loop = findings.loops.try_emplace({context, id}, Loop{id}).first->second;
     repeat(loop, [&] { executeRound(program.stmt(id), broken); });
@@ -129,6 +134,8 @@ void Translator::execute(StmtId id) {
   case StmtKind::Return:
     return giveBack(statement.expr);
   case StmtKind::Goto:
+    if (!frame->labels.contains(statement.label))
+      return writer.decline("the `goto` that leads back or into a block");
     return leaveBy(frame->labels[statement.label]);
   case StmtKind::Label:
     return;

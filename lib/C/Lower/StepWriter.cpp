@@ -173,6 +173,18 @@ void StepWriter::halt(Flow ended) {
   flow = std::move(ended);
 }
 
+void StepWriter::beginAtomic() {
+  if (flow.atomicDepth == 0 && flow.hasAccess)
+    cut();
+  ++flow.atomicDepth;
+}
+
+void StepWriter::endAtomic() {
+  if (flow.atomicDepth == 0)
+    return decline("the end of an atomic section that has not begun");
+  --flow.atomicDepth;
+}
+
 void StepWriter::noteContest() {
   if (!hasThreads())
     return;

@@ -74,6 +74,8 @@ public:
   /// The thread does nothing more in this flow.
   void halt(Flow ended);
 
+  void beginAtomic();
+  void endAtomic();
   /// What follows is one access, however many slots it uses.
   void beginAccess() { isAccessNew = true; }
   /// That access uses a contested slot.

@@ -56,11 +56,13 @@ bool Translator::visit() {
 
 /// The parameters of the entry function count as global.
 Object &Translator::objectFor(VarId variable) {
+  if (program.variables[variable].isThreadLocal)
+    return *(thread.locals[variable] = &objects.local(thread.context, variable));
   auto local = frame->locals.find(variable);
   return local != frame->locals.end() ? *local->second : objects.numbered(int64_t(variable) + 1);
 }
 
-Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, bool needsResult) {
+Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted) {
   constexpr unsigned DeepestRecursion = 16;
   unsigned depth = 0;
   for (const Frame *open = frame; open; open = open->caller)
@@ -68,7 +70,9 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, b
   if (depth > DeepestRecursion)
     writer.decline("the recursion");
   const Function &callee = program.functions[function];
-  Frame own{function, frame, needsResult && callee.result};
+  if (isNeedlessSleep(callee))
+    return {};
+  Frame own{function, frame, callee.result ? wanted : Result::Dropped};
   own.returned.living = living.size();
   llvm::SaveAndRestore within(frame, &own);
   for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments)) {
@@ -82,18 +86,22 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, b
   }
   if (callee.result)
     own.locals[callee.resultVariable] = &objects.local(context, callee.resultVariable);
+  if (callee.isAtomic)
+    writer.beginAtomic();
   execute(callee.body);
   giveBack(None);
   writer.flow = std::move(own.returned.flow);
-  return own.needsResult ? objects.get(objectFor(callee.resultVariable), number(0)).value : Value();
+  if (callee.isAtomic)
+    writer.endAtomic();
+  return own.result != Result::Dropped ? objects.get(objectFor(callee.resultVariable), number(0)).value : Value();
 }
 
 void Translator::giveBack(ExprId returned) {
-  Value given = returned == None ? Value() : value(returned, frame->needsResult);
+  Value given = returned == None ? Value() : value(returned, frame->result != Result::Dropped);
   if (!frame->caller)
     return writer.halt(writer.takeFlow());
-  if (frame->needsResult) {
-    writer.check(ir::truth(returned != None || !options.checkUndefined));
+  if (frame->result != Result::Dropped) {
+    writer.check(ir::truth(returned != None || frame->result == Result::Optional || !options.checkUndefined));
     objects.put(objectFor(program.functions[frame->function].resultVariable), number(0), {given});
   }
   leaveBy(frame->returned);

@@ -26,23 +26,32 @@ private:
     size_t living = 0; ///< So many local objects are left there.
     Flow flow = {};
   };
+  /// What the caller does with the result of a function. An Optional one is 0 if it is missing.
+  enum class Result { Dropped, Optional, Required };
   /// One call.
   struct Frame {
     FunctionId function = None;
     const Frame *caller = nullptr;
-    bool needsResult = false;
+    Result result = Result::Dropped;
     std::map<VarId, Object *> locals = {};
     std::map<VarId, Value> arguments = {}; ///< Those of the parameters that are never assigned.
-    std::map<StmtId, Exit> labels = {};
+    std::map<StmtId, Exit> labels = {};    ///< Those that lie ahead in the blocks around the present point.
     Exit returned = {};
     Exit *broken = nullptr, *continued = nullptr;
+  };
+
+  struct Thread {
+    int64_t number = 1;
+    Context context = 0; ///< Its thread-local variables belong to this one.
+    std::map<VarId, Object *> locals = {};
+    bool isNamed = false; ///< Its unit has got the name of its start routine.
   };
 
   // Translator.cpp
   /// Counts a node, and says whether it is to be translated.
   bool visit();
   Object &objectFor(VarId variable);
-  Value invoke(FunctionId function, llvm::ArrayRef<Value> arguments, bool needsResult);
+  Value invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted);
   void giveBack(ExprId returned);
 
   // Statements.cpp
@@ -84,6 +93,15 @@ private:
   void copy(const Expr &node, const Value &to, const Value &from, const ExprRef &count);
   void takeString(const Stmt &statement);
 
+  // Threads.cpp
+  /// Asks for a copy of each round of the loops around this point.
+  void writeOutLoops();
+  bool isNeedlessSleep(const Function &callee) const;
+  Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
+  Value assignAtomically(const Expr &node, bool isUsed);
+  void startThread(const Expr &node);
+  Value threadPrimitive(const Expr &node);
+
   const Program &program;
   const TranslationOptions &options;
   Findings &findings;
@@ -94,12 +112,14 @@ private:
   Objects objects{program, findings, writer, slots, integers};
   Pointers pointers{program, writer, slots, integers, objects};
 
+  Thread thread;
   Frame *frame = nullptr;
   Context context = 0;
   std::vector<Object *> living; ///< The local objects to which there may be pointers, the youngest last.
   std::vector<bool> isAssigned; ///< By variable.
   llvm::DenseMap<ExprId, bool> effects;
-  Value lastRead; ///< What the latest read of a variable or a cell has given.
+  std::map<ExprId, Value> evaluated; ///< The operands of the atomic assignment at work.
+  Value lastRead;                    ///< What the latest read of a variable or a cell has given.
   uint64_t nodes = 0;
 };
 

@@ -3,12 +3,31 @@
 #include "LoopInvariants.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Core/Program/LinearForm.h"
 
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
+
+/// Leaves out the lemmas that follow from the others. Equations and short conditions are the last to go.
+static void tidy(std::vector<Lemma> &lemmas, SmtSolver &solver, const Budget &budget) {
+  TermContext &terms = solver.terms();
+  for (Lemma &lemma : lemmas)
+    if (std::optional<LinearConstraint> linear = linearConstraint(lemma.condition))
+      lemma.condition = termOf(terms, *linear, Sort::integer());
+  auto rank = [](const Lemma &lemma) {
+    return std::pair(lemma.condition->op() != TermOp::Equal, subtermsOf(lemma.condition).size());
+  };
+  stable_sort(lemmas, [&](const Lemma &a, const Lemma &b) { return rank(a) < rank(b); });
+  for (size_t i = lemmas.size(); i-- > 0 && budget.exceeded() == Budget::Limit::None;) {
+    SmallVector<Term> conditions = to_vector(map_range(lemmas, std::mem_fn(&Lemma::condition)));
+    conditions[i] = terms.notOf(conditions[i]);
+    if (solver.checkWith(terms.andOf(conditions), budget) == SmtAnswer::Unsatisfiable)
+      lemmas.erase(lemmas.begin() + static_cast<ptrdiff_t>(i));
+  }
+}
 
 std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, const ProgramInvariant &invariant,
                                                 const SourceMgr &sources) {
@@ -17,6 +36,11 @@ std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, con
     for (ProgramLocation &location : thread.locations)
       if (location.range.isValid())
         location.name = placeOf(sources, location.range);
+  constexpr uint64_t EffortOfLemma = 5000;
+  SmtContext smt(*system.terms);
+  SmtSolver solver(smt, EffortOfLemma);
+  Budget little;
+  little.limitWork(30 * WorkPerMillisecond);
   ProgramInvariant atLoops;
   for (const ProgramInvariant::Entry &entry : invariant.entries) {
     auto isAtLoop = [&](const auto &thread) {
@@ -24,7 +48,7 @@ std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, con
       return location != ErrorLocation && thread.value().locations[location].range.isValid();
     };
     if (any_of(enumerate(system.components), isAtLoop))
-      atLoops.entries.push_back(entry);
+      tidy(atLoops.entries.emplace_back(entry).lemmas, solver, little);
   }
   return describeInvariant(shown, atLoops);
 }

@@ -9,7 +9,7 @@
 
 namespace tenon::seq {
 
-/// A line for the head of each loop at which the invariant says something: `sum.c:4:3: i <= n, s == 2 * i`. With
+/// A line for the head of each loop at which the invariant says something: `(sum.c:4:3): i <= n, s == 2 * i`. With
 /// threads, there is one for each combination of their places in which some are at such a head.
 std::vector<std::string> describeLoopInvariants(const ProgramSystem &system, const ProgramInvariant &invariant,
                                                 const llvm::SourceMgr &sources);

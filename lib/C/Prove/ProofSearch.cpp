@@ -1,6 +1,6 @@
 //===- ProofSearch.cpp - The engines for data on a C program --------------===//
 
-#include "ProofSearch.h"
+#include "tenon/C/Prove/ProofSearch.h"
 
 #include "LoopInvariants.h"
 #include "tenon/Engines/Provers/GuessedProof.h"

@@ -3,7 +3,7 @@
 #include "tenon/C/Prove/SequentialCheck.h"
 
 #include "FailingRuns.h"
-#include "ProofSearch.h"
+#include "tenon/C/Prove/ProofSearch.h"
 
 #include "tenon/Support/Stopwatch.h"
 

@@ -81,13 +81,14 @@ const Intake *TranslatedSystem::intakeOf(const ConcreteMove &move) const {
 }
 
 InputValues TranslatedSystem::inputsOf(const Program &program, const ProgramRun &run) const {
-  InputValues values(program.inputs.size());
+  InputValues values(program.inputs.size() + 1);
   for (const ConcreteMove &move : run.moves) {
     const Intake *intake = intakeOf(move);
-    if (!intake || intake->input == None || move.inputs.empty())
+    if (!intake || move.inputs.empty())
       continue;
     if (!intake->array) {
-      values[intake->input].push_back(InputRange(program, intake->type).nearestTo(move.inputs[0].scalar().numerator));
+      std::vector<Number> &row = intake->input == None ? values.back() : values[intake->input];
+      row.push_back(InputRange(program, intake->type).nearestTo(move.inputs[0].scalar().numerator));
       continue;
     }
     std::vector<Rational> cells(intake->array->type.size());

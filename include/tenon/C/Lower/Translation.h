@@ -26,7 +26,7 @@ struct TranslationOptions {
 
 /// A place at which a unit takes an input, by receiving a number from a channel of its own.
 struct Intake {
-  InputId input = None;
+  InputId input = None; ///< It is None for a choice of the library of threads.
   ScalarType type;
   /// If this is set, the number means nothing, and the values of the input are the initial ones of this array.
   ir::VariableRef array = {};

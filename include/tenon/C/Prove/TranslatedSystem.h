@@ -16,7 +16,8 @@ struct TranslatedSystem {
 
   /// The input that a move takes, or null.
   const Intake *intakeOf(const ConcreteMove &move) const;
-  /// The values on which the C program does what this run does, as far as the translation follows it.
+  /// The values on which the C program does what this run does, as far as the translation follows it. A last row has
+  /// what the library of threads has chosen.
   InputValues inputsOf(const Program &program, const ProgramRun &run) const;
 
   ProgramSystem system; ///< Its variables have the names that they have in the units.

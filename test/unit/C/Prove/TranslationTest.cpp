@@ -61,7 +61,7 @@ unsigned u[4] = {-1, 2}, seen;
 int *pick(int *a, int *b) { if (z++ % 2) return a; return b; }
 int twice(int n) { n += n; if (n != 4) return n; }
 int main(void) {
-  int x = nondet_char(), y = nondet_char(), a[5], v[2 + (x & 1)], *p = g, *h = malloc(3 * sizeof(int));
+  int x = nondet_char(), y = nondet_char(), a[5], v[LENGTH], *p = g, *h = malloc(3 * sizeof(int));
   struct S s = {1, {2, 3}, 4, &z}, *r = t;
   a[1] = a[0] = v[0] = v[1] = h[0] = h[1] = y;
   { $S $S $S end: ; }
@@ -143,12 +143,14 @@ class TranslationTest : public testing::Test {
 protected:
   void compare(const std::string &text, uint32_t seed, bool isMath = false) {
     SCOPED_TRACE(text + "\nseed " + std::to_string(seed));
-    CFrontend frontend;
+    seq::TranslationOptions options{seed % 3 == 1, seed % 3 == 2, seed % 4 == 0};
+// The full translation has more flags for an array of varying length than a run has room for.
+std::map<std::string, std::string> macros{{"LENGTH", options.isOptimistic ? "2 + (x & 1)" : "3"}};
+CFrontend frontend(macros);
     frontend.parseText(text, "random.c");
     const seq::Program *program = frontend.analyze(isMath);
     if (!program)
       return;
-    seq::TranslationOptions options{seed % 3 == 1, seed % 3 == 2, seed % 4 == 0};
     std::optional<TranslatedSystem> translated = TranslatedSystem::of(translate(*program, options, Budget()));
     std::mt19937 random(seed);
     for (unsigned round = 0; translated && round < 8 && !HasFailure(); ++round)

@@ -1,7 +1,7 @@
-//===- ProofSearch.h - The engines for data on a C program ----------------===//
+//===- tenon/C/Prove/ProofSearch.h - The engines for data on C ------------===//
 
-#ifndef TENON_LIB_C_PROVE_PROOFSEARCH_H
-#define TENON_LIB_C_PROVE_PROOFSEARCH_H
+#ifndef TENON_C_PROVE_PROOFSEARCH_H
+#define TENON_C_PROVE_PROOFSEARCH_H
 
 #include "tenon/C/Prove/TranslatedSystem.h"
 #include "tenon/C/Run/BoundedChecker.h"
@@ -49,4 +49,4 @@ private:
 
 } // namespace tenon::seq
 
-#endif // TENON_LIB_C_PROVE_PROOFSEARCH_H
+#endif // TENON_C_PROVE_PROOFSEARCH_H

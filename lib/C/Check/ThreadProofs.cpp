@@ -1,0 +1,77 @@
+//===- ThreadProofs.cpp - The provers beside the direct search ------------===//
+
+#include "ThreadProofs.h"
+
+#include "tenon/C/Prove/ProofSearch.h"
+#include "tenon/C/Read/SequentialArithmetic.h"
+#include "tenon/Support/Stopwatch.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+/// The direct search has so much work to itself before the provers get a turn.
+static constexpr Work WorkOfOpening = 3000 * WorkPerMillisecond;
+
+/// Has the direct search find and report a violation of `safety` with the inputs that a prover has found.
+static std::optional<Answer> searchWithSamples(const Program &program, const SourceMgr &sources,
+                                               ThreadOptions searching, const InputValues &inputs,
+                                               const Budget &budget) {
+  for (const std::vector<Number> &values : inputs)
+    append_range(searching.samples, map_range(values, WordArithmetic::fromNumber));
+  if (searching.samples.empty())
+    return std::nullopt;
+  searching.wantsCoverage = false;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfOpening);
+  Answer safety = searchThreads(program, sources, searching, share).answers.front();
+  return safety.verdict == Verdict::Violated ? std::optional(std::move(safety)) : std::nullopt;
+}
+
+ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+                              const ThreadOptions &searching, const Budget &budget) {
+  if (!hasSolver())
+    return searchThreads(program, sources, searching, budget);
+  Stopwatch watch;
+  auto replay = [&](const InputValues &inputs) {
+    return searchWithSamples(program, sources, searching, inputs, budget);
+  };
+  std::optional<ProofSearch> provers;
+  std::optional<Answer> decided;
+  auto playUpTo = [&](unsigned round) {
+    if (!provers)
+      provers.emplace(program, sources, options.bounded, replay, budget);
+    if (!decided)
+      decided = provers->playUpTo(round);
+  };
+
+  // The work of a round doubles, and that between two rounds grows twice as fast.
+  Work spent = 0;
+  unsigned rounds = 0;
+  Budget taking;
+  taking.inherit(budget);
+  taking.onProgress = budget.onProgress;
+  taking.onWork = [&](Work work) {
+    spent += work;
+    if (spent >> (2 * rounds) > WorkOfOpening)
+      playUpTo(++rounds);
+    return true;
+  };
+  ProgramAnswers result = searchThreads(program, sources, searching, taking);
+  Answer &safety = result.answers.front();
+  if (safety.verdict != Verdict::Unknown)
+    return result;
+  playUpTo(options.hasTimeLimit ? UINT_MAX : ProofSearch::ShortRounds);
+  if (!decided) {
+    safety.verboseNotes.push_back(provers->whyUndecided());
+    return result;
+  }
+  decided->kind = safety.kind;
+  decided->system = safety.system;
+  decided->seconds = watch.seconds();
+  safety = std::move(*decided);
+  return result;
+}
+
+} // namespace tenon::seq
