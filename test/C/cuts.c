@@ -1,5 +1,5 @@
 // An assertion that holds within the bound says nothing about executions that go on.
-// RUN: %expect_exit 3 tenon check %s | FileCheck %s
+// RUN: %expect_exit 3 tenon check %s --unwind 5 | FileCheck %s
 // CHECK: main safety unknown no violation where loops are entered at most 5 times; the loops at cuts.c:[[@LINE+8]]:3, cuts.c:[[@LINE+17]]:3 can go on: --unwind raises the bound
 // RUN: %expect_exit 1 tenon check %s --unwind 6 | FileCheck --check-prefix=SIX %s
 // SIX: main safety violated assertion fails at cuts.c:[[@LINE+10]]:3
@@ -21,3 +21,5 @@ int main(void) {
     m -= 2;
   return 0;
 }
+// Without a given bound, the provers find the same run.
+// RUN: %expect_exit 1 tenon check %s | FileCheck --check-prefix=SIX %s

@@ -221,7 +221,6 @@ seq::ProgramOptions Session::programOptions() const {
   return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined, settings.isUnwindGiven},
           {settings.checkUndefined, settings.checkBounds, settings.maxThreads, settings.maxBlocks, settings.hasSpurious,
            settings.coverage},
-          workspaceOptions().check,
           settings.timeout > 0};
 }
 

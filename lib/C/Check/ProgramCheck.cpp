@@ -15,8 +15,7 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
   if (options.hasTimeLimit)
     searching.workAfterFinding.reset();
   if (!program.hasThreads) {
-    ProgramAnswers result{
-        {checkSequential(program, sources, options.bounded, options.engines, options.hasTimeLimit, budget)}};
+    ProgramAnswers result{{checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget)}};
     if (searching.wantsCoverage)
       result.coverage = searchThreads(program, sources, searching, budget).coverage;
     return result;

@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 /// The direct search has so much work to itself before the provers get a turn.
-static constexpr Work WorkOfOpening = 3000 * WorkPerMillisecond;
+static constexpr Work WorkOfOpening = 4000 * WorkPerMillisecond;
 
 /// Has the direct search find and report a violation of `safety` with the inputs that a prover has found.
 static std::optional<Answer> searchWithSamples(const Program &program, const SourceMgr &sources,
@@ -58,11 +58,13 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
       playUpTo(++rounds);
     return true;
   };
-  ProgramAnswers result = searchThreads(program, sources, searching, taking);
+  ThreadOptions sharing = searching;
+  sharing.isSafetyDecided = [&] { return decided.has_value(); };
+  ProgramAnswers result = searchThreads(program, sources, sharing, taking);
   Answer &safety = result.answers.front();
-  if (safety.verdict != Verdict::Unknown)
+  if (safety.verdict == Verdict::Violated || (safety.verdict == Verdict::Holds && !decided))
     return result;
-  playUpTo(options.hasTimeLimit ? UINT_MAX : ProofSearch::ShortRounds);
+  playUpTo(options.hasTimeLimit ? UINT_MAX : 1);
   if (!decided) {
     safety.verboseNotes.push_back(provers->whyUndecided());
     return result;

@@ -169,8 +169,8 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
 /// Objects have other numbers here than in the interpreter, so only the library may look at an address.
 Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
   if (from.isPointer() && to.isPointer())
-    return given;
-  bool showsAddress = to.width > 1 && !given.targets.empty() && !program.functions[frame->function].isLibrary;
+    return pointers.cast(given, from.pointee, to.pointee);
+  bool showsAddress = to.width > 1 && from.isPointer() && !program.functions[frame->function].isLibrary;
   if (showsAddress)
     writer.check(isBetween(given.expr, INT32_MIN, INT32_MAX));
   return {integers.convert(given.expr, from, to)};

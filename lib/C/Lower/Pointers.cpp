@@ -137,6 +137,18 @@ Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &n
   return moved;
 }
 
+/// The bytes of a struct are not followed, even if some of its members are characters.
+Value Pointers::cast(Value pointer, TypeId from, TypeId to) {
+  auto isByte = [&](TypeId type) {
+    const ObjectType &inner = program.types[program.innermost(type)];
+    return inner.kind == ObjectType::Kind::Scalar && inner.bytes == 1;
+  };
+  if (program.hasThreads && isByte(to) && !isByte(from))
+    std::erase_if(pointer.targets,
+                  [&](int64_t target) { return objects.structOf(objects.numbered(target)) != nullptr; });
+  return pointer;
+}
+
 ExprRef Pointers::distance(const Value &a, const Value &b) {
   ExprRef cells = differenceOf(a.expr, b.expr);
   writer.check(isBetween(cells, -4 * MostCells, 4 * MostCells));
@@ -144,8 +156,7 @@ ExprRef Pointers::distance(const Value &a, const Value &b) {
 }
 
 Value Pointers::allocate(Object &object, const ExprRef &count) {
-  if (program.types[object.layout].kind == ObjectType::Kind::Void)
-    writer.decline("the allocation without a type");
+
   ExprRef succeeds = writer.keep(writer.expect(isBetween(count, 0, MostCells)));
   objects.create(object, choiceOf(succeeds, count, number(-1)));
   Value pointer = addressOf(object);
@@ -165,7 +176,7 @@ void Pointers::free(const Value &pointer) {
     slots.write(object.extent, number(-1));
     done.join(std::exchange(writer.flow, std::move(others)));
   }
-  writer.check(ir::truth(!writer.options.checkUndefined));
+  writer.check(ir::truth(!writer.options.checkUndefined && !program.hasThreads));
   writer.flow.join(std::move(done));
 }
 

@@ -34,6 +34,7 @@ public:
   Held load(const Value &pointer, ScalarType type);
   void store(const Value &pointer, ScalarType type, const Held &held);
   Value offset(const Value &pointer, const ExprRef &index, const Expr &node);
+  Value cast(Value pointer, TypeId from, TypeId to);
   ExprRef distance(const Value &a, const Value &b);
 
   // These are the primitives of the same names.

@@ -83,7 +83,7 @@ void Translator::startThread(const Expr &node) {
   const Expr &call = program.expr(node.operands[1]);
   std::optional<int64_t> self = knownValueOf(value(node.operands[0]).expr);
   if (!self || !slots.loops.empty() || result.units.size() == MostUnits)
-    return writer.decline("so many threads, or a varying number of them, as start");
+    return writer.decline("the large or varying number of threads that start");
   std::vector<Object *> passed;
   for (auto [parameter, argument] : llvm::zip(program.functions[call.callee].parameters, values(call.operands)))
     objects.put(*passed.emplace_back(&objects.local(context, parameter)), number(0), {argument});

@@ -9,11 +9,22 @@ using namespace llvm;
 
 namespace tenon::seq {
 
+/// The provers need an invariant for each combination of the places of the threads.
+static bool hasTooManyPlaces(const Translation &translation) {
+  constexpr double MostPlaces = 50'000;
+  double places = 1;
+  for (const ir::Unit &unit : translation.units)
+    places *= double(unit.states.size());
+  return places > MostPlaces;
+}
+
 ProofSearch::ProofSearch(const Program &program, const SourceMgr &sources, const BoundedOptions &options, Replay replay,
                          const Budget &budget)
     : program(program), sources(sources), options(options), replay(std::move(replay)), budget(budget) {
   for (bool isOptimistic : {true, false}) {
     Translation translation = translate(program, {options.checkBounds, options.checkUndefined, isOptimistic}, budget);
+    if (hasTooManyPlaces(translation))
+      translation.obstacle = {"threads with so many steps", {}};
     obstacle = translation.obstacle;
     if (std::optional<TranslatedSystem> translated = TranslatedSystem::of(translation))
       versions.push_back({std::move(*translated)});
@@ -44,21 +55,20 @@ static bool hasRoomForRuns(const ProgramSystem &system) {
   return all_of(system.variables, [](const ProgramVariable &v) { return v.sort.length <= LongestArray; });
 }
 
-std::optional<Answer> ProofSearch::attempt(Version &version, ProgramCheckOptions how, Work work) {
+std::optional<Answer> ProofSearch::attempt(Version &version, Work work) {
   if (version.isOver || budget.exceeded() != Budget::Limit::None)
     return std::nullopt;
   const ProgramSystem &system = version.translated.system;
-  bool hasAllEngines = !is_contained(how.engines, false);
-  how.wantInvariant = options.certify;
+  ProgramCheckOptions how{.wantInvariant = options.certify};
   // Running the program has done what a search of single states could do.
   how.engines[static_cast<size_t>(ProgramEngine::States)] = false;
-  how.engines[static_cast<size_t>(ProgramEngine::Search)] &= hasRoomForRuns(system);
+  how.engines[static_cast<size_t>(ProgramEngine::Search)] = hasRoomForRuns(system);
   Budget share;
   share.inherit(budget);
   share.limitWork(work);
   ProgramAnswer found = checkProgram(system, how, share);
   version.isOver =
-      found.run || (hasAllEngines && share.exceeded() == Budget::Limit::None) ||
+      found.run || share.exceeded() == Budget::Limit::None ||
       (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated && &version != &versions.back());
   version.mayGuess &= !found.run;
   if (found.verdict == Verdict::Holds)
@@ -81,18 +91,13 @@ std::optional<Answer> ProofSearch::playUpTo(unsigned last) {
   constexpr Work FirstWork = 600 * WorkPerMillisecond;
   constexpr unsigned MostDoublings = 30;
   for (; round < std::min(last, MostDoublings); ++round) {
-    // The engine that begins a contest seldom proves a loop, while this one often does so at once.
-    ProgramCheckOptions quick{.engines = {}};
-    quick.engines[static_cast<size_t>(ProgramEngine::Intervals)] = true;
+    // Guessing comes first, because it mostly ends at once, with a proof or without.
     for (Version &version : versions)
-      if (std::optional<Answer> answer = round == 0 ? attempt(version, quick, FirstWork) : std::nullopt)
+      if (std::optional<Answer> answer = guess(version, 2 * FirstWork << round))
         return answer;
-    for (Version &version : versions) {
-      if (std::optional<Answer> answer = guess(version, FirstWork << round))
+    for (Version &version : versions)
+      if (std::optional<Answer> answer = attempt(version, FirstWork << round))
         return answer;
-      if (std::optional<Answer> answer = attempt(version, {}, FirstWork << round))
-        return answer;
-    }
   }
   return std::nullopt;
 }

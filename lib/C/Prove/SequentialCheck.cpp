@@ -3,6 +3,7 @@
 #include "tenon/C/Prove/SequentialCheck.h"
 
 #include "FailingRuns.h"
+#include "LongRun.h"
 #include "tenon/C/Prove/ProofSearch.h"
 
 #include "tenon/Support/Stopwatch.h"
@@ -34,18 +35,20 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
     return *answer;
   if (std::optional<InputValues> inputs = sampleFailingInputs(program, options, budget))
     return *replay(*inputs);
+  if (std::optional<Answer> answer = decideByLongRun(program, sources, options, budget))
+    return *answer;
   if (wasInterrupted && budget.exceeded() == Budget::Limit::None)
     bounded = checkBounded(program, sources, options, budget);
   if (bounded.verdict != Verdict::Unknown)
     return bounded;
-  if (std::optional<Answer> answer = search.playUpTo(hasTimeLimit ? UINT_MAX : ProofSearch::ShortRounds))
+  if (std::optional<Answer> answer = search.playUpTo(hasTimeLimit ? UINT_MAX : 1))
     return *answer;
   bounded.notes.push_back(search.whyUndecided());
   return bounded;
 }
 
 Answer checkSequential(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                       const CheckOptions &, bool hasTimeLimit, const Budget &budget) {
+                       bool hasTimeLimit, const Budget &budget) {
   if (options.isBoundGiven || !hasSolver() || program.floating.isValid())
     return checkBounded(program, sources, options, budget);
   Stopwatch watch;

@@ -46,8 +46,11 @@ Proofs searchInTurns(InterleavingSearch &exact, const Machine &machine, const So
   Proofs proofs;
   for (Work spent = 0, last = WorkMeter::Endless;; spent += Turn) {
     exact.advance(Turn);
+    if (machine.options.isSafetyDecided && machine.options.isSafetyDecided())
+      exact.wantsFault = false;
     bool hasFinding = exact.fault || exact.race || exact.deadlock || machine.gap;
-    if (std::optional<Work> more = machine.options.workAfterFinding; more && (hasFinding || !proofs.empty()))
+    if (std::optional<Work> more = machine.options.workAfterFinding;
+        more && (hasFinding || !proofs.empty() || !exact.wantsFault))
       last = std::min(last, spent + *more * (hasFinding ? 1 : PatienceAfterProof));
     if ((exact.isComplete && !machine.gap) || spent >= last)
       return proofs;

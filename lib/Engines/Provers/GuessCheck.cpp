@@ -101,7 +101,8 @@ void GuessChecker::dropBroken(const GraphStep &step, Term premise) {
   }
   if (answer != SmtAnswer::Unsatisfiable)
     erase_if(open, [&](const Lemma &guess) {
-      return solver.checkWith(terms.notOf(claimOf(guess)), budget) != SmtAnswer::Unsatisfiable;
+      return budget.exceeded() != Budget::Limit::None ||
+             solver.checkWith(terms.notOf(claimOf(guess)), budget) != SmtAnswer::Unsatisfiable;
     });
   solver.pop();
 }

@@ -14,11 +14,12 @@ ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const
     task.startWorker = Worker::start;
   ProgramCheckOptions options{.wantInvariant = certifies};
   SolverProofs proofs(task, options, budget);
-  if (!proofs.hasAllPlaces() || proofs.placeCount() > MostPlaces)
+  if (!proofs.hasAllPlaces())
     return {};
   ProgramAnswer answer = proofs.analyzeIntervals();
-  if (answer.verdict != Verdict::Holds)
-    answer = proofs.guessAndCheck();
+  if (answer.verdict == Verdict::Holds || proofs.placeCount() > MostPlaces)
+    return answer;
+  answer = proofs.guessAndCheck();
   answer.engine.reset();
   return answer;
 }

@@ -1,5 +1,5 @@
 // The direct search can only sample an arbitrary number, so the provers get `safety`.
-// RUN: %expect_exit 3 tenon check %s --certify --timeout 120 | FileCheck %s
+// RUN: tenon check %s --certify --timeout 120 | FileCheck %s
 // RUN: %expect_exit 3 tenon check %s -DWAITS --timeout 120 | FileCheck %s
 // CHECK: main safety holds proved without a bound
 //

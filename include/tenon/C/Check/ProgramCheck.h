@@ -5,14 +5,12 @@
 
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/C/Threads/ThreadCheck.h"
-#include "tenon/Check/Goals/Question.h"
 
 namespace tenon::seq {
 
 struct ProgramOptions {
   BoundedOptions bounded = {};
   ThreadOptions threads = {};
-  CheckOptions engines = {};
   bool hasTimeLimit = false; ///< The user has set one, so no method gives up before it.
 };
 

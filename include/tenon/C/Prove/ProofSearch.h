@@ -18,13 +18,10 @@ public:
   ProofSearch(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options, Replay replay,
               const Budget &budget);
 
-  /// Plays rounds until one decides, or until `last` have been played in all.
+  /// Plays rounds until one decides, or until `last` have been played in all. The first takes a few seconds at most.
   std::optional<Answer> playUpTo(unsigned last);
   /// A sentence that says why no round has decided.
   std::string whyUndecided() const;
-
-  /// These rounds take a few seconds together.
-  static constexpr unsigned ShortRounds = 2;
 
 private:
   struct Version {
@@ -33,7 +30,7 @@ private:
     bool mayGuess = true;
   };
 
-  std::optional<Answer> attempt(Version &version, ProgramCheckOptions how, Work work);
+  std::optional<Answer> attempt(Version &version, Work work);
   std::optional<Answer> guess(Version &version, Work work);
   Answer proofBy(const ProgramSystem &system, const ProgramAnswer &found) const;
 

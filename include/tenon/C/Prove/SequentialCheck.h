@@ -4,7 +4,6 @@
 #define TENON_C_PROVE_SEQUENTIALCHECK_H
 
 #include "tenon/C/Run/BoundedChecker.h"
-#include "tenon/Check/Goals/Question.h"
 
 namespace tenon::seq {
 
@@ -12,7 +11,7 @@ namespace tenon::seq {
 /// program, unless the user has given the bound. They go on until the budget ends if it `hasTimeLimit`, and otherwise
 /// for a few seconds. If they do not decide either, the answer is that of the bounded check, with a note.
 Answer checkSequential(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
-                       const CheckOptions &engines, bool hasTimeLimit, const Budget &budget);
+                       bool hasTimeLimit, const Budget &budget);
 
 } // namespace tenon::seq
 

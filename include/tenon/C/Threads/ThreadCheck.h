@@ -25,6 +25,8 @@ struct ThreadOptions {
   /// times that.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
   std::vector<int64_t> samples = {}; ///< These are tried first for an input that has too many values.
+  /// It is asked now and then whether somebody else has decided `safety`. The answer to that goal then means nothing.
+  std::function<bool()> isSafetyDecided = {};
 };
 
 struct ProgramAnswers {

@@ -13,8 +13,9 @@
 
 namespace tenon {
 
-/// Tries to prove that no violation can be reached. The verdict is Holds or Unknown, and it names no engine. With
-/// `certifies`, it is Holds only if certifyInvariant() agrees. It suits systems with few places and variables.
+/// Tries to prove that no violation can be reached. The verdict is Holds or Unknown. It names an engine only if the
+/// facts of Intervals, on which it builds, are enough. With `certifies`, it is Holds only if certifyInvariant() agrees.
+/// It suits systems with few places and variables.
 ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget);
 
 } // namespace tenon

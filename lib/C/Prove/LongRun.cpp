@@ -1,0 +1,41 @@
+//===- LongRun.cpp - The only run of a program ----------------------------===//
+
+#include "LongRun.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+static bool asksForInput(const Program &program) {
+  auto isArbitrary = [](const Stmt &s) { return s.kind == StmtKind::Arbitrary || s.kind == StmtKind::ArbitraryString; };
+  return any_of(program.stmts, isArbitrary) || any_of(program.exprs, [](const Expr &e) { return e.op == Op::Input; });
+}
+
+std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
+                                      const Budget &budget) {
+  constexpr uint64_t MostSteps = 200'000'000, ShownSteps = 100;
+  if (asksForInput(program) || budget.exceeded() != Budget::Limit::None)
+    return std::nullopt;
+  RunOptions running = unboundedRun(options);
+  running.maxSteps = MostSteps;
+  // Where undefined behavior is ignored, a variable that is read without a value is an input.
+  running.checkUnset = true;
+  Outcome outcome = Interpreter(program).run({}, running);
+  bool hasEnded = outcome.kind == Outcome::Kind::Finished || outcome.kind == Outcome::Kind::AssumptionFailed;
+  if ((!hasEnded && !outcome.isError()) || (outcome.kind == Outcome::Kind::Undefined && !options.checkUndefined))
+    return std::nullopt;
+  Answer answer;
+  answer.method = "bounded";
+  answer.verdict = hasEnded ? Verdict::Holds : Verdict::Violated;
+  answer.reason = hasEnded ? remarkOnProof(program, options) : describeError(program, sources, outcome);
+  if (options.certify)
+    answer.notes.emplace_back("not certified: a single long run has no certificate");
+  if (hasEnded)
+    return answer;
+  answer.notes.push_back("the run has " + std::to_string(outcome.steps) + " operations, and the trace only the first");
+  running.maxSteps = ShownSteps;
+  answer.counterexample = describeRun(program, sources, {}, running, Substitution(), {}, outcome);
+  return answer;
+}
+
+} // namespace tenon::seq
