@@ -369,7 +369,8 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "
               "folders of -I");
-  failures += !text && !headers.contains(name); // All that the header declares would be reported next.
+  // A header of the system is one thing that is outside the subset, however much of it the program uses.
+  failures += !isOwn && !text && !headers.contains(name);
   if (!text || readOnce.contains(text->data()) || !mayGrow(0, where))
     return;
   llvm::SaveAndRestore nested(depth, depth + 1);

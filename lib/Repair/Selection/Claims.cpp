@@ -143,9 +143,13 @@ std::string ClaimProver::proveSynchronization(const Revision &revision, const Ev
                  hasHalted ? " as far as it came" : "");
 }
 
-std::string ClaimProver::proveCondition(const EventGraph &repaired) {
-  // A call whose only effect is to assert something must not be skipped where it has been harmless.
-  auto view = [&](EventId event) { return events[event].kind == RunEvent::Kind::Assertion ? event : inFull(event); };
+std::string ClaimProver::proveCondition(const Revision &revision, const EventGraph &repaired) {
+  // A call whose only effect is to assert something must not be skipped where it has been harmless. If the test has
+  // become a part of the same step, the runs do not show that, and the step counts as another one.
+  bool skips = revision.has(EditKind::Skip);
+  auto view = [&](EventId event) {
+    return skips && events[event].kind == RunEvent::Kind::Assertion ? event : inFull(event);
+  };
   // To keep all good runs says nothing if they are not known, if there are none, or if the edit only lets a step go
   // without waiting.
   if (!terms.hasAskedGoal || !hasGoodRuns() || !keeps(repaired, view, {.onlyGood = true}).holds() ||
@@ -175,7 +179,7 @@ void ClaimProver::vouch(Revision &revision, Lowering &version) {
   if (repaired && kind == RepairKind::Synchronization)
     claim = proveSynchronization(revision, *repaired);
   else if (repaired && kind == RepairKind::Condition)
-    claim = proveCondition(*repaired);
+    claim = proveCondition(revision, *repaired);
   else if (repaired && kind == RepairKind::Slip)
     claim = proveSlip(revision, *repaired);
   if (claim.empty())

@@ -60,7 +60,7 @@ private:
 
   // These return the sentence that has been proved, or nothing.
   std::string proveSynchronization(const Revision &revision, const EventGraph &repaired);
-  std::string proveCondition(const EventGraph &repaired);
+  std::string proveCondition(const Revision &revision, const EventGraph &repaired);
   std::string proveSlip(const Revision &revision, const EventGraph &repaired);
   std::string describeDoubt(Lowering &version);
 

@@ -160,8 +160,8 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
     addHiddenUses(mover, part);
     if (step.action.label == LabelTable::Tau && !onlySynchronizes(step.action) &&
         hasAssertion(system->components[mover.first], step))
-      part.first.push_back(
-          events.add({.kind = RunEvent::Kind::Assertion, .name = "", .threads = bits[mover.first], .isMeans = true}));
+      part.first.push_back(events.add(
+          {.kind = RunEvent::Kind::Assertion, .name = step.text, .threads = bits[mover.first], .isMeans = true}));
     if (system->components[mover.first].locations[step.to].end)
       close(RunEvent::Kind::ThreadEnd);
   }

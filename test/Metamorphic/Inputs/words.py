@@ -11,7 +11,7 @@ KEYWORDS = set("""
     controllerSpec controls count deadlockfree def deterministic do duplicating durable else errorfree exists expect
     fair false fluent for forall given gr guarantees heuristic holds idle if import in include initially int interface
     invariant lossy ltl_property max menu min minimal monolithicDirector mutex observer operation or plant progress
-    property racefree range reaches real refines reject reordering repair return rigid satisfies select set shared simulates
+    property racefree racefree range reaches real refines reject reordering repair return rigid satisfies select set shared simulates
     struct stuckfree sum synchronized target tau then true unfair using vacuous violated void when while""".split())
 
 # The manual gives these a meaning in some places. They are ordinary names in all others.
