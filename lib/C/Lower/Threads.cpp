@@ -150,6 +150,7 @@ Value Translator::threadPrimitive(const Expr &node) {
     break;
   case ThreadPrimitive::Admit:
   case ThreadPrimitive::Holds:
+  case ThreadPrimitive::Joined:
     break;
   }
   return {};

@@ -783,7 +783,10 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
     return block(expr->body);
   }
   // `(void)x;` only keeps the compiler quiet.
-  if (expr->kind == E::Name && find(expr->name))
+  // With threads, the read of a global can still race.
+  if (Symbol *named = expr->kind == E::Name ? find(expr->name) : nullptr;
+      named &&
+      !(program.hasThreads && named->kind == Symbol::Kind::Variable && program.variables[named->id].function == None))
     return None;
   if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
     return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);

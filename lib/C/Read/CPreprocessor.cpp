@@ -266,6 +266,8 @@ void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
     diagnostics.warning(Warning::WarningDirective, where, spell(rest));
   else if (name != "pragma")
     diagnostics.error(where, "the directive `#" + name + "` is outside the subset of C");
+  else if (first == "omp")
+    diagnostics.remark(Warning::IgnoredConstruct, where, "OpenMP is ignored, so this code is checked in one thread");
   else if (first == "once")
     readOnce.insert(file.data());
   else if (first == "pack" || first == "pop_macro")

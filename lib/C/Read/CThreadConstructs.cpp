@@ -141,8 +141,9 @@ void CElaborator::remarkOnOrders(const ast::CExpr *expr, const ast::CFunction &d
 }
 
 std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
-  static constexpr StringLiteral Primitives[] = {"__begin", "__end",      "__await", "__self",  "__admit", "__start",
-                                                 "__halt",  "__spurious", "__upto",  "__clock", "__holds", "__misuse"};
+  static constexpr StringLiteral Primitives[] = {"__begin", "__end",    "__await",    "__self", "__admit",
+                                                 "__start", "__halt",   "__spurious", "__upto", "__clock",
+                                                 "__holds", "__misuse", "__joined"};
   if (const auto *found = llvm::find(Primitives, expr->name); isLibrary && found != std::end(Primitives)) {
     SmallVector<ExprId> operands;
     for (const ast::CExpr *argument : expr->operands) {

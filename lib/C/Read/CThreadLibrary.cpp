@@ -20,7 +20,8 @@ std::string threadLibraryVariables() {
   return "enum { THREADS = " + std::to_string(seq::MostThreads + 2) + R"c( };
 enum { LOCK, THREAD, SIGNAL, SEMAPHORE, BARRIER };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, ERANGE = 34, EDEADLK = 35, ETIMEDOUT = 110 };
-enum { OWNER, DEPTH, KIND, READERS = 1, SIZE = 1, ARRIVED = 2, RECURSIVE = 1, KEYS = 128 };
+enum { OWNER, DEPTH, KIND, READERS = 1, SIZE = 1, ARRIVED = 2, RECURSIVE = 1, KEYS = 128, DESTROYED = -1 };
+enum { FIRST_READER = 2, LAST_READER = 13 };
 int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS], __sleeps[THREADS], __next[THREADS], __keys;
 void *__result[THREADS], (*__destructor[KEYS])(void *);
 _Thread_local int errno, __keys_set, __cleanups;
@@ -31,6 +32,7 @@ _Thread_local void *__specific[KEYS], (*__cleanup[KEYS])(void *), *__to_clean[KE
 static constexpr StringLiteral ThreadsSource = R"c(
 int pthread_create(unsigned long *thread, int *attributes, void *(*routine)(void *), void *argument) {
   int detaches = attributes && *attributes, id = 2;
+  if (!routine) __misuse("the start routine is NULL");
   __begin();
   while (__exists[id]) id++;
   __admit(id);
@@ -73,6 +75,7 @@ int pthread_join(unsigned long id, void **result) {
   if (!__thread_is_joinable(id)) { __end(); return ESRCH; }
   __await(__has_ended[id], THREAD, 0, id);
   void *value = __result[id];
+  __joined(id);
   __thread_forget(id);
   __end();
   if (result) *result = value;
@@ -128,11 +131,16 @@ int pthread_mutex_init(int *m, int *attributes) {
   m[KIND] = attributes ? *attributes : 0;
   return 0;
 }
-int pthread_mutex_destroy(int *m) { return __is_used() && atomic_load(m + OWNER) ? EBUSY : 0; }
+int pthread_mutex_destroy(int *m) {
+  if (m[OWNER] <= 0) return m[OWNER] = DESTROYED, 0;
+  if (!__is_used()) __misuse("the mutex is still locked");
+  return EBUSY;
+}
 int __thread_lock(int *m, int busy) {
   __begin();
   int owner = m[OWNER], result = 0;
-  if (!owner) m[OWNER] = __self(), __holds(m, 1);
+  if (owner < 0) __misuse("the mutex has been destroyed");
+  if (owner <= 0) m[OWNER] = __self(), __holds(m, 1);
   else if (owner == __self() && m[KIND] == RECURSIVE) m[DEPTH]++;
   else if (owner == __self() && m[KIND] && busy != EBUSY) result = EDEADLK;
   else __await(result = busy, LOCK, m, owner);
@@ -158,13 +166,27 @@ int pthread_spin_lock(int *m) { return pthread_mutex_lock(m); }
 int pthread_spin_trylock(int *m) { return pthread_mutex_trylock(m); }
 int pthread_spin_unlock(int *m) { return pthread_mutex_unlock(m); }
 
-int pthread_rwlock_init(int *l, void *attributes) { return l[OWNER] = l[READERS] = 0; }
+int pthread_rwlock_init(int *l, void *attributes) { for (int i = 0; i <= LAST_READER; i++) l[i] = 0; return 0; }
+void __thread_list_reader(int *l, int old, int now) {
+  /* The lock lists as many readers as it has room for, in descending order, so that a cycle through them is seen. */
+  int i = FIRST_READER;
+  while (i <= LAST_READER && l[i] != old) i++;
+  if (i > LAST_READER) return;
+  for (; i > FIRST_READER && l[i - 1] < now; i--) l[i] = l[i - 1];
+  for (; i < LAST_READER && l[i + 1] > now; i++) l[i] = l[i + 1];
+  l[i] = now;
+}
+int __thread_some_holder(int *l) {
+  int i = FIRST_READER;
+  while (i < LAST_READER && l[i + 1] && __upto(1)) i++;
+  return l[OWNER] ? l[OWNER] : l[i];
+}
 int __thread_rwlock(int *l, int writes, int busy) {
   __begin();
   int is_free = !l[OWNER] && !(writes && l[READERS]);
-  __await(is_free || busy, LOCK, l, l[OWNER]);
+  if (!is_free && !busy) __await(0, LOCK, l, __thread_some_holder(l));
   if (is_free && writes) l[OWNER] = __self();
-  else if (is_free) l[READERS]++;
+  else if (is_free) l[READERS]++, __thread_list_reader(l, 0, __self());
   if (is_free) __holds(l, 1);
   __end();
   return is_free ? 0 : busy;
@@ -178,7 +200,7 @@ int pthread_rwlock_timedwrlock(int *l, void *time) { return __thread_rwlock(l, 1
 int pthread_rwlock_unlock(int *l) {
   __begin();
   if (l[OWNER] == __self()) l[OWNER] = 0;
-  else if (l[READERS]) l[READERS]--;
+  else if (l[READERS]) l[READERS]--, __thread_list_reader(l, __self(), 0);
   else __misuse("this thread does not hold the lock");
   __holds(l, 0);
   __end();
@@ -213,7 +235,7 @@ int __thread_wait(int *c, int *m, int is_timed) {
   return result;
 }
 int pthread_cond_wait(int *c, int *m) { return __thread_wait(c, m, 0); }
-int pthread_cond_timedwait(int *c, int *m, void *time) { return __thread_wait(c, m, 1); }
+int pthread_cond_timedwait(int *c, int *m, long *time) { return *time, __thread_wait(c, m, 1); }
 int pthread_cond_signal(int *c) {
   __begin();
   while (*c && __next[*c] && __upto(1)) c = &__next[*c];
@@ -242,6 +264,7 @@ int pthread_barrier_wait(int *b) {
 int sem_init(int *s, int shared, unsigned value) { *s = value; return 0; }
 int __thread_down(int *s, int busy) {
   __begin();
+  if (*s < 0) __misuse("the semaphore has been destroyed");
   int is_free = *s > 0;
   __await(is_free || busy, SEMAPHORE, s, 0);
   if (is_free) --*s, __holds(s, 1);
@@ -249,10 +272,17 @@ int __thread_down(int *s, int busy) {
   __end();
   return is_free - 1;
 }
+int sem_destroy(int *s) { *s = DESTROYED; return 0; }
 int sem_wait(int *s) { return __thread_down(s, 0); }
 int sem_trywait(int *s) { return __thread_down(s, EAGAIN); }
 int sem_timedwait(int *s, void *time) { return __thread_down(s, ETIMEDOUT); }
-int sem_post(int *s) { __begin(); ++*s; __holds(s, 0); __end(); return 0; }
+int sem_post(int *s) {
+  __begin();
+  if (++*s == 0) __misuse("the semaphore has been destroyed");
+  __holds(s, 0);
+  __end();
+  return 0;
+}
 int sem_getvalue(int *s, int *value) { __begin(); int now = *s; __end(); *value = now; return 0; }
 )c";
 
@@ -273,6 +303,7 @@ unsigned long thrd_current(void) { return __self(); }
 int thrd_equal(unsigned long a, unsigned long b) { return a == b; }
 void call_once(int *flag, void *routine) { pthread_once(flag, routine); }
 int mtx_init(int *m, int kind) { kind %= 2; return pthread_mutex_init(m, &kind); }
+void mtx_destroy(int *m) { pthread_mutex_destroy(m); }
 int mtx_lock(int *m) { return pthread_mutex_lock(m); }
 int mtx_trylock(int *m) { return __thread_lock(m, 1); }
 int mtx_timedlock(int *m, void *time) { return __thread_lock(m, 4); }
@@ -286,7 +317,9 @@ int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 
 static constexpr StringLiteral SurroundingsSource = R"c(
 int rand(void) { return __upto(2147483647); }
-int rand_r(unsigned *seed) { return rand(); }
+int rand_r(unsigned *seed) { *seed = rand(); return rand(); }
+int getpid(void) { return __clock(); }
+void perror(char *text) { if (text) strlen(text); }
 long random(void) { return rand(); }
 long clock(void) { return __clock(); }
 long time(long *to) { if (to) *to = __clock(); return __clock(); }
@@ -395,11 +428,11 @@ static std::string uniformFunctions() {
       {"(long n) { return 0; }", "sleep usleep srand srandom pthread_setconcurrency"},
       {"(int order) { return 0; }",
        "atomic_thread_fence atomic_signal_fence __atomic_thread_fence __atomic_signal_fence"},
-      {"(void *p, void *q) { return 0; }", "nanosleep thrd_sleep"},
-      {"(void *p) { return 0; }",
-       "perror pthread_attr_destroy pthread_mutexattr_destroy pthread_condattr_destroy pthread_rwlockattr_destroy "
-       "pthread_barrierattr_destroy pthread_cond_destroy pthread_rwlock_destroy pthread_barrier_destroy "
-       "pthread_spin_destroy sem_destroy mtx_destroy cnd_destroy"},
+      {"(long *time, void *rest) { return *time, 0; }", "nanosleep thrd_sleep"},
+      {"(void *p) { return 0; }", "pthread_attr_destroy pthread_mutexattr_destroy pthread_condattr_destroy "
+                                  "pthread_rwlockattr_destroy pthread_barrierattr_destroy"},
+      {"(int *p) { if (*p) return __misuse(\"a thread still holds it, or waits for it\"); return *p = 0; }",
+       "pthread_cond_destroy pthread_rwlock_destroy pthread_barrier_destroy pthread_spin_destroy cnd_destroy"},
       {"(void *p, long n) { return 0; }",
        "pthread_attr_setscope pthread_attr_setstacksize pthread_mutexattr_setpshared pthread_condattr_setpshared "
        "pthread_condattr_setclock"},

@@ -38,6 +38,14 @@ static bool mayPass(const Node &moved, const Node &other) {
 /// What it costs that a statement no longer runs beside a thread, or no longer under a lock.
 static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, const Node &other, bool isForward) {
   bool works = other.effects & WritesMemory || other.roles & ~(Joins | Initializes);
+  // A thread that polls a variable is meant to run beside the one that sets it.
+  bool isPolled = any_of(proposer.races, [](const Site &site) {
+    return any_of(site.nodes,
+                  [](const Node *node) { return node->form == Form::While || node->form == Form::DoWhile; }) &&
+           !site.symptom->isWrite;
+  });
+  if (isPolled && moved.roles == (isForward ? Creates : Joins))
+    return price::LastResort;
   if (moved.roles == Joins && !isForward && works)
     return price::LastResort;
   if (moved.roles == Creates && isForward && works) {

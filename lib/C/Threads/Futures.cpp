@@ -32,13 +32,15 @@ bool Futures::spread(uint32_t point, size_t bit) {
 bool Futures::learn(const Outlook &outlook) {
   bool isNew = false;
   present.clear();
+  // What `main` does when it has joined all threads cannot come before a step of one of them.
+  bool isAlone = outlook.isMainAlone(), knowsRepeated = !std::exchange(wasAlone, isAlone);
   for (const Step &step : outlook.steps()) {
     if (step.variant == 0)
       present.push_back(pointFor(step.point));
-    if (step.isRepeated)
+    if (step.isRepeated && knowsRepeated)
       continue;
     uint32_t point = present.back();
-    for (const Use &used : step.uses) {
+    for (const Use &used : isAlone ? ArrayRef<Use>() : ArrayRef(step.uses)) {
       isNew |= spread(point, 2 * used.place);
       if (used.modes & Writes)
         isNew |= spread(point, 2 * used.place + 1);

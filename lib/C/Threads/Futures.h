@@ -47,6 +47,7 @@ private:
   std::vector<Point> points;
   llvm::DenseMap<Word, uint32_t> pointIds;
   llvm::DenseSet<std::pair<Word, Word>> edges;
+  bool wasAlone = false;
   std::vector<uint32_t> present; ///< The points of the last outlook.
 };
 

@@ -16,6 +16,7 @@ InterleavingSearch::InterleavingSearch(Machine &machine, const SourceMgr &source
 }
 
 void InterleavingSearch::restart() {
+  mostStates = std::max(mostStates, nodes.size());
   nodes = {{machine.initialState(), 0, 0, 0, {}}};
   nodeOfState.clear();
   nodeOfState[nodes.front().state] = 0;
@@ -77,9 +78,9 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, size_t delay
   uint32_t depth = nodes[parent].depth + 1;
   nodes.push_back({entry->first, parent, depth, entry->second, {step.thread, step.variant}});
   statistics.depth = std::max<uint64_t>(statistics.depth, depth);
-  // A run without end must not keep all others waiting.
+  // A run without end must not keep all others waiting. The first one may be longer, since it teaches the most.
   constexpr uint32_t LongRun = 256, StatesOfReport = 4096;
-  delays += depth >= LongRun && isPowerOf2_32(depth);
+  delays += depth >= LongRun && isPowerOf2_32(depth) && !(isFirstRun && meter.spent() < ShortSearch / 3);
   open.resize(std::max(open.size(), delays + 1));
   open[delays].push_back(entry->second);
   if (nodes.size() % StatesOfReport == 0) {
@@ -165,8 +166,8 @@ void InterleavingSearch::walk() {
 void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
   for (pauseAt = meter.spent() + work; mayGoOn();) {
-    while (!open.empty() && open.front().empty())
-      open.pop_front();
+    for (; !open.empty() && open.front().empty(); open.pop_front())
+      isFirstRun = false;
     bool isLong = meter.spent() > ShortSearch, isDone = open.empty() && !hasLearned;
     if (isOutdated) {
       // What has been learned of the old steps would only stand in the way, and so would a violation that was not real.
@@ -192,7 +193,7 @@ void InterleavingSearch::advance(Work work) {
       expand(next);
     }
   }
-  statistics.states = nodes.size();
+  statistics.states = isComplete ? nodes.size() : std::max(nodes.size(), mostStates);
 }
 
 } // namespace tenon::seq::threads

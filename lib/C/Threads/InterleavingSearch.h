@@ -70,7 +70,8 @@ private:
   llvm::DenseMap<Word, uint32_t> nodeOfState;
   std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.
   bool hasLearned = false, isOutdated = false; ///< Since the last restart.
-  size_t restartAt = 1024;
+  bool isFirstRun = true;
+  size_t restartAt = 1024, mostStates = 0;
   Work walked = 0, pauseAt = 0;
   std::mt19937_64 random;
 };

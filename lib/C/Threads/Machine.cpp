@@ -56,7 +56,8 @@ void Machine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> vis
   }
 }
 
-/// A thread is stored as the row of its point and its live registers.
+/// A thread is stored as the row of its point and its live registers. The tables of the library order its start and its
+/// join.
 void Machine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
   SmallVector<Word, 32> words{store.encode({thread})};
   for (Frame frame : stack)
@@ -64,7 +65,7 @@ void Machine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
   words = {store.row(words)};
   step->nextPoints.push_back(words.front());
   forEachLive(stack, [&](Value &value) { words.push_back(store.encode(value)); });
-  use(places.frames(thread), QuietWrite) = store.decode(store.row(words));
+  use(places.frames(thread), Commutes) = store.decode(store.row(words));
 }
 
 void Machine::resume(Word row) {
@@ -86,6 +87,13 @@ Word Machine::initialState() {
   suspend(1, Frame{code.start, newFrame(program.entry).base});
   step = nullptr;
   return successor(first);
+}
+
+bool Machine::isMainAlone(Word state) {
+  for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
+    if (store.at(state, places.frames(thread)))
+      return false;
+  return true;
 }
 
 Word Machine::successor(const Step &taken) {
@@ -275,7 +283,7 @@ Value Machine::threadPrimitive(const Instruction &now) {
   case ThreadPrimitive::Halt:
     for (ObjectId local : places.localsOf(self))
       destroy(local);
-    use(places.frames(self), QuietWrite) = {0, Kind::Initial};
+    use(places.frames(self), Commutes) = {0, Kind::Unset}; // This remains until the thread is joined.
     frames.clear();
     isOver = true;
     break;
@@ -289,6 +297,9 @@ Value Machine::threadPrimitive(const Instruction &now) {
     return newInput(0, number(0));
   case ThreadPrimitive::Clock:
     return {0, Kind::Time};
+  case ThreadPrimitive::Joined:
+    use(places.frames(static_cast<ThreadId>(number(0))), Commutes) = {0, Kind::Initial};
+    break;
   case ThreadPrimitive::Holds:
     break;
   case ThreadPrimitive::Misuse: {

@@ -53,7 +53,11 @@ public:
   Machine(const Program &program, const ThreadOptions &options, Precision precision = Precision::Exact);
 
   Word initialState();
-  bool isAlive(Word state, ThreadId thread) { return store.at(state, places.frames(thread)) != 0; }
+  bool isAlive(Word state, ThreadId thread) {
+    return store.decode(store.at(state, places.frames(thread))).kind == Value::Kind::Row;
+  }
+  /// Whether all threads that `main` or others have started have been joined.
+  bool isMainAlone(Word state);
   /// Runs the first step that a living thread has.
   void runFirst(Word state, ThreadId thread, Step &result);
   /// Whether that thread has another step, with other choices. runNext() then runs it.

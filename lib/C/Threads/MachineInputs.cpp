@@ -49,7 +49,7 @@ void Machine::forEachInput(function_ref<void(Value)> visit) {
     return value;
   };
   step->seesAll = true;
-  use(places.frames(self), QuietWrite) = {0, Kind::Initial};
+  use(places.frames(self), Commutes) = {0, Kind::Initial};
   store.rewrite(successor(*step), StateStore::traitsOf({0, Kind::Arbitrary}), look);
   forEachLive(frames, [&](Value value) { look(value); });
   instructionsRun += step->uses.size();

@@ -88,22 +88,25 @@ bool Outlook::markRaces(std::optional<Race> &race) {
 }
 
 std::vector<ThreadId> Outlook::waitCycle() const {
-  SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1), reachedFrom(holderOf.size());
-  for (size_t position = 0; position < threadCount(); ++position)
-    if (ArrayRef<Step> own = stepsOf(position); own.size() == 1 && own.front().holder < holderOf.size())
+  // A writer has a step for each reader that it waits for. Threads that wait for none of the rest drop out in turn.
+  SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1);
+  for (ArrayRef<Step> own : byThread)
+    if (all_of(own, [&](const Step &step) { return step.holder && step.holder < holderOf.size(); }))
       holderOf[own.front().thread] = own.front().holder;
-  for (ThreadId start = 1; start < holderOf.size(); ++start) {
-    ThreadId thread = start;
-    for (; thread && !reachedFrom[thread]; thread = holderOf[thread])
-      reachedFrom[thread] = start;
-    if (reachedFrom[thread] != start)
-      continue;
-    std::vector<ThreadId> cycle{thread};
-    while (holderOf[cycle.back()] != thread)
-      cycle.push_back(holderOf[cycle.back()]);
-    return cycle;
-  }
-  return {};
+  for (bool hasChanged = true; std::exchange(hasChanged, false);)
+    for (ArrayRef<Step> own : byThread)
+      if (ThreadId &holder = holderOf[own.front().thread]; holder && !holderOf[holder]) {
+        const Step *other = find_if(own, [&](const Step &step) { return holderOf[step.holder] != 0; });
+        holder = other == own.end() ? 0 : other->holder;
+        hasChanged = true;
+      }
+  std::vector<ThreadId> cycle;
+  ThreadId thread = *std::ranges::max_element(holderOf);
+  for (; thread && !is_contained(cycle, thread); thread = holderOf[thread])
+    cycle.push_back(thread);
+  cycle.erase(cycle.begin(), find(cycle, thread));
+  std::ranges::rotate(cycle, std::ranges::min_element(cycle));
+  return cycle;
 }
 
 bool Outlook::isDeadlock() {

@@ -22,6 +22,7 @@ public:
   /// This has to be called when the machine would run some step differently.
   void forget() { known.clear(); }
   auto steps() const { return llvm::make_pointee_range(all); }
+  bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(lastState); }
   size_t stepsRun() const { return freshCount; }
   size_t threadCount() const { return byThread.size(); }
   /// The steps of the thread at a position in that order. There is at least one.

@@ -79,6 +79,10 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
       answer.counterexample = std::move(found->run);
     }
   }
+  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("pthread_create"))
+    result.answers.back().notes.push_back(
+        "no run has started a thread" +
+        std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
   if (options.wantsCoverage) {
     Coverage &coverage = result.coverage.emplace();
     coverage.gaps = statementsNeverRun(machine, sources);

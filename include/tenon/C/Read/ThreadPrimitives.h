@@ -28,6 +28,7 @@ enum class ThreadPrimitive : uint8_t {
   Clock,    ///< It gives a time. Any test of what is computed from it can go either way.
   Holds,    ///< (lock, flag) tells reports that the running thread has taken or released the lock.
   Misuse,   ///< (literal) reports undefined behavior, which the string explains.
+  Joined,   ///< (thread) tells the search that this thread has been joined.
 };
 
 /// What a thread waits for.

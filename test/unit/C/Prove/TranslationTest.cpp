@@ -144,9 +144,9 @@ protected:
   void compare(const std::string &text, uint32_t seed, bool isMath = false) {
     SCOPED_TRACE(text + "\nseed " + std::to_string(seed));
     seq::TranslationOptions options{seed % 3 == 1, seed % 3 == 2, seed % 4 == 0};
-// The full translation has more flags for an array of varying length than a run has room for.
-std::map<std::string, std::string> macros{{"LENGTH", options.isOptimistic ? "2 + (x & 1)" : "3"}};
-CFrontend frontend(macros);
+    // The full translation has more flags for an array of varying length than a run has room for.
+    std::map<std::string, std::string> macros{{"LENGTH", options.isOptimistic ? "2 + (x & 1)" : "3"}};
+    CFrontend frontend(macros);
     frontend.parseText(text, "random.c");
     const seq::Program *program = frontend.analyze(isMath);
     if (!program)
