@@ -13,6 +13,8 @@
 #include "tenon/Check/Goals/Answer.h"
 #include "tenon/Check/Goals/Coverage.h"
 
+#include "llvm/Support/SourceMgr.h"
+
 namespace tenon::seq {
 
 struct ThreadOptions {
