@@ -2,6 +2,7 @@
 
 #include "FiniteSearch.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/JointMonitor.h"
 
@@ -23,6 +24,8 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
   if (!hasFewInputs(system, FewInputsOfStep))
     options.passes = {.dropUnused = options.passes.dropUnused};
   options.passes.narrowFields = true;
+  // A search that is too short for copies is also too short for a proof of symmetry on loops.
+  options.passes.symmetry &= options.makesCopies || options.shared || !needsExpansion(system);
   budget.inherit(limits);
   // The search also stores the state before the initial ones.
   if (limits.stateLimit() != UINT64_MAX)
@@ -95,13 +98,26 @@ void FiniteSearch::advance(std::optional<Stage> &stage, bool inPortions) {
   open(stage, std::move(stage->plan), /*isLarge=*/&stage == &large);
 }
 
-/// If the passes need many copies, the opening first gets as much work as these would take.
+/// About what a proof of symmetry takes on loops that are too long to be written out.
+static Work workOfProof(const ProgramSystem &system) {
+  constexpr double WorkOfRound = 150'000, MostWork = 2000 * WorkPerMillisecond;
+  DenseSet<const char *> sources;
+  for (const Program &component : system.components)
+    if (!component.transitions.empty() && !sources.insert(component.transitions.back().range.Start.getPointer()).second)
+      return static_cast<Work>(std::min(WorkOfRound * sizeOfExpansion(system).copies, MostWork));
+  return 0;
+}
+
+/// If the passes need many copies or a long proof, the opening first gets as much work as these would take.
 bool FiniteSearch::isOpeningOver() const {
   constexpr Work Trifle = 300 * WorkPerMillisecond;
   if (counts.states <= opening && !(options.hasHadGlance && hasCompoundSteps(system)))
     return false;
   Work done = plain ? plain->work : 0;
-  return !options.makesCopies || done + Trifle >= workOfCopies(system, options.passes);
+  if (!options.makesCopies)
+    return true;
+  Work planning = workOfCopies(system, options.passes);
+  return done + Trifle >= (planning == 0 && options.passes.symmetry ? workOfProof(system) : planning);
 }
 
 bool FiniteSearch::isDescribable() const {
