@@ -215,7 +215,7 @@ private:
       if (system.variables[id].isShared)
         grounds.insert(id);
     addGuard(action, isUnclaimed, terms);
-    steps[use.component].push_back({std::move(claim), {Origin::Kind::Claim, 0, use.accesses}});
+    steps[use.component].emplace_back(std::move(claim), Origin{Origin::Kind::Claim, 0, use.accesses});
   }
 
   void addProbe(const Use &use) {
@@ -244,7 +244,7 @@ private:
       if (any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); }))
         for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
           addGuard(part, isUnclaimed, terms);
-      all.push_back({std::move(step), {Origin::Kind::Step, position++}});
+      all.emplace_back(std::move(step), Origin{Origin::Kind::Step, position++});
     }
     stable_sort(all, [](const auto &a, const auto &b) { return a.first.from < b.first.from; });
     std::vector<Origin> &origins = result.origins.emplace_back();

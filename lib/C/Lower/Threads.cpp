@@ -102,6 +102,7 @@ void Translator::startThread(const Expr &node) {
   writer.beginUnit("thread#" + std::to_string(result.units.size()));
   writer.assume(ir::use(runs));
   std::vector<Value> arguments;
+  arguments.reserve(passed.size());
   for (Object *argument : passed)
     arguments.push_back(objects.get(*argument, number(0)).value);
   invoke(call.callee, arguments, Result::Dropped);

@@ -620,7 +620,7 @@ const CStmt *CAstBuilder::statement(P::StatementContext *rule) {
 using Kind = CExpr::Kind;
 
 CExpr *CAstBuilder::make(Kind kind, const SourceSpan &source, const SourceSpan &mark,
-                         std::vector<const CExpr *> operands) {
+                         const std::vector<const CExpr *> &operands) {
   auto *node = context.create<CExpr>();
   node->kind = kind;
   node->source = source;

@@ -106,7 +106,7 @@ private:
   const ast::CExpr *string(const std::vector<antlr4::Token *> &parts);
   uint64_t escape(llvm::StringRef &rest, llvm::SMRange where);
   ast::CExpr *make(ast::CExpr::Kind kind, const SourceSpan &source, const SourceSpan &mark,
-                   std::vector<const ast::CExpr *> operands = {});
+                   const std::vector<const ast::CExpr *> &operands = {});
   const ast::CExpr *bad(const SourceSpan &source) { return make(ast::CExpr::Kind::Bad, source, source); }
 
   void refuse(const SourceSpan &where, const llvm::Twine &what) { refuse(where.range, what); }

@@ -5,6 +5,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "CThreadHeaders.h"
+
 #include "CLibrary.h"
 
 using namespace llvm;

@@ -105,7 +105,7 @@ std::vector<ThreadId> Outlook::waitCycle() const {
   for (; thread && !is_contained(cycle, thread); thread = holderOf[thread])
     cycle.push_back(thread);
   cycle.erase(cycle.begin(), find(cycle, thread));
-  std::ranges::rotate(cycle, std::ranges::min_element(cycle));
+  std::rotate(cycle.begin(), std::ranges::min_element(cycle), cycle.end());
   return cycle;
 }
 

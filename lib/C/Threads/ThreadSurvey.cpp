@@ -148,7 +148,8 @@ bool Surveyor::canSpin() {
   DenseSet<Word> ending(lastStates.begin(), lastStates.end());
   for (SmallVector<Word> open(lastStates.begin(), lastStates.end()); !open.empty();) {
     Word state = open.pop_back_val();
-    for (auto [to, from] : std::ranges::equal_range(arrivals, state, {}, &std::pair<Word, Word>::first))
+    for (auto [to, from] :
+         make_range(std::equal_range(arrivals.begin(), arrivals.end(), std::pair(state, state), less_first())))
       if (ending.insert(from).second)
         open.push_back(from);
   }

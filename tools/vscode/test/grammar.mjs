@@ -151,7 +151,9 @@ for (const word of reserved) {
   assert.match(scope, /^(keyword|storage)\./, `${word}: ${scope}`);
 }
 // And no others: every word of a keyword rule is one of the parser.
-const all = new Set([...reserved, ...contextual]);
+// These share their tokens with other words.
+const synonyms = ['union', 'list', 'step', 'weak', 'strong', 'bound', 'none'];
+const all = new Set([...reserved, ...contextual, ...synonyms]);
 const states = ['STOP', 'END', 'ERROR'];
 for (const rule of grammarText.matchAll(/\\\\b\(([a-z|]+)\)/g)) {
   for (const word of rule[1].split('|')) {

@@ -259,7 +259,7 @@ struct Function {
 
 enum class UnitKind : uint8_t { Assignment, Argument, Returned, Condition, Operand, Effect };
 
-struct Unit {
+struct RepairUnit {
   UnitKind kind = UnitKind::Assignment;
   FunctionId function = None; ///< None: an initializer of a global.
   bool isFixed = false;       ///< Units of assume, assert and library functions are never mutated.
@@ -294,7 +294,7 @@ struct Program {
   std::vector<Variable> variables;
   std::vector<Function> functions;
   std::vector<ObjectType> types;
-  std::vector<Unit> units;
+  std::vector<RepairUnit> units;
   std::vector<Input> inputs;
   FunctionId entry = None;
   StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
