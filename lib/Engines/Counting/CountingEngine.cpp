@@ -26,7 +26,7 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
 
 /// A search in unbounded integers may have no end. Most proofs come at once, so rivals soon get their share back.
 static Work patienceFor(const Network &network, const Task &task) {
-  constexpr Work Alone = 10'000 * WorkPerMillisecond;
+  constexpr Work Alone = 25'000 * WorkPerMillisecond;
   constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
   return task.hasRivals ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
 }
