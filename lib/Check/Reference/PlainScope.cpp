@@ -6,6 +6,8 @@
 
 #include "PlainScope.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon::reference {

@@ -7,6 +7,8 @@
 #include "tenon/Front/Sema/Effects.h"
 #include "tenon/Repair/Edits/Differences.h"
 
+#include <map>
+
 using namespace llvm;
 
 namespace tenon {
