@@ -132,6 +132,9 @@ if(NOT TARGET tenon::libz)
   tenon_lacks("zlib (LIBZ_INCLUDE_DIR, LIBZ_LIBRARY)" zlib1g-dev zlib)
 endif()
 
+# The C library has iconv. But where GNU libiconv is installed, as with conda, its header comes first and needs its library.
+tenon_find_library(iconv iconv.h iconv)
+
 # From 2023 on, RE2 is built on Abseil. Its archive then lacks dozens of others, which only the shared library names.
 find_path(RE2_INCLUDE_DIR re2/re2.h)
 if(RE2_INCLUDE_DIR)
