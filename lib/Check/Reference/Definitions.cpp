@@ -120,7 +120,8 @@ void Definitions::noteCallsOfThreads() {
 
 /// "Properties see a write [to a buffer] as `c` and a read as `c.out`."
 void Definitions::addChannels(const ast::ChannelDefinition &definition) {
-  const Type &type = Machine(outside).typeOf(definition.type);
+  Machine evaluator(outside);
+  const Type &type = evaluator.typeOf(definition.type);
   for (const ast::LabelElement *label : definition.names)
     for (const Words &name : PlainScope(*this, definition).labelsOf(*label)) {
       auto add = [&](const Words &end) {

@@ -35,7 +35,8 @@ void Machine::declareParameters() {
   for (auto [parameter, given] : zip(instance->component->parameters, instance->parameters)) {
     if (!parameter.variable)
       continue;
-    const Type &type = Machine(file().outside).typeOf(parameter.variable->type);
+    Machine evaluator(file().outside);
+    const Type &type = evaluator.typeOf(parameter.variable->type);
     bool isAssigned = is_contained(file().source.assignedParameters, parameter.name.range.Start.getPointer());
     if (Words argument = given.value.words(); isOpen(argument))
       thread.variables.push_back(

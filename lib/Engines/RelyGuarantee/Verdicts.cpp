@@ -52,18 +52,18 @@ static ContractReport::Premise entryOf(const Premise &premise) {
 }
 
 /// Lists the premises that were decided, each behind its parts. Returns the last one, which is the one that fails.
-static const Premise &addEntries(const Premise &premise, std::vector<std::string> copies, ContractReport &report) {
+static const Premise *addEntries(const Premise &premise, std::vector<std::string> copies, ContractReport &report) {
   for (const Part &part : premise.parts) {
     if (!part.premise->verdict && &part != premise.failedPart)
       continue;
     std::vector<std::string> names;
     append_range(names, map_range(part.copies, [&](uint32_t copy) { return premise.cast.copies[copy].name; }));
-    const Premise &last = addEntries(*part.premise, std::move(names), report);
+    const Premise *last = addEntries(*part.premise, std::move(names), report);
     if (&part == premise.failedPart)
       return last;
   }
   report.premises.emplace_back(entryOf(premise)).copies = std::move(copies);
-  return premise;
+  return &premise;
 }
 
 static void addReliances(const Premise &premise, ContractReport &report) {
@@ -142,7 +142,7 @@ std::optional<RuleEvidence> evidenceOf(const Premise &premise) {
   RuleEvidence evidence;
   evidence.rule = ContractsMethod;
   ContractReport &report = evidence.contracts.emplace();
-  const Premise &last = addEntries(premise, {}, report);
+  const Premise &last = *addEntries(premise, {}, report);
   addReliances(premise, report);
   if (!last.fault) {
     evidence.verdict = *last.verdict;
