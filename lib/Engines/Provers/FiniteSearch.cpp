@@ -74,10 +74,6 @@ void FiniteSearch::Stage::advance(bool inPortions) {
   constexpr uint64_t LeastPortion = 20'000, GreatestPortion = 1'000'000;
   StateSearch::Status reached =
       search.advance(inPortions ? std::clamp(statistics().transitions / 8, LeastPortion, GreatestPortion) : UINT64_MAX);
-  // The search itself looks at the limit on states only between levels, and one level can be a thousand times as large.
-  constexpr uint64_t GreatestExcess = 4;
-  if (reached == StateSearch::Status::Paused && !budget.allowsStates(search.statistics().states / GreatestExcess))
-    reached = StateSearch::Status::OutOfBudget;
   seen = {reached, search.statistics(), search.hasSeenError(), search.hasSeenDeadlock(), steps.isIncomplete()};
 }
 
@@ -169,11 +165,9 @@ FiniteSearch::Status FiniteSearch::advance() {
 }
 
 /// Threads pay for a level in advance. With many inputs that estimate can be wrong a thousandfold, so
-/// then one thread searches, and pays as it goes. The same holds under a small limit on states, since only a single
-/// thread can stop within a level and give the same result each time.
+/// then one thread searches, and pays as it goes.
 FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
-  constexpr uint64_t SmallLimit = 1'000'000;
-  bool inPortions = maxStates != 0 || budget.stateLimit() < SmallLimit || !hasFewInputs(system, FewInputsOfStep);
+  bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputsOfStep);
   if (inPortions)
     options.jobs = 1;
   if (maxStates != 0)
