@@ -6,6 +6,7 @@
 #include "tenon/Support/Host/SystemLimits.h"
 
 #include <cstdio>
+#include <memory>
 
 namespace tenon {
 
@@ -14,9 +15,25 @@ static size_t mostOf(size_t limit) {
   return limit / 10 * 9;
 }
 
+static Budget::Clock::time_point timeIn(double seconds) {
+  using Clock = Budget::Clock;
+  return Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
+}
+
+static std::atomic<uint64_t> workerMicroseconds{0};
+
+void Budget::addWorkerSeconds(double seconds) {
+  workerMicroseconds += static_cast<uint64_t>(seconds * 1e6);
+}
+
+static double processorSecondsWithWorkers() {
+  return ownProcessorSeconds() + static_cast<double>(workerMicroseconds) / 1e6;
+}
+
 void Budget::setTimeout(double seconds) {
   timeoutSeconds = seconds;
-  deadline = Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
+  deadline = timeIn(seconds);
+  attemptEnd.reset();
 }
 
 void Budget::setMaxMemory(double gib, size_t foreignBytes) {
@@ -27,6 +44,7 @@ void Budget::setMaxMemory(double gib, size_t foreignBytes) {
 void Budget::inherit(const Budget &outer, double memoryShare) {
   parent = &outer;
   deadline = outer.deadline;
+  attemptEnd = outer.attemptEnd;
   timeoutSeconds = outer.timeoutSeconds;
   maxStates = outer.maxStates;
   uncountedBytes = outer.uncountedBytes;
@@ -39,13 +57,13 @@ void Budget::inherit(const Budget &outer, double memoryShare) {
 }
 
 void Budget::limitTo(double seconds) {
-  auto own = Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
-  if (!deadline || own < *deadline)
-    deadline = own;
+  AttemptEnd own{timeIn(seconds), processorSecondsWithWorkers() + seconds}, earlier = attemptEnd.value_or(own);
+  attemptEnd = AttemptEnd{std::min(own.time, earlier.time), std::min(own.processorSeconds, earlier.processorSeconds)};
 }
 
 void Budget::limitWork(Work work) {
-  onWork = [work, total = Work(0)](Work more) mutable { return (total += more) <= work; };
+  // Engines that inherit from this budget may run in several threads at once.
+  onWork = [work, total = std::make_shared<std::atomic<Work>>(0)](Work more) { return (*total += more) <= work; };
 }
 
 Budget::Limit Budget::spend(Work work) const {
@@ -60,6 +78,8 @@ Budget::Limit Budget::exceeded() const {
     if (budget->cancelled.load(std::memory_order_relaxed))
       return Limit::Cancelled;
   if (deadline && Clock::now() >= *deadline)
+    return Limit::Time;
+  if (attemptEnd && Clock::now() >= attemptEnd->time && processorSecondsWithWorkers() >= attemptEnd->processorSeconds)
     return Limit::Time;
   for (const Budget *budget = this; budget; budget = budget->parent)
     if (budget->spent.load(std::memory_order_relaxed))

@@ -59,7 +59,7 @@ public:
   Budget(const Budget &) = delete;
   Budget &operator=(const Budget &) = delete;
 
-  /// The run ends `seconds` after this call.
+  /// The run ends `seconds` after this call. This replaces any inherited limit on time.
   void setTimeout(double seconds);
   /// The process may use `gib` GiB of resident memory, beside `foreignBytes` that are not Tenon's.
   void setMaxMemory(double gib, size_t foreignBytes = 0);
@@ -74,8 +74,12 @@ public:
   /// Keeps the inherited limits, but no longer asks or tells the outer budget. A worker process has only a copy of
   /// that.
   void detach() { parent = nullptr; }
-  /// Adds a deadline `seconds` after this call. An earlier deadline still holds.
+  /// Limits an attempt that cannot count its work. It ends with Limit::Time once `seconds` have passed, and this
+  /// process and its workers have also computed for that long. So a busy or suspended machine does not shorten it. An
+  /// earlier limit still holds.
   void limitTo(double seconds);
+  /// Counts processor time that a worker has used for this process. Any thread may call it.
+  static void addWorkerSeconds(double seconds);
   /// Ends this budget with Limit::States once more than `work` has been spent. It replaces `onWork`.
   void limitWork(Work work);
   /// Ends this budget and all that inherit from it. Any thread may call it.
@@ -121,7 +125,14 @@ public:
   static size_t peakResidentBytes();
 
 private:
+  /// The readings that both clocks must reach to end an attempt.
+  struct AttemptEnd {
+    Clock::time_point time;
+    double processorSeconds;
+  };
+
   std::optional<Clock::time_point> deadline;
+  std::optional<AttemptEnd> attemptEnd;
   double timeoutSeconds = 0;
   std::optional<size_t> maxBytes;
   size_t uncountedBytes = 0;

@@ -49,6 +49,7 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
   constexpr int PollMilliseconds = 10;
   constexpr Work FreeStart = 50 * WorkPerMillisecond;
   Work counted = 0, charged = 0;
+  double seconds = 0;
   auto chargeUpTo = [&](Work total) {
     Work before = std::exchange(charged, std::max(charged, total));
     return budget.spend(charged - before) == Budget::Limit::None;
@@ -56,7 +57,9 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
   for (;;) {
     bool hasEnded = Worker::waitForAny(&worker, PollMilliseconds).has_value() || worker.answer();
     worker.setPaused(true);
-    auto used = static_cast<Work>(worker.processorSeconds() * 1000 * WorkPerMillisecond);
+    double secondsBefore = std::exchange(seconds, std::max(seconds, worker.processorSeconds()));
+    Budget::addWorkerSeconds(seconds - secondsBefore);
+    auto used = static_cast<Work>(seconds * 1000 * WorkPerMillisecond);
     for (const std::string &report : worker.takeReports()) {
       WorkerNews news = unpackParcel<WorkerNews>(report).value_or(WorkerNews());
       if (!news.progress.empty())

@@ -254,7 +254,7 @@ private:
   }
 
   void prove(Revision &revision, bool isPatient) override {
-    // A clock also counts what else the machine does.
+    // A slow processor needs more than a second for the work of one.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
     SaveAndRestore distance(revision.against.changedRuns);

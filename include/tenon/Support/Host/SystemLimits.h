@@ -64,6 +64,9 @@ inline double defaultMaxMemory(size_t grantedBytes = SIZE_MAX) {
 /// Has the system refuse data beyond so many bytes to this process, where it can.
 void limitData(size_t bytes);
 
+/// A clock that counts the processor time of all threads of this process. Where that is not known, it counts all time.
+double ownProcessorSeconds();
+
 constexpr size_t SmallPage = size_t(1) << 12, LargePage = size_t(1) << 21;
 
 /// Zeroed memory, in large pages where the system has them; null if it refuses. `bytes` is a multiple of SmallPage.

@@ -8,6 +8,7 @@
 #include "llvm/Support/Path.h"
 
 #include <cstdio>
+#include <ctime>
 
 #include <malloc.h>
 #include <sys/mman.h>
@@ -71,6 +72,12 @@ size_t peakMemoryUse() {
 
 size_t physicalMemory() {
   return static_cast<size_t>(sysconf(_SC_PHYS_PAGES)) * static_cast<size_t>(sysconf(_SC_PAGESIZE));
+}
+
+double ownProcessorSeconds() {
+  timespec used{};
+  clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+  return double(used.tv_sec) + double(used.tv_nsec) / 1e9;
 }
 
 /// A mapping longer than needed is cut to the alignment of large pages.

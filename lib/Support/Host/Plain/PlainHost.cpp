@@ -9,6 +9,7 @@
 
 #include "llvm/Support/FileSystem.h"
 
+#include <chrono>
 #include <cstdlib>
 
 namespace tenon {
@@ -32,6 +33,10 @@ void releasePages(void *start, size_t bytes) {
 const SystemLimits &systemLimits() {
   static const SystemLimits none;
   return none;
+}
+
+double ownProcessorSeconds() {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
 bool isLogged(LogTopic) {

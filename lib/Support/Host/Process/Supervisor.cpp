@@ -127,7 +127,7 @@ static bool awaitSignal() {
   constexpr unsigned SecondsToReport = 2;
   supervised.cancel();
   Budget atOnce;
-  atOnce.limitTo(0.25);
+  atOnce.setTimeout(0.25);
   std::chrono::duration<double> patience(0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond);
   while (atOnce.exceeded() == Budget::Limit::None)
     awaitSignal();
@@ -141,7 +141,7 @@ static bool awaitSignal() {
 [[noreturn]] static void watchLimits() {
   Budget grace;
   if (supervised.timeout > 0)
-    grace.limitTo(supervised.timeout * 1.1 + 3);
+    grace.setTimeout(supervised.timeout * 1.1 + 3);
   while (!awaitSignal()) {
     bool isLate = grace.exceeded() != Budget::Limit::None;
     if (!isLate && Budget::residentBytes() < systemLimits().container / 100 * 95)

@@ -1,6 +1,7 @@
 //===- ApartTest.cpp - An engine's work in a process of its own -----------===//
 
 #include "tenon/Check/Goals/Apart.h"
+#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Host/Worker.h"
 
 #include <gtest/gtest.h>
@@ -44,6 +45,18 @@ TEST(Apart, WorkThatCountsNothingIsChargedItsTime) {
   };
   EXPECT_EQ(runApart(taskWithWorkers(), budget, spin), "");
   EXPECT_EQ(budget.exceeded(), Budget::Limit::States);
+}
+
+TEST(Apart, TheTimeOfAWorkerCountsForAnAttempt) {
+  Budget budget;
+  budget.limitTo(0.2);
+  auto spin = [](const Budget &, bool) -> std::string {
+    while (ownProcessorSeconds() < 3)
+      ;
+    return "ended";
+  };
+  EXPECT_EQ(runApart(taskWithWorkers(), budget, spin), "");
+  EXPECT_EQ(budget.exceeded(), Budget::Limit::Time);
 }
 
 } // namespace
