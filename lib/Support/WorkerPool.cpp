@@ -47,11 +47,6 @@ std::optional<EndedJob> WorkerPool::wait(function_ref<bool()> isCancelled) {
       return ended;
 }
 
-void WorkerPool::abandon(size_t job) {
-  assert(isRunning(job));
-  erase_if(running, [&](const RunningJob &one) { return one.job == job; });
-}
-
 std::vector<EndedJob> WorkerPool::abandonAll() {
   std::vector<EndedJob> all;
   all.reserve(running.size());

@@ -45,8 +45,6 @@ public:
   /// Waits for a job to answer or crash. Returns nullopt if the pool is idle, or once `isCancelled` says so.
   std::optional<EndedJob> wait(llvm::function_ref<bool()> isCancelled);
 
-  /// Ends a job that is running.
-  void abandon(size_t job);
   /// Ends all jobs, and returns them in the order of their start. One whose answer had just arrived keeps it.
   std::vector<EndedJob> abandonAll();
 

@@ -34,7 +34,6 @@ public:
   llvm::ArrayRef<size_t> reasons() const { return blamed; }
   bool areAlone() const { return alone; }
   llvm::ArrayRef<uint64_t> constants() const { return found; }
-  const Sample &sample(size_t position) const { return samples[position]; }
   size_t sampleCount() const { return samples.size(); }
   /// For slices of the candidate on samples; its unknown constants are open. Valid until the next candidate.
   FormulaRun &runOn(llvm::ArrayRef<Choice> choices, size_t position);

@@ -26,7 +26,6 @@ public:
 
   /// Notes that a node has a new signature. Before split() at most one report for each node.
   void reportChange(uint32_t node, uint64_t signature) { changed.push_back({block[node], node, signature}); }
-  size_t changeCount() const { return changed.size(); }
 
   /// Splits by the reported changes. `onSplit` gets the parts of each block that is split: its own number last.
   void split(llvm::function_ref<void(llvm::ArrayRef<uint32_t>)> onSplit = nullptr);

@@ -42,8 +42,6 @@ enum class Visit {
 template <typename Store> class Explorer {
 public:
   static constexpr unsigned Words = Store::VectorWords;
-  /// Reads states from the store. Each thread needs its own.
-  using Reader = typename Store::Worker;
 
   Explorer(const Product &source, const Budget &limits, unsigned jobCount)
       : product(source), budget(limits), states(makeStore(source, jobCount)) {

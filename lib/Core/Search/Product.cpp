@@ -26,7 +26,7 @@ static const Network &noComponents() {
 
 Product::Product(const NextState &source)
     : net(noComponents()), nextState(&source), wordCount(source.endsOfFields().size()), stateWork(source.workOfState()),
-      transitionWork(15 + 15 * wordCount), deterministic(false), error(true) {}
+      transitionWork(15 + 15 * wordCount), error(true) {}
 
 std::vector<uint64_t> Product::endsOfFields() const {
   if (nextState)
@@ -261,13 +261,7 @@ void Product::analyze() {
     error |= lts.hasError();
     if (lts.hasTau())
       withTau.push_back(c);
-    for (StateId s = 0; s < lts.stateCount() && deterministic; ++s) {
-      llvm::ArrayRef<Transition> row = lts.successors(s);
-      for (size_t i = 1; i < row.size(); ++i)
-        deterministic &= row[i - 1].action != row[i].action;
-    }
   }
-  deterministic &= withTau.size() <= 1 && (!watcher || watcher->isDeterministic);
   error |= watcher && watcher->lts->hasError();
 }
 

@@ -63,8 +63,6 @@ public:
   RestRule::Standing standing(size_t component, StateId s) const {
     return restRule.standing(component, *net.components[component].lts, s);
   }
-  /// Whether a trace (tau counted as a label) leads to at most one state.
-  bool isDeterministic() const { return deterministic; }
   /// Whether some component or the observer has a transition to ERROR.
   bool hasError() const { return error; }
   /// The label of an action after hiding.
@@ -161,7 +159,6 @@ private:
   bool tauIsLow = false;
   std::optional<Watcher> watcher;
   Work stateWork = 0, transitionWork = 0;
-  bool deterministic = true;
   bool error = false;
   RestRule restRule = net.restRule();
   bool gathers = false; ///< Enabled actions are gathered from rows; there are no bit sets but lowSet.

@@ -24,7 +24,6 @@ public:
   /// The automorphism, unless there is none or it moves nothing. `isInvolution`: twice is the identity.
   std::optional<Automorphism> verify(const ActionMap &images, bool isInvolution);
   const std::vector<uint32_t> &componentsOf(Action action) const { return users[action]; }
-  Action globalAction(uint32_t component, Action local) const { return global[component][local]; }
   /// Whether so much has been looked at that the search should end.
   bool isTired() { return !meter.spend(0); }
   void addWork(size_t steps) { meter.count(steps); }

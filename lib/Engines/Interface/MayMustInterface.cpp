@@ -100,7 +100,6 @@ std::optional<bool> MayMustTask::isMember(ArrayRef<Letter> word) {
       continue; // The search was not finished; this ends.
     if (!path)
       return true;
-    ++result.refinements;
     switch (search.refine(*path)) {
     case PredicateAbstraction::Refinement::Progress:
       if (abstraction.version() != before)

@@ -26,7 +26,6 @@ public:
 
   Bound() = default; ///< None.
   explicit Bound(Wide number) : value(clamped(number)) {}
-  static Bound none() { return {}; }
   /// Not less than the number.
   static Bound above(const Rational &number);
 

@@ -79,7 +79,6 @@ Term StepGraph::addArbitrary(GraphStep &step, const StepInput &input) {
 void StepGraph::setInitialStep() {
   initial.guard = terms().boolean(true);
   DenseMap<VariableId, Term> known;
-  std::vector<std::pair<VariableId, Term>> initialized;
   for (auto [number, variable] : enumerate(system.variables)) {
     auto id = static_cast<VariableId>(number);
     if (!variable.initial)

@@ -24,7 +24,6 @@ public:
   /// Adds the elements of a variable, and returns their cells for Holder::Subject.
   CellList add(const ProgramVariable &mutex, Cells &cells);
 
-  const CellList &locks() const { return locked; }
   const CellList &of(Holder holder) const { return held[static_cast<size_t>(holder)]; }
   Bdd holdsNone(Holder holder, llvm::ArrayRef<const Cell *> exceptLocks = {}) const;
   /// The steps after which it holds what they have taken, and no longer what they have freed.

@@ -100,8 +100,4 @@ std::shared_ptr<const BoundObserver> bindObserver(const ObserverModel &observer,
   return diagnostics.errorCount() == errors ? bound : nullptr;
 }
 
-bool ObserverState::hasConstraints() const {
-  return any_of(transitions, [](const ObserverTransition &t) { return t.constraint != nullptr; });
-}
-
 } // namespace tenon

@@ -71,7 +71,7 @@ TEST(WorkerPool, HasRoomAgainWhenAJobEnds) {
   EXPECT_TRUE(pool.hasRoom());
   EXPECT_FALSE(pool.isRunning(3));
   EXPECT_TRUE(pool.isRunning(7));
-  pool.abandon(7);
+  pool.abandonAll();
   EXPECT_TRUE(pool.isIdle());
   EXPECT_FALSE(hasChildren());
 }

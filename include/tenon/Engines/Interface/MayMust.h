@@ -86,7 +86,6 @@ struct MayMustInterface {
 
   std::vector<PredicateAbstraction::Predicate> predicates;
   LearningStatistics statistics;
-  uint64_t refinements = 0;
 };
 
 /// Learns with the three procedures of the paper: queries (figure 13), safety with respect to may (figure 14), and

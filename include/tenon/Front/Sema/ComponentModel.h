@@ -168,7 +168,6 @@ struct ObserverState {
   llvm::SMRange range;
   bool rejecting = false;
   std::vector<ObserverTransition> transitions;
-  bool hasConstraints() const;
 };
 
 /// `observer P`, or a `property P` that has constraints or marked states, bound to one system: constraints refer to the

@@ -59,7 +59,6 @@ public:
   /// The values of one index that is not a range.
   bool indexValues(const IndexPattern &index, const Environment &env, std::vector<Value> &values);
 
-  LabelTable &labelTable() const { return table; }
   DiagnosticEngine &diagnosticEngine() const { return diagnostics; }
   const LanguageOptions &languageOptions() const { return options; }
 
