@@ -214,10 +214,42 @@ bool Evaluator::expandFrom(const LabelPattern &pattern, size_t part, PathBuffer 
   return more;
 }
 
+/// How many labels the parts of a pattern denote, or some number above MaxSetSize. There is none after an error.
+static std::optional<uint64_t> countLabels(Evaluator &evaluator, llvm::ArrayRef<LabelPattern::Part> parts,
+                                           Environment &env) {
+  if (parts.empty())
+    return 1;
+  const LabelPattern::Part &first = parts.front();
+  if (first.kind == LabelPattern::Part::Kind::Text)
+    return countLabels(evaluator, parts.drop_front(), env);
+  IndexPattern index = first.index;
+  if (first.kind == LabelPattern::Part::Kind::Set) {
+    index.kind = IndexPattern::Kind::Set;
+    index.set = first.set;
+  }
+  uint64_t count = 0;
+  bool isComplete = evaluator.forEachIndex(index, env, [&](llvm::ArrayRef<Value>) {
+    std::optional<uint64_t> rest = countLabels(evaluator, parts.drop_front(), env);
+    count += rest.value_or(0);
+    return rest && count <= Evaluator::MaxSetSize;
+  });
+  return isComplete || count > Evaluator::MaxSetSize ? std::optional(count) : std::nullopt;
+}
+
 bool Evaluator::expandAll(const LabelPattern &pattern, const Environment &env, std::vector<LabelId> &labels) {
+  // Making all labels up to the limit would take gigabytes, so a pattern that turns out to be large is counted first.
+  constexpr size_t LargePattern = MaxSetSize / 64;
+  size_t before = labels.size();
   Environment scratch = env;
   return expand(pattern, scratch, [&](LabelId label) {
-    if (labels.size() == MaxSetSize) {
+    std::optional<uint64_t> leastCount = labels.size() - before + 1;
+    if (leastCount == LargePattern) {
+      Environment counting = env;
+      leastCount = countLabels(*this, pattern.parts, counting);
+    }
+    if (!leastCount)
+      return false;
+    if (before + *leastCount > MaxSetSize) {
       diagnostics.error(pattern.range, "this set has more than " + llvm::Twine(MaxSetSize) + " labels");
       return false;
     }

@@ -106,13 +106,17 @@ TemporalFormulaRef FormulaExpander::expandOperator(const FormulaPattern &pattern
 }
 
 TemporalFormulaRef FormulaExpander::expandQuantifier(const FormulaPattern &pattern, Environment &env) {
-  std::vector<TemporalFormulaRef> formulas;
-  bool complete = evaluator.forEachIndex(pattern.indices, env, [&](ArrayRef<Value>) {
-    if (++instances > MaxInstances) {
+  // Counting is much cheaper than making the instances, so too many of them are refused at once.
+  Environment counting = env;
+  if (!evaluator.forEachIndex(pattern.indices, counting,
+                              [&](ArrayRef<Value>) { return ++instances <= MaxInstances; })) {
+    if (instances > MaxInstances)
       evaluator.diagnosticEngine().error(pattern.range, "the quantifiers of this formula expand to more than " +
                                                             Twine(MaxInstances) + " instances");
-      return false;
-    }
+    return nullptr;
+  }
+  std::vector<TemporalFormulaRef> formulas;
+  bool complete = evaluator.forEachIndex(pattern.indices, env, [&](ArrayRef<Value>) {
     TemporalFormulaRef instance = expand(*pattern.lhs, env);
     if (instance)
       formulas.push_back(instance);

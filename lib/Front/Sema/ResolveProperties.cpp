@@ -33,12 +33,15 @@ bool Analyzer::forEachInstance(const ast::Identifier &name, ArrayRef<ast::IndexS
   if (diagnostics.errorCount() != errors)
     return false;
   environment.resize(std::max<size_t>(environment.size(), scope.slotCount()));
+  // Counting is much cheaper than making the instances, so too many of them are refused at once.
   size_t count = 0;
-  return evaluator.forEachIndex(patterns, environment, [&](ArrayRef<Value> values) {
-    if (++count > MaxInstances) {
+  Environment counting = environment;
+  if (!evaluator.forEachIndex(patterns, counting, [&](ArrayRef<Value>) { return ++count <= MaxInstances; })) {
+    if (count > MaxInstances)
       diagnostics.error(name.range, "'" + name.name + "' has more than " + Twine(MaxInstances) + " instances");
-      return false;
-    }
+    return false;
+  }
+  return evaluator.forEachIndex(patterns, environment, [&](ArrayRef<Value> values) {
     SmallString<64> instance(name.name);
     for (const Value &value : values) {
       instance.push_back('.');
