@@ -11,10 +11,11 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 option(BUILD_TESTING "Build the tests and benchmarks, too" OFF)
+option(TENON_OPTIMIZE_ALL "Optimize all code fully, as for the packages, which takes about twice as long" OFF)
 option(TENON_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(TENON_COVERAGE "Build with gcov instrumentation" OFF)
 option(TENON_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
-option(CMAKE_COMPILE_WARNING_AS_ERROR "Warnings are errors, as the presets have it" OFF)
+option(CMAKE_COMPILE_WARNING_AS_ERROR "Turn warnings on and make them errors, as the presets do" OFF)
 set(TENON_FILES_PER_UNIT 0 CACHE STRING "How many sources are compiled together; 0 stands for a whole library")
 
 include(GNUInstallDirs)
@@ -41,12 +42,20 @@ target_include_directories(tenonOptions INTERFACE ${PROJECT_SOURCE_DIR}/include 
 target_include_directories(tenonOptions SYSTEM INTERFACE ${LLVM_INCLUDE_DIRS})
 separate_arguments(TENON_LLVM_DEFINITIONS NATIVE_COMMAND "${LLVM_DEFINITIONS}")
 target_compile_options(tenonOptions INTERFACE ${TENON_LLVM_DEFINITIONS})
-target_compile_options(tenonOptions INTERFACE -Wall -Wextra -Wpedantic -Wno-error=deprecated-declarations)
-# Only GCC can leave out members, and the private names of the other files that are compiled in the same unit.
-target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
+# Warnings are for developers. Looking for them takes 3% of the compiler's time.
+if(CMAKE_COMPILE_WARNING_AS_ERROR)
+  target_compile_options(tenonOptions INTERFACE -Wall -Wextra -Wpedantic -Wno-error=deprecated-declarations)
+  # Only GCC can leave out members, and the private names of the other files that are compiled in the same unit.
+  target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
+endif()
 # The optimizer of GCC 12 reports these inside library headers it has inlined.
 target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-restrict
                        -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds>)
+# A verifier should rather stop than give a wrong verdict, so a release keeps its assertions. The workbench goes without
+# them, because it is one file that has to stay small.
+if(NOT EMSCRIPTEN)
+  target_compile_options(tenonOptions INTERFACE -UNDEBUG)
+endif()
 # A failed assertion names its file within the project, wherever that was built.
 # ccache gives the compiler relative paths.
 file(RELATIVE_PATH way_to_sources ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/lib)
@@ -62,14 +71,6 @@ endif()
 # optimizer may rely on each definition, and it keeps only the functions that it can reach.
 if(NOT EMSCRIPTEN)
   add_compile_options(-fPIC -fno-semantic-interposition -ffunction-sections -fdata-sections)
-endif()
-# The default linker would take most of the time after a small change, and a minute for the programs of the tests.
-if(TENON_FILES_PER_UNIT OR BUILD_TESTING)
-  include(CheckLinkerFlag)
-  check_linker_flag(CXX -fuse-ld=lld TENON_HAS_LLD)
-  if(TENON_HAS_LLD)
-    add_link_options(-fuse-ld=lld)
-  endif()
 endif()
 # Instrumentation is for everything that is compiled here, the generated parser included.
 if(TENON_SANITIZE)
@@ -91,6 +92,9 @@ if(MPI_C_COMPILER)
 endif()
 
 include(cmake/Libraries.cmake)
+if(TENON_FILES_PER_UNIT)
+  tenon_link_quickly()
+endif()
 add_subdirectory(lib)
 if(EMSCRIPTEN)
   add_subdirectory(tools/web/module)

@@ -1,26 +1,42 @@
 # The functions with which the folders of lib and tools add their targets.
 
-# Optimizing takes most of the time of a release build, so each target says how much of it pays: 2 where searches
+# Optimizing takes most of the time of the first build, so each target says how much of it pays: 2 where searches
 # spend their time, 1 for other code that runs for each state or each version of a model, and g for the rest, which
-# reads, prints or waits for a solver.
+# reads, prints or waits for a solver. docs/benchmarks.md says what each group of flags saves.
 function(tenon_optimize target level)
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
-  if(NOT level GREATER 1)
-    # Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller and
-    # optimize them there again.
-    set(savings --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
-    # These passes tune arithmetic and loops, of which such code has little. They take a fifth of its compilation.
-    list(APPEND savings -fno-tree-pta -fno-ipa-modref -fno-lifetime-dse -fno-tree-dse -fno-dse -fno-tree-dominator-opts
-         -fno-thread-jumps -fno-forward-propagate -fno-tree-bit-ccp -fno-tree-slsr -fno-tree-reassoc -fno-tree-sink
-         -fno-tree-loop-optimize -fno-ivopts -fno-move-loop-invariants -fno-shrink-wrap -fno-cprop-registers -fira-region=one
-         -fno-ipa-pure-const -fno-ipa-reference -fno-ipa-profile -fno-ipa-reference-addressable -fno-tree-copy-prop
-         -fno-tree-ch -fno-if-conversion -fno-if-conversion2 -fno-ssa-backprop -fno-ssa-phiopt -fno-tree-phiprop
-         -fno-tree-builtin-call-dce -fno-compare-elim -fno-combine-stack-adjustments -fno-dce -fno-ira-share-spill-slots)
-  else()
+  set(savings)
+  if(TENON_OPTIMIZE_ALL)
+    set(level 2)
+  elseif(level GREATER 1)
     # The processor orders instructions by itself, and the other passes only make the code smaller.
-    set(savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)
+    list(APPEND savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)
+  else()
+    # Inlining. Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller
+    # and optimize them there again.
+    list(APPEND savings --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
+    # Aliases and dead stores.
+    list(APPEND savings -fno-tree-pta -fno-ipa-modref -fno-lifetime-dse -fno-tree-dse -fno-dse)
+    # Arithmetic and branches.
+    list(APPEND savings -fno-tree-dominator-opts -fno-thread-jumps -fno-tree-bit-ccp -fno-tree-slsr -fno-tree-reassoc
+         -fno-tree-sink -fno-tree-copy-prop -fno-ssa-backprop -fno-ssa-phiopt -fno-tree-phiprop -fno-tree-builtin-call-dce)
+    # Loops.
+    list(APPEND savings -fno-tree-loop-optimize -fno-ivopts -fno-move-loop-invariants -fno-tree-ch)
+    # Instructions and registers.
+    list(APPEND savings -fno-forward-propagate -fno-shrink-wrap -fno-cprop-registers -fno-if-conversion -fno-if-conversion2
+         -fno-compare-elim -fno-combine-stack-adjustments -fno-dce -fno-ira-share-spill-slots -fira-region=one)
   endif()
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
   target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${savings}>")
+endfunction()
+
+# Links the later targets of the current folder and its subfolders with LLD, if that is installed. The default linker
+# would take most of the time after a small change, and minutes for the programs of the tests.
+function(tenon_link_quickly)
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=lld TENON_HAS_LLD)
+  if(TENON_HAS_LLD)
+    add_link_options(-fuse-ld=lld)
+  endif()
 endfunction()
 
 # Adds a target that only precompiles the headers that nearly every library includes, and those that are given. GCC

@@ -1,6 +1,9 @@
 include(GoogleTest)
 include(ProcessorCount)
 
+# Nothing here changes how tenon itself is built, so the tests get the very program that users have.
+tenon_link_quickly()
+
 # The environment counts when it is set while CMake runs.
 if(DEFINED ENV{TENON_CORPUS})
   set(TENON_CORPUS $ENV{TENON_CORPUS} CACHE PATH "" FORCE)
@@ -16,6 +19,7 @@ endif()
 # crosses the border to them would be reported by mistake.
 set(TENON_TEST_ENVIRONMENT
     "TENON_CORPUS=${TENON_CORPUS}"
+    "TENON_EXPENSIVE_CHECKS=1"
     "TENON_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
     "ASAN_OPTIONS=detect_container_overflow=0:detect_stack_use_after_return=0:allow_user_poisoning=0:use_sigaltstack=0"
     "UBSAN_OPTIONS=print_stacktrace=1")
@@ -52,7 +56,7 @@ if(TARGET tenon)
 endif()
 
 # ctest starts the tests first that took longest in its last run. Until there is one, it goes by these. To renew them:
-#   awk '$3 >= 5 { print $1, 1, int($3) }' build/test/Testing/Temporary/CTestCostData.txt | sort -k3 -rn
+#   awk '$3 >= 5 { print $1, 1, int($3) }' build/release/Testing/Temporary/CTestCostData.txt | sort -k3 -rn
 if(NOT EXISTS ${PROJECT_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/Testing/Temporary)
   file(COPY_FILE ${CMAKE_CURRENT_SOURCE_DIR}/slowest.txt ${PROJECT_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)

@@ -15,9 +15,20 @@ config.test_exec_root = config.tenon_test_dir
 # `tenon` and `tenon-opt` are those of this build.
 config.environment["PATH"] = os.pathsep.join([config.tenon_tools_dir, config.environment["PATH"]])
 config.environment["LC_ALL"] = "C.UTF-8"
+config.environment["TENON_EXPENSIVE_CHECKS"] = "1"
 for variable in ("ASAN_OPTIONS", "UBSAN_OPTIONS", "TENON_CORPUS", "TENON_RUNS", "TENON_SOURCE_DIR"):
     if variable in os.environ:
         config.environment[variable] = os.environ[variable]
+
+# A test with `REQUIRES: long` is only in the long suite. One with `REQUIRES: short || long` is in both at different
+# sizes, which it writes as `%size(SHORT, LONG)`. All others are the same in both, so `long-only` leaves them out.
+suite = os.environ.get("TENON_SUITE") or "short"
+if suite not in ("short", "long", "long-only"):
+    lit_config.fatal(f"TENON_SUITE is '{suite}', but must be short, long or long-only")
+config.available_features.add("short" if suite == "short" else "long")
+config.substitutions.append((r"%size\(([^,()]*), *([^,()]*)\)", r"\1" if suite == "short" else r"\2"))
+if suite == "long-only":
+    config.limit_to_features = {"long"}
 
 web = os.path.join(config.tenon_source_dir, "build/web")
 
@@ -32,7 +43,7 @@ config.substitutions += [
     ("%build", os.path.dirname(config.tenon_tools_dir)),
     ("%web", web),
     ("%docs", os.path.join(config.tenon_source_dir, "docs")),
-    ("%python", config.tenon_python + " -B"),
+    ("%python", sys.executable + " -B"),  # The one in PATH may be a slow wrapper.
     ("%lit", sys.executable + " " + config.tenon_lit),
 ]
 for name, path in config.test_tools.items():
@@ -42,7 +53,7 @@ for name, path in config.test_tools.items():
 if os.path.isdir(config.tenon_corpus):
     config.available_features.add("corpus")
 if os.environ.get("TENON_RUNS"):
-    config.available_features.add("long-run")
+    config.available_features.add("soak")
 if config.tenon_has_mpi:
     config.available_features.add("mpi")
 if config.tenon_sanitize in ("ON", "1", "TRUE"):

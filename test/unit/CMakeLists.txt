@@ -1,6 +1,7 @@
 # The folders here are those of lib. The tests of Core/Lts become the program tenon-unit-Core-Lts, and their names in ctest
 # begin with unit.Core.Lts. `tenon-unit-tests` builds all programs.
 # Sources without a test in them are helpers (generators, naive references), which every area can use.
+# The tests of a folder are compiled as one unit, and so are all helpers.
 add_custom_target(tenon-unit-tests)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 set(helpers)
@@ -26,11 +27,13 @@ add_library(tenonTesting STATIC ${helpers})
 target_include_directories(tenonTesting PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tenonTesting PUBLIC tenonFullHost ${TENON_LIBRARIES} GTest::gtest rapidcheck rapidcheck_gtest)
 set_source_files_properties(SourceFolder.cpp PROPERTIES COMPILE_DEFINITIONS "TENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\""
-                            SKIP_PRECOMPILE_HEADERS ON)
+                            SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+tenon_compile_together(tenonTesting)
 # The macros of RapidCheck reuse their own names in nested scopes.
 target_compile_options(tenonTesting PUBLIC -Wno-shadow)
-# Tests are compiled one by one, so that each has its own names. They share precompiled headers, and those of the later
-# groups also share the headers of the checker.
+# GCC takes the sources of a unit for headers, where no test could derive from a fixture in an anonymous namespace.
+target_compile_options(tenonTesting PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# The tests share precompiled headers, and those of the later groups also share the headers of the checker.
 set(headers <gtest/gtest.h> <rapidcheck.h> <rapidcheck/gtest.h> <deque> <random> <thread>
             <llvm/ADT/BitVector.h> <llvm/ADT/DenseSet.h> <llvm/ADT/DynamicAPInt.h> <llvm/ADT/StringExtras.h>
             <llvm/ADT/StringSet.h> <llvm/Support/FileSystem.h> <llvm/Support/JSON.h> <llvm/Support/SourceMgr.h>)
@@ -50,6 +53,7 @@ foreach(area ${areas})
   else()
     target_precompile_headers(${program} REUSE_FROM tenonTesting)
   endif()
+  tenon_compile_together(${program})
   tenon_optimize(${program} g)
   string(REPLACE "-" "." prefix unit.${area}.)
   gtest_discover_tests(${program} TEST_PREFIX ${prefix} TEST_LIST tests_${area} DISCOVERY_TIMEOUT 60)

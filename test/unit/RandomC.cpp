@@ -8,9 +8,9 @@ namespace tenon::test {
 
 namespace {
 
-class Generator {
+class CGenerator {
 public:
-  Generator(uint32_t seed, const RandomCOptions &settings) : random(seed), options(settings) {}
+  CGenerator(uint32_t seed, const RandomCOptions &settings) : random(seed), options(settings) {}
 
   std::string program() {
     text = "int g, h = 3;\nint a[3] = {1, 2};\nchar c;\nunsigned u;\nint nondet_int();\n";
@@ -171,7 +171,7 @@ private:
 } // namespace
 
 std::string randomC(uint32_t seed, const RandomCOptions &options) {
-  return Generator(seed, options).program();
+  return CGenerator(seed, options).program();
 }
 
 } // namespace tenon::test

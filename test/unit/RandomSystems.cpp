@@ -131,14 +131,25 @@ Relabelling RandomSystems::relabelling(const std::vector<std::string> &labelPool
   return Relabelling(labelTable, ids);
 }
 
-bool isLongRun() {
+bool isSoakRun() {
   return systemsToTry(0) != 0;
 }
 
-uint64_t systemsToTry(uint64_t usual) {
-  uint64_t wanted = 0;
+bool isLongSuite() {
+  return llvm::StringRef(std::getenv("TENON_SUITE")).starts_with("long");
+}
+
+/// The long suite tries so many times as many systems as the short one.
+static constexpr uint64_t LongSuiteFactor = 10;
+
+uint64_t systemsToTry(uint64_t inLongSuite) {
+  uint64_t usual = isLongSuite() ? inLongSuite : llvm::divideCeil(inLongSuite, LongSuiteFactor), wanted = 0;
   const char *text = std::getenv("TENON_RUNS");
   return text && llvm::to_integer(text, wanted) ? std::max(wanted, usual) : usual;
+}
+
+uint64_t casesToSee(uint64_t inLongSuite) {
+  return isLongSuite() ? inLongSuite : inLongSuite / LongSuiteFactor / 2;
 }
 
 std::string describe(const Lts &lts) {

@@ -123,14 +123,20 @@ private:
   std::shared_ptr<LabelTable> labelTable;
 };
 
-/// How many random systems a test tries: the usual number, or more if the environment variable TENON_RUNS says so.
-uint64_t systemsToTry(uint64_t usual);
+/// Whether the environment variable TENON_SUITE asks for the long suite, as `./dev test --long` does.
+bool isLongSuite();
+/// How many random systems a test tries: this many in the long suite, and a tenth in the short one. The environment
+/// variable TENON_RUNS can ask for more.
+uint64_t systemsToTry(uint64_t inLongSuite);
+/// How often a case has to come up among those systems, so that the test says something about it. The short suite asks
+/// for half of its share, because a small sample varies more.
+uint64_t casesToSee(uint64_t inLongSuite);
 /// Whether TENON_RUNS is set. Tests then print their figures.
-bool isLongRun();
-/// The time limit for one random system. The usual ones are all decided, so there it only ends a hang. A long run also
-/// meets some that never are, and gives up on them after `inLongRun`.
-inline double secondsForSystem(double inLongRun) {
-  return isLongRun() ? inLongRun : 3600;
+bool isSoakRun();
+/// The time limit for one random system. The usual ones are all decided, so there it only ends a hang. A soak run also
+/// meets some that never are, and gives up on them after `inSoakRun`.
+inline double secondsForSystem(double inSoakRun) {
+  return isSoakRun() ? inSoakRun : 3600;
 }
 
 /// `(0,a,1) (1,tau,ERROR) …`, with the alphabet: what a failing property shows.

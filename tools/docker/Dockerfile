@@ -2,7 +2,7 @@
 FROM debian:bookworm AS build
 COPY . /source
 WORKDIR /source
-RUN ./dev --version && cmake --install build/release --prefix /opt/tenon --strip
+RUN ./dev optimized --version && cmake --install build/optimized --prefix /opt/tenon --strip
 
 FROM debian:bookworm-slim
 RUN apt-get update && apt-get install -y --no-install-recommends libz3-4 && rm -rf /var/lib/apt/lists/*

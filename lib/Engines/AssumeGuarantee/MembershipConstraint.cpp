@@ -4,6 +4,8 @@
 
 #include "WordAutomaton.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <algorithm>
@@ -94,7 +96,8 @@ static bool containedElsewhere(ArrayRef<Action> word, std::optional<uint32_t> ex
 }
 
 ConstraintUpdate updateConstraints(uint32_t side, ArrayRef<Action> word, CircularLanguages &languages) {
-  assert(!word.empty() && languages.contains(side, word) && languages.sees(side, word.back()));
+  assert(!word.empty() && languages.sees(side, word.back()));
+  assert(!hasExpensiveChecks() || languages.contains(side, word));
   ArrayRef<Action> before = word.drop_back();
   bool wordIsLegal = languages.isLegal(word), beforeIsLegal = languages.isLegal(before);
   bool wordIsPossible = containedElsewhere(word, side, languages);

@@ -4,6 +4,7 @@
 
 #include "tenon/IR/Code/Verifier.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/Support/ExpensiveChecks.h"
 
 using namespace llvm;
 
@@ -37,14 +38,14 @@ bool hasStatement(const Unit &unit, ArrayRef<Kind> kinds) {
 }
 
 bool runPasses(Unit &unit, const PassContext &context, function_ref<void()> afterEach) {
-  assert(isValid(unit));
+  assert(!hasExpensiveChecks() || isValid(unit));
   for (const Pass &pass : allPasses()) {
     if (pass.stage <= unit.stage)
       continue;
     if (!pass.run(unit, context))
       return false;
     unit.stage = pass.stage;
-    assert(isValid(unit));
+    assert(!hasExpensiveChecks() || isValid(unit));
     if (afterEach)
       afterEach();
   }

@@ -1,4 +1,5 @@
 // Loops are proved with the integers of the machine, and each proof has a certificate.
+// REQUIRES: long
 // DEFINE: %{check} = tenon check %s --certify --timeout 120
 // RUN: %{check} -DLINEAR --verbose | FileCheck --check-prefixes=CHECK,LINEAR %s
 // RUN: %{check} -DWRAPS | FileCheck %s

@@ -40,7 +40,7 @@ def compare(tenon, directory, source, system):
     row = json.loads(run([tenon, "lts", source, system, "--stats", "--format=json"]))["definitions"][0]
     run([tenon, "lts", source, system, "--emit", "promela", "-o", os.path.join(directory, "system.pml")])
     run(["spin", "-a", "system.pml"], directory)
-    run(["cc", "-O1", "-w", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c"], directory)
+    run(["cc", "-w", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c"], directory)
     output = run(["./pan", "-c0", "-n"], directory)
     number = lambda pattern: int(re.search(pattern, output).group(1))
     spin = [number(r"errors: (\d+)"), number(r"(\d+) states, stored"), number(r"(\d+) transitions \(=")]

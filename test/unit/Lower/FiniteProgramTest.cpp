@@ -105,10 +105,10 @@ TEST(FiniteProgram, VerdictsAreThoseOfThePrograms) {
     deadlocked += deadlocks;
     ASSERT_EQ(deadlocks, found.deadlock.has_value()) << shown;
   }
-  EXPECT_GT(compared, 350U);
-  EXPECT_GT(violated, 100U);
-  EXPECT_LT(violated, compared - 50);
-  EXPECT_GT(deadlocked, 30U);
+  EXPECT_GT(compared, casesToSee(350));
+  EXPECT_GT(violated, casesToSee(100));
+  EXPECT_LT(violated, compared - casesToSee(50));
+  EXPECT_GT(deadlocked, casesToSee(30));
 }
 
 /// The LTS of a whole system violates where the system does, after as many steps.
@@ -140,6 +140,6 @@ TEST(FiniteProgram, WholeSystemsViolateAtTheSameDepth) {
       ASSERT_LE(found.error->trace.size(), *exploration.violationDepth + chooses) << shown;
     }
   }
-  EXPECT_GT(compared, 600U);
-  EXPECT_GT(violated, 200U);
+  EXPECT_GT(compared, casesToSee(600));
+  EXPECT_GT(violated, casesToSee(200));
 }

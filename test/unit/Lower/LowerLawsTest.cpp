@@ -16,7 +16,7 @@ using namespace tenon::test;
 
 namespace {
 
-std::string printed(LoweredText &text) {
+std::string printedLts(LoweredText &text) {
   std::string result;
   llvm::raw_string_ostream os(result);
   printSource(text.frontend.files().back(), text.frontend.sourceManager(), os);
@@ -55,7 +55,7 @@ TEST(LowerLaws, TheStandardLayoutDenotesTheSameSystems) {
     RandomFsp source = random.fsp();
     LoweredText text(source.text);
     ASSERT_TRUE(text.ok()) << "seed " << seed << "\n" << text.diagnostics() << source.text;
-    std::string layout = printed(text);
+    std::string layout = printedLts(text);
     LoweredText again(layout);
     ASSERT_TRUE(again.ok()) << "seed " << seed << "\n" << again.diagnostics() << layout;
     ASSERT_EQ(text.model().definitions.size(), again.model().definitions.size());

@@ -102,7 +102,7 @@ TEST(ProgramLowering, PrintedSystemsReadBack) {
     ++compared;
     ASSERT_EQ(expected, behaviorOf(*read, named)) << "seed " << seed << "\n" << source << printed(*read);
   }
-  EXPECT_GT(compared, 200U);
+  EXPECT_GT(compared, casesToSee(200));
 }
 
 TEST(ProgramLowering, UnboundedSystemsReadBackTheSame) {

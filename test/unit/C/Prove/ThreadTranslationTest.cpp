@@ -1,5 +1,7 @@
 //===- ThreadTranslationTest.cpp - Threads in the IR ----------------------===//
 
+#include "RandomSystems.h"
+
 #include "tenon/C/Prove/TranslatedSystem.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Threads/ThreadCheck.h"
@@ -49,7 +51,7 @@ TEST(ThreadTranslationTest, AgreesWithTheDirectSearch) {
   std::mt19937 random;
   std::map<Verdict, unsigned> counts;
   Budget budget;
-  for (unsigned round = 0; round < 120 && !HasFailure(); ++round) {
+  for (unsigned round = 0; round < test::systemsToTry(120) && !HasFailure(); ++round) {
     std::string text = randomThreads(random);
     SCOPED_TRACE(text);
     CFrontend frontend;
@@ -64,6 +66,6 @@ TEST(ThreadTranslationTest, AgreesWithTheDirectSearch) {
       EXPECT_NE(proveByGuessing(translated->system, /*certifies=*/false, budget).verdict, Verdict::Holds);
     }
   }
-  EXPECT_GT(counts[Verdict::Holds], 20U);
-  EXPECT_GT(counts[Verdict::Violated], 20U);
+  EXPECT_GT(counts[Verdict::Holds], test::casesToSee(20));
+  EXPECT_GT(counts[Verdict::Violated], test::casesToSee(20));
 }

@@ -1,6 +1,7 @@
 //===- TranslationTest.cpp - The IR agrees with the interpreter -----------===//
 
 #include "RandomC.h"
+#include "RandomSystems.h"
 
 #include "tenon/C/Prove/TranslatedSystem.h"
 #include "tenon/C/Read/CFrontend.h"
@@ -180,8 +181,8 @@ protected:
 
   /// Both outcomes have to be common, or the comparison says nothing.
   void TearDown() override {
-    EXPECT_GT(errors, 50U);
-    EXPECT_GT(finished, 50U);
+    EXPECT_GT(errors, test::casesToSee(50));
+    EXPECT_GT(finished, test::casesToSee(50));
     EXPECT_LT(givenUp * 20, finished);
   }
 
@@ -192,24 +193,24 @@ protected:
 } // namespace
 
 TEST_F(TranslationTest, AgreesOnStatementsAndCalls) {
-  for (uint32_t seed = 0; seed < 150 && !HasFailure(); ++seed)
+  for (uint32_t seed = 0; seed < test::systemsToTry(150) && !HasFailure(); ++seed)
     compare(test::randomC(seed), seed);
 }
 
 TEST_F(TranslationTest, AgreesOnMathematicalIntegers) {
-  for (uint32_t seed = 0; seed < 100 && !HasFailure(); ++seed)
+  for (uint32_t seed = 0; seed < test::systemsToTry(100) && !HasFailure(); ++seed)
     compare(test::randomC(seed, {.hasBits = false}), seed, /*isMath=*/true);
 }
 
 TEST_F(TranslationTest, AgreesOnTheOperatorsOfAllTypes) {
   std::mt19937 random;
-  for (uint32_t seed = 0; seed < 800 && !HasFailure(); ++seed)
+  for (uint32_t seed = 0; seed < test::systemsToTry(800) && !HasFailure(); ++seed)
     compare(expanded(WithWords, random), seed);
 }
 
 TEST_F(TranslationTest, AgreesOnMemoryAndJumps) {
   mayGiveUp = true;
   std::mt19937 random;
-  for (uint32_t seed = 0; seed < 200 && !HasFailure(); ++seed)
+  for (uint32_t seed = 0; seed < test::systemsToTry(200) && !HasFailure(); ++seed)
     compare(expanded(WithMemory, random), seed);
 }

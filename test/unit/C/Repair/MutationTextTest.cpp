@@ -1,6 +1,7 @@
 //===- MutationTextTest.cpp - Mutations as edits of C files ---------------===//
 
 #include "RandomC.h"
+#include "RandomSystems.h"
 
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Repair/RepairedText.h"
@@ -48,7 +49,7 @@ std::string traceOf(Interpreter &interpreter, const Program &program, const Inpu
 // A repaired text, read again, is the mutant.
 TEST(MutationText, MeansWhatTheMutantDoes) {
   size_t tried = 0;
-  for (uint32_t seed = 0; seed < 25; ++seed) {
+  for (uint32_t seed = 0; seed < systemsToTry(25); ++seed) {
     Parsed original(randomC(seed));
     ASSERT_TRUE(original.program) << "seed " << seed;
     std::vector<Mutation> mutations = collectMutations(*original.program, {3, {}});
@@ -73,7 +74,7 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
       ++tried;
     }
   }
-  EXPECT_GT(tried, 200U);
+  EXPECT_GT(tried, casesToSee(200));
 }
 
 // Its tree, too: parentheses are where they are needed, at each level, and for two changes at once.

@@ -1,6 +1,7 @@
 //===- BoundedCheckerTest.cpp - What bounded checks claim -----------------===//
 
 #include "RandomC.h"
+#include "RandomSystems.h"
 
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Run/BoundedChecker.h"
@@ -27,7 +28,7 @@ struct Verdicts {
 };
 
 /// A verdict at a small bound against runs that no bound cuts off.
-void compare(const std::string &text, uint32_t seed, Verdicts &verdicts) {
+void compareVerdicts(const std::string &text, uint32_t seed, Verdicts &verdicts) {
   CFrontend frontend;
   frontend.parseText(text, "random.c");
   const seq::Program *program = frontend.analyze(/*isMath=*/false);
@@ -64,10 +65,12 @@ TEST(BoundedCheckerTest, HoldsMeansForAllRuns) {
   Verdicts verdicts;
   RandomCOptions options;
   options.statements = 3;
-  for (uint32_t seed = 0; seed < 150 && !HasFatalFailure(); ++seed)
-    compare(randomC(seed, options), seed, verdicts);
+  for (uint32_t seed = 0; seed < systemsToTry(150) && !HasFatalFailure(); ++seed)
+    compareVerdicts(randomC(seed, options), seed, verdicts);
   // All three occur, or the comparison says nothing.
-  EXPECT_GT(verdicts.holds, 10U);
-  EXPECT_GT(verdicts.violated, 25U);
-  EXPECT_GT(verdicts.beyond, 2U);
+  EXPECT_GT(verdicts.holds, casesToSee(10));
+  EXPECT_GT(verdicts.violated, casesToSee(25));
+  if (isLongSuite()) {
+    EXPECT_GT(verdicts.beyond, 2U);
+  }
 }

@@ -1,6 +1,7 @@
 //===- UnwoundFormulaTest.cpp - The formula agrees with the interpreter ---===//
 
 #include "RandomC.h"
+#include "RandomSystems.h"
 #include "SequentialSketch.h"
 
 #include "tenon/C/Read/CFrontend.h"
@@ -35,7 +36,7 @@ public:
   bool isTrue(Term term) const { return value(term).scalar().numerator != 0; }
 
   /// What an execution takes, in order.
-  InputValues inputs(const Program &program) const {
+  InputValues inputs(const seq::Program &program) const {
     InputValues result(program.inputs.size());
     for (const InputInstance &instance : formula.inputs())
       if (isTrue(instance.reached))
@@ -68,7 +69,7 @@ private:
 unsigned errors = 0, finished = 0; ///< Outcomes seen.
 
 /// Some operators and constants replaced by others.
-Substitution randomMutants(Program &program, std::mt19937 &random) {
+Substitution randomMutants(seq::Program &program, std::mt19937 &random) {
   Substitution mutants;
   auto change = [&](ExprId site, auto edit) {
     ExprId replacement = program.cloneExpr(site);
@@ -110,14 +111,14 @@ Substitution randomMutants(Program &program, std::mt19937 &random) {
 void compare(const std::string &text, bool isMath, uint32_t seed) {
   CFrontend frontend;
   frontend.parseText(text, "random.c");
-  const Program *analyzed = frontend.analyze(isMath);
+  const seq::Program *analyzed = frontend.analyze(isMath);
   if (!analyzed) {
     std::string messages;
     llvm::raw_string_ostream os(messages);
     frontend.diagnosticEngine().print(os);
     FAIL() << messages << text;
   }
-  Program &program = frontend.program();
+  seq::Program &program = frontend.program();
   std::mt19937 random(seed);
   UnwindOptions options;
   options.bound = 1 + seed % 3;
@@ -158,17 +159,17 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
 
 TEST(UnwoundFormulaTest, AgreesWithTheInterpreterOnRandomPrograms) {
   errors = finished = 0;
-  for (uint32_t seed = 0; seed < 400 && !::testing::Test::HasFatalFailure(); ++seed)
+  for (uint32_t seed = 0; seed < systemsToTry(400) && !::testing::Test::HasFatalFailure(); ++seed)
     compare(randomC(seed), false, seed);
   // Both outcomes occur often, or the comparison says nothing.
-  EXPECT_GT(errors, 200U);
-  EXPECT_GT(finished, 100U);
+  EXPECT_GT(errors, casesToSee(200));
+  EXPECT_GT(finished, casesToSee(100));
 }
 
 TEST(UnwoundFormulaTest, AgreesOnMathematicalIntegers) {
   RandomCOptions options;
   options.hasBits = false;
-  for (uint32_t seed = 0; seed < 150 && !::testing::Test::HasFatalFailure(); ++seed)
+  for (uint32_t seed = 0; seed < systemsToTry(150) && !::testing::Test::HasFatalFailure(); ++seed)
     compare(randomC(seed, options), true, seed);
 }
 
@@ -213,7 +214,7 @@ TEST(UnwoundFormulaTest, HasAConstraintForEachAssignmentAndCondition) {
                      "  assert(y > z);\n"
                      "}\n",
                      "foo.c");
-  const Program *program = frontend.analyze(/*isMath=*/true);
+  const seq::Program *program = frontend.analyze(/*isMath=*/true);
   ASSERT_TRUE(program);
   UnwindOptions options;
   options.isNamed = [&](UnitId unit) { return !program->units[unit].isFixed; };
@@ -239,7 +240,7 @@ TEST(UnwoundFormulaTest, CopiesOfAUnitAreDefinitionsOfIt) {
       "int twice(int p) { return 2 * p; }\n"
       "int main() { int x = twice(nondet_int()), i; for (i = 0; i < x; i++) x = twice(i); assert(x); }\n",
       "copies.c");
-  const Program *program = frontend.analyze(/*isMath=*/false);
+  const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program);
   UnwindOptions options;
   options.bound = 3;
@@ -256,7 +257,7 @@ TEST(UnwoundFormulaTest, CopiesOfAUnitAreDefinitionsOfIt) {
 namespace {
 
 /// The node of an operator that there is once.
-ExprId siteOf(const Program &program, Op op) {
+ExprId siteOf(const seq::Program &program, Op op) {
   ExprId found = None;
   for (ExprId id = 0; id < program.exprs.size(); ++id)
     if (program.exprs[id].op == op) {
@@ -272,7 +273,7 @@ TEST(InterpreterTest, TakesInputsInOrderAndTellsWhatHappens) {
   CFrontend frontend;
   frontend.parseText(
       "int main() { int s = 0, i; for (i = 0; i < 3; i++) s += nondet_int(); assert(s != 60); return s; }", "inputs.c");
-  const Program *program = frontend.analyze(/*isMath=*/false);
+  const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program);
   Interpreter interpreter(*program);
   InputId input = program->exprs[siteOf(*program, Op::Input)].input;

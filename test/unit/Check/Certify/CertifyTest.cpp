@@ -138,12 +138,12 @@ TEST(Certify, AgreesWithTheCheckerOnRandomSystemsAndNotWithTheOppositeVerdict) {
     }
   }
   for (const Tally &tally : {progress, fairFormulas, formulas}) {
-    EXPECT_GT(tally.holds, 500u);
-    EXPECT_GT(tally.violated, 500u);
+    EXPECT_GT(tally.holds, casesToSee(500));
+    EXPECT_GT(tally.violated, casesToSee(500));
   }
   EXPECT_GT(progress.holds + progress.violated + fairFormulas.holds + fairFormulas.violated + formulas.holds +
                 formulas.violated,
-            5000u);
+            casesToSee(5000));
 }
 
 //===----------------------------------------------------------------------===//

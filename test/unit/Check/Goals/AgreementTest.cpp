@@ -181,7 +181,7 @@ TEST(Meaning, AllMethodsAgreeOnRandomTexts) {
     for (const char *verdict : {" holds", " violated"})
       EXPECT_GT(tally[std::string(question) + verdict], wanted / 40) << question << verdict;
   EXPECT_GT(tally["refuted by chance"], 50 * tally["missed by chance"]);
-  for (const auto &[what, count] : isLongRun() ? tally : Tally())
+  for (const auto &[what, count] : isSoakRun() ? tally : Tally())
     llvm::outs() << what << ": " << count << '\n';
 }
 

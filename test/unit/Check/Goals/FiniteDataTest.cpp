@@ -28,7 +28,7 @@ using namespace tenon::test;
 
 namespace {
 
-struct Tally {
+struct FiniteTally {
   unsigned holds = 0, violated = 0, deadlocked = 0, free = 0;
 };
 
@@ -77,7 +77,7 @@ SafetySearch searchComponents(ProgramSystem system) {
   return searchSafety(cantFail(lowerToNetwork(system, budget)), {}, budget);
 }
 
-void compareViolation(const ProgramSystem &system, const std::string &context, Tally &tally) {
+void compareViolation(const ProgramSystem &system, const std::string &context, FiniteTally &tally) {
   ProgramAnswer answer = certifiedAnswer(system, ReachabilityGoal::Violation, context);
   bool begins = false;
   SafetySearch search = searchWhole(system, begins);
@@ -90,7 +90,7 @@ void compareViolation(const ProgramSystem &system, const std::string &context, T
 }
 
 /// Deadlock, and ERROR in a component.
-void compareUnwatched(ProgramSystem system, const std::string &context, Tally &tally) {
+void compareUnwatched(ProgramSystem system, const std::string &context, FiniteTally &tally) {
   system.monitor.reset();
   SafetySearch search = searchComponents(system);
   ProgramAnswer deadlock = certifiedAnswer(system, ReachabilityGoal::Deadlock, context);
@@ -102,7 +102,7 @@ void compareUnwatched(ProgramSystem system, const std::string &context, Tally &t
 
 void compareRandomSystems(ConstraintReading reading, unsigned runs, uint64_t firstSeed) {
   runs = systemsToTry(runs);
-  Tally tally;
+  FiniteTally tally;
   unsigned compared = 0;
   for (uint64_t seed = firstSeed; compared < runs; ++seed) {
     RandomSystems random(seed);
@@ -120,13 +120,15 @@ void compareRandomSystems(ConstraintReading reading, unsigned runs, uint64_t fir
     if (testing::Test::HasFailure())
       return;
   }
-  for (unsigned count : {tally.holds, tally.violated, tally.deadlocked, tally.free})
-    EXPECT_GT(count, runs / 16);
+  if (isLongSuite()) {
+    for (unsigned count : {tally.holds, tally.violated, tally.deadlocked, tally.free})
+      EXPECT_GT(count, runs / 16);
+  }
   std::string figures = std::to_string(compared) + " systems: " + std::to_string(tally.holds) + " hold, " +
                         std::to_string(tally.violated) + " are violated; " + std::to_string(tally.free) +
                         " are free of deadlock, " + std::to_string(tally.deadlocked) + " are not";
   testing::Test::RecordProperty("figures", figures);
-  if (isLongRun())
+  if (isSoakRun())
     outs() << figures << '\n';
 }
 
@@ -226,7 +228,9 @@ TEST(FiniteData, ReductionsAgreeAboutThreads) {
       }
     }
   }
-  EXPECT_GT(std::min(smaller, violated), runs / 12);
+  if (isLongSuite()) {
+    EXPECT_GT(std::min(smaller, violated), runs / 12);
+  }
 }
 
 TEST(FiniteData, UrgentVerdictsAreThoseOfTransitionSystems) {

@@ -175,7 +175,9 @@ TEST(Protocols, AllEnginesAgree) {
     }
   }
   EXPECT_GT(seen[Verdict::Holds], seen[Verdict::Violated] / 4);
-  EXPECT_GT(seen[Verdict::Violated], seen[Verdict::Holds] / 10);
+  if (isLongSuite()) {
+    EXPECT_GT(seen[Verdict::Violated], seen[Verdict::Holds] / 10);
+  }
 }
 
 } // namespace

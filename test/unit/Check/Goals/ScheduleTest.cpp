@@ -137,14 +137,16 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
       }
     }
   });
-  std::shared_ptr<const EngineTable> standard = standardEngines();
-  for (const Turn &turn : standard->schedule().turns)
-    EXPECT_TRUE(turn.engine->input == Engine::Input::Programs || winners.contains(turn.engine->name.str()) ||
-                winnersOnPrograms.contains(turn.engine->name.str()))
-        << turn.engine->name.str();
-  EXPECT_TRUE(winners.contains("direct"));
-  for (const char *name : {"states", "saturation", "walk"})
-    EXPECT_TRUE(winnersOnPrograms.contains(name)) << name;
+  if (isLongSuite()) {
+    std::shared_ptr<const EngineTable> standard = standardEngines();
+    for (const Turn &turn : standard->schedule().turns)
+      EXPECT_TRUE(turn.engine->input == Engine::Input::Programs || winners.contains(turn.engine->name.str()) ||
+                  winnersOnPrograms.contains(turn.engine->name.str()))
+          << turn.engine->name.str();
+    EXPECT_TRUE(winners.contains("direct"));
+    for (const char *name : {"states", "saturation", "walk"})
+      EXPECT_TRUE(winnersOnPrograms.contains(name)) << name;
+  }
 }
 
 TEST(Schedule, NothingDependsOnTheJobs) {
@@ -166,7 +168,7 @@ TEST(Schedule, NothingDependsOnTheJobs) {
       }
     }
   });
-  EXPECT_GT(violated, 20U);
+  EXPECT_GT(violated, casesToSee(20));
 }
 
 /// It finds nothing, and ends after `needed` work in steps of a millisecond. It claims to know of `reachable` states.

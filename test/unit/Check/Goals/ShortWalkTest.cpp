@@ -18,7 +18,7 @@ using namespace tenon::test;
 namespace {
 
 /// Each has a system S, and a deadlock unless it has a property P. They are about as large as a test can search.
-constexpr const char *Families[] = {
+constexpr const char *WalkedFamilies[] = {
     R"(PHIL = (think -> left.get -> right.get -> eat -> left.put -> right.put -> PHIL).
        FORK = (get -> put -> FORK).
        ||S = forall [i:0..8] (p[i]:PHIL || {p[i].left, p[(i+1)%9].right}::FORK).)",
@@ -68,7 +68,7 @@ std::vector<std::string> traceOf(LoweredText &text, llvm::StringRef method, uint
 }
 
 TEST(ShortWalk, IsNearlyShortest) {
-  for (const char *source : Families) {
+  for (const char *source : WalkedFamilies) {
     SCOPED_TRACE(source);
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
@@ -80,13 +80,13 @@ TEST(ShortWalk, IsNearlyShortest) {
     llvm::sort(lengths);
     EXPECT_GE(lengths.front(), shortest);
     EXPECT_LE(lengths[1], shortest * 6 / 5);
-    if (isLongRun())
+    if (isSoakRun())
       llvm::outs() << "shortest " << shortest << ", median " << lengths[1] << '\n';
   }
 }
 
 TEST(ShortWalk, DependsOnlyOnTheSeed) {
-  LoweredText text(Families[0]);
+  LoweredText text(WalkedFamilies[0]);
   EXPECT_EQ(traceOf(text, "walk", 7), traceOf(text, "walk", 7));
   Network network = text.network("S").value();
   auto stepsWith = [&](uint64_t seed) { return searchByWalks(network, {}, {seed}, Budget()).counts.steps; };
@@ -120,7 +120,7 @@ TEST(ShortWalk, AgreesWithTheSearchOnRandomPrograms) {
     EXPECT_GE(run->steps.size(), expected.run->steps.size());
     longer += run->steps.size() > expected.run->steps.size();
   }
-  EXPECT_GT(found, 100U);
+  EXPECT_GT(found, casesToSee(100));
   EXPECT_GT(found, 20 * (missed + longer));
 }
 
@@ -150,7 +150,7 @@ TEST(SteeredWalk, AgreesWithTheSearchOnRandomPrograms) {
     std::optional<ProgramRun> run = walks.steps().runAlong(*fault, budget);
     EXPECT_TRUE(run && replays(*run, isDeadlock));
   }
-  EXPECT_GT(found, 75U);
+  EXPECT_GT(found, casesToSee(75));
   EXPECT_GT(found, 20 * missed);
 }
 

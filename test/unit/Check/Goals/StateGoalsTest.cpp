@@ -193,10 +193,12 @@ TEST(StateGoals, AllMethodsAgreeWithAnEnumeration) {
     StateGoalComparison(source, condition, tally).run();
     ASSERT_FALSE(HasFailure()) << "// model " << seed << "\n" << source;
   }
-  for (const char *goal : {"0", "1", "2", "3"})
-    for (const char *verdict : {" holds", " violated"})
-      EXPECT_GT(tally[std::string(goal) + verdict], wanted / 20) << goal << verdict;
-  for (const auto &[what, count] : isLongRun() ? tally : decltype(tally)())
+  if (isLongSuite()) {
+    for (const char *goal : {"0", "1", "2", "3"})
+      for (const char *verdict : {" holds", " violated"})
+        EXPECT_GT(tally[std::string(goal) + verdict], wanted / 20) << goal << verdict;
+  }
+  for (const auto &[what, count] : isSoakRun() ? tally : decltype(tally)())
     llvm::outs() << what << ": " << count << '\n';
 }
 

@@ -62,7 +62,7 @@ std::map<Verdict, uint64_t> compareRaces(std::string (*write)(uint64_t), uint64_
       EXPECT_TRUE(text.ok()) << text.diagnostics();
     }
   }
-  if (isLongRun())
+  if (isSoakRun())
     llvm::outs() << verdicts[Verdict::Violated] << " models have a race, and " << verdicts[Verdict::Holds]
                  << " have none\n";
   return verdicts;

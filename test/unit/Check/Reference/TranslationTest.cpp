@@ -37,7 +37,7 @@ std::optional<BehaviorComparison> compareAll(LoweredText &text) {
 
 void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDeclined = 0) {
   uint64_t complete = 0, partial = 0, refused = 0, declined = 0;
-  // With this variable, several processes can share a long run.
+  // With this variable, several processes can share a soak run.
   const char *firstSeed = std::getenv("TENON_FIRST_SEED");
   for (uint64_t seed = firstSeed ? std::stoull(firstSeed) : 0; complete < wanted; ++seed) {
     std::string source = write(seed);
@@ -45,13 +45,13 @@ void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDe
     std::optional<BehaviorComparison> comparison = compareAll(text);
     if (comparison && comparison->isDeclined && ++declined <= maxDeclined)
       continue;
-    if (!comparison && isLongRun())
+    if (!comparison && isSoakRun())
       llvm::errs() << "seed " << seed << " is refused:\n" << text.diagnostics();
     ++(!comparison ? refused : comparison->isComplete ? complete : partial);
     EXPECT_EQ(comparison ? comparison->difference : "", "") << "seed " << seed << ":\n" << source;
     ASSERT_LT(partial + refused, wanted) << "most models are to be compared in full";
   }
-  if (isLongRun())
+  if (isSoakRun())
     llvm::outs() << complete << " models agree in all runs, " << partial << " in their short runs; " << refused
                  << " were refused, and " << declined << " declined\n";
 }
@@ -60,7 +60,7 @@ TEST(Translation, HasTheRunsOfTheInterpreter) {
   compareRuns(randomSource, systemsToTry(400));
 }
 
-/// Only long runs come to such models.
+/// Only soak runs come to such models.
 TEST(Translation, HasTheRunsOfRareCombinations) {
   for (std::string components : {
            "component A { choose [k:0..1] if (forall [q:1..0] (k == q)) a; } component B { b; }",
@@ -141,7 +141,7 @@ TEST(Translation, HasTheRunsOfWideData) {
 }
 
 TEST(Translation, HasTheRunsOfCompositions) {
-  compareRuns(randomComposition, systemsToTry(400), /*maxDeclined=*/systemsToTry(400) / 50);
+  compareRuns(randomComposition, systemsToTry(400), /*maxDeclined=*/llvm::divideCeil(systemsToTry(400), 50));
 }
 
 TEST(Translation, HasCertifiedLivenessOfProtocols) {

@@ -74,7 +74,7 @@ TEST(Animation, FollowsEveryCounterexample) {
     if (HasFatalFailure())
       return;
   }
-  EXPECT_GT(data.followed, 30U);
-  EXPECT_GT(data.withValues, 10U);
-  EXPECT_GT(explicitly.followed, 30U);
+  EXPECT_GT(data.followed, casesToSee(30));
+  EXPECT_GT(data.withValues, casesToSee(10));
+  EXPECT_GT(explicitly.followed, casesToSee(30));
 }

@@ -124,5 +124,5 @@ TEST(ConcreteStates, ReachThePlacesOfTheInterpreter) {
     EXPECT_TRUE(reached == expected);
     ++compared;
   }
-  EXPECT_GT(compared, 5U);
+  EXPECT_GT(compared, casesToSee(5));
 }

@@ -166,7 +166,7 @@ Tally compareReductionsOn(std::string (*generate)(RandomSystems &), unsigned run
     else
       ADD_FAILURE() << text.diagnostics();
   }
-  if (isLongRun())
+  if (isSoakRun())
     llvm::outs() << tally.found << " faults, " << tally.absent << " proofs; " << tally.symmetric << " symmetric, "
                  << tally.asymmetric << " not; " << tally.persistent << " with persistent sets, " << tally.calls
                  << " with private calls\n";
@@ -176,8 +176,10 @@ Tally compareReductionsOn(std::string (*generate)(RandomSystems &), unsigned run
 TEST(CompiledSteps, SymmetryKeepsTheVerdictsOfEqualThreads) {
   unsigned runs = systemsToTry(120);
   Tally tally = compareReductionsOn(randomEqualThreads, runs);
-  EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric, tally.calls}),
-            runs / 10);
+  if (isLongSuite()) {
+    EXPECT_GT(std::min({tally.found, tally.absent, tally.smaller, tally.symmetric, tally.asymmetric, tally.calls}),
+              runs / 10);
+  }
 }
 
 /// Identities in types that are too wide for a case for each value. `@` is the thread's own, and 255 is nobody's.

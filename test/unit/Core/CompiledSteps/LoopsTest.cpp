@@ -1,6 +1,7 @@
 //===- LoopsTest.cpp - Loops against their copies -------------------------===//
 
 #include "RandomLoops.h"
+#include "RandomSystems.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/ChosenMoves.h"
@@ -108,7 +109,7 @@ size_t placeCountOf(const ProgramSystem &system) {
 } // namespace
 
 TEST(Loops, HaveTheSuccessorsOfTheirCopies) {
-  for (unsigned seed = 0; seed < 200 && !HasFailure(); ++seed) {
+  for (unsigned seed = 0; seed < systemsToTry(200) && !HasFailure(); ++seed) {
     RandomLoops random(seed, seed % 20 == 0 ? 21 : 3);
     compare(Wanderer(random.system, 0), Wanderer(copiesOf(random.system), 0), seed);
   }
@@ -116,17 +117,17 @@ TEST(Loops, HaveTheSuccessorsOfTheirCopies) {
 
 TEST(Loops, FindTheSameInListsAsInBits) {
   unsigned compared = 0;
-  for (unsigned seed = 0; seed < 40 && !HasFailure(); ++seed) {
+  for (unsigned seed = 0; seed < systemsToTry(40) && !HasFailure(); ++seed) {
     RandomLoops random(seed, 100);
     ASSERT_TRUE(Wanderer(random.system, 6).steps.hasLists());
     compared += compare(Wanderer(random.system, 6), Wanderer(random.system, 0), seed);
   }
-  EXPECT_GT(compared, 200U);
+  EXPECT_GT(compared, casesToSee(200));
 }
 
 TEST(Loops, HaveTheFaultsOfTheirCopies) {
   unsigned faults = 0;
-  for (unsigned seed = 0; seed < 100; ++seed) {
+  for (unsigned seed = 0; seed < systemsToTry(100); ++seed) {
     RandomLoops random(seed, 2);
     // In a state of one word, a plan with copies would always search these.
     random.system.variables.emplace_back().sort = Sort::array(Sort::boolean(), 64);
@@ -148,11 +149,11 @@ TEST(Loops, HaveTheFaultsOfTheirCopies) {
       }
     }
   }
-  EXPECT_GT(faults, 50U);
+  EXPECT_GT(faults, casesToSee(50));
 }
 
 TEST(Loops, ComputeOverRowsWhatTheInterpreterDoes) {
-  for (unsigned seed = 0; seed < 500; ++seed) {
+  for (unsigned seed = 0; seed < systemsToTry(500); ++seed) {
     RandomLoops random(seed, 5);
     RowEvaluator machine(random.system.variables);
     std::vector<DataValue> values = random.valuation();

@@ -189,7 +189,7 @@ TEST(Synthesis, RemediesHelpAndVoidThePlay) {
         ++helped;
       }
   }
-  EXPECT_GT(helped, 50U);
+  EXPECT_GT(helped, casesToSee(50));
 }
 
 } // namespace

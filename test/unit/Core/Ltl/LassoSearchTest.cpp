@@ -184,7 +184,7 @@ TEST(LassoSearch, AgreesWithSampledRuns) {
     if (HasFailure())
       return;
   }
-  EXPECT_GT(violatedFairly, 200u);
+  EXPECT_GT(violatedFairly, casesToSee(200));
   EXPECT_GT(violatedUnfairly, violatedFairly);
   // A sample that does not see a violation proves nothing, but most do.
   EXPECT_LT(missed, systemsToTry(2000) * 3 / 100);

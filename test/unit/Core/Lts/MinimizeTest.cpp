@@ -15,7 +15,7 @@ using namespace tenon::test;
 namespace {
 
 /// Builds an LTS from triples; target -1 is ERROR.
-Lts make(unsigned states, const std::vector<std::tuple<unsigned, std::string, int>> &edges, int end = -1) {
+Lts ltsWithEdges(unsigned states, const std::vector<std::tuple<unsigned, std::string, int>> &edges, int end = -1) {
   auto table = std::make_shared<LabelTable>();
   LtsBuilder builder(table);
   builder.reserveStates(states);
@@ -42,10 +42,10 @@ Partition partitionBy(const Lts &lts, Equivalence equivalence) {
   }
 }
 
-constexpr Equivalence Bisimilarities[] = {Equivalence::Strong, Equivalence::Branching, Equivalence::Weak};
+constexpr Equivalence MinimizedUnder[] = {Equivalence::Strong, Equivalence::Branching, Equivalence::Weak};
 
 /// A few shapes, so that every feature appears in many combinations.
-RandomLtsOptions shape(unsigned seed) {
+RandomLtsOptions shapeToMinimize(unsigned seed) {
   RandomLtsOptions options;
   options.maxStates = 2 + seed % 9;
   options.density = seed % 3 == 0 ? 1.2 : 2.0;
@@ -98,8 +98,8 @@ void expectMinimal(const Lts &lts, Equivalence equivalence) {
 TEST(Minimize, PartitionsAgreeWithTheDefinition) {
   for (unsigned seed = 0; seed < systemsToTry(3000); ++seed) {
     RandomSystems random(seed);
-    Lts lts = random.lts(shape(seed));
-    for (Equivalence equivalence : Bisimilarities)
+    Lts lts = random.lts(shapeToMinimize(seed));
+    for (Equivalence equivalence : MinimizedUnder)
       ASSERT_NO_FATAL_FAILURE(expectExactPartition(lts, equivalence)) << "seed " << seed;
   }
 }
@@ -109,7 +109,7 @@ TEST(Minimize, ValmarisAlgorithmAgreesWithTheDefinition) {
   Budget budget;
   for (unsigned seed = 0; seed < systemsToTry(5000); ++seed) {
     RandomSystems random(seed + 15000);
-    RandomLtsOptions options = shape(seed);
+    RandomLtsOptions options = shapeToMinimize(seed);
     options.maxStates = 4 + seed % 12;
     Lts lts = random.lts(options);
     auto related = NaiveSystem(lts).bisimilarity(Equivalence::Strong);
@@ -144,21 +144,21 @@ TEST(Minimize, AHubOverAChain) {
     edges.emplace_back(0, "pick", s);
     edges.emplace_back(s, "step", s + 1 < Length ? s + 1 : -1);
   }
-  EXPECT_EQ(strongBisimulation(make(Length, edges)).blockCount, Length);
+  EXPECT_EQ(strongBisimulation(ltsWithEdges(Length, edges)).blockCount, Length);
   // A second, equal chain.
   for (unsigned s = 1; s < Length; ++s) {
     edges.emplace_back(0, "pick", Length + s);
     edges.emplace_back(Length + s, "step", s + 1 < Length ? Length + s + 1 : -1);
   }
   edges.emplace_back(Length, "step", 1);
-  EXPECT_EQ(strongBisimulation(make(2 * Length, edges)).blockCount, Length + 1);
+  EXPECT_EQ(strongBisimulation(ltsWithEdges(2 * Length, edges)).blockCount, Length + 1);
 }
 
 TEST(Minimize, ResultsAreRelatedMinimalAndStable) {
   for (unsigned seed = 0; seed < systemsToTry(3000); ++seed) {
     RandomSystems random(seed + 10000);
-    Lts lts = random.lts(shape(seed));
-    for (Equivalence equivalence : Bisimilarities)
+    Lts lts = random.lts(shapeToMinimize(seed));
+    for (Equivalence equivalence : MinimizedUnder)
       ASSERT_NO_FATAL_FAILURE(expectMinimal(lts, equivalence)) << "seed " << seed;
   }
 }
@@ -167,14 +167,14 @@ TEST(Minimize, ResultsAreRelatedMinimalAndStable) {
 TEST(Minimize, SilentSystems) {
   for (unsigned seed = 0; seed < systemsToTry(600); ++seed) {
     RandomSystems random(seed + 20000);
-    RandomLtsOptions options = shape(seed);
+    RandomLtsOptions options = shapeToMinimize(seed);
     options.minStates = 8;
     options.maxStates = 14;
     options.maxLabels = 2;
     options.density = 1.3;
     options.tauShare = 0.75;
     Lts lts = random.lts(options);
-    for (Equivalence equivalence : Bisimilarities) {
+    for (Equivalence equivalence : MinimizedUnder) {
       ASSERT_NO_FATAL_FAILURE(expectExactPartition(lts, equivalence)) << "seed " << seed;
       ASSERT_NO_FATAL_FAILURE(expectMinimal(lts, equivalence)) << "seed " << seed;
     }
@@ -184,7 +184,7 @@ TEST(Minimize, SilentSystems) {
 TEST(Minimize, WeakKeepsNoImpliedTransition) {
   for (unsigned seed = 0; seed < systemsToTry(1500); ++seed) {
     RandomSystems random(seed + 30000);
-    RandomLtsOptions options = shape(seed);
+    RandomLtsOptions options = shapeToMinimize(seed);
     options.maxStates = 5;
     Lts small = minimal(random.lts(options), Equivalence::Weak);
     // Without any one of its transitions it has fewer weak transitions.
@@ -210,7 +210,7 @@ TEST(Minimize, WeakKeepsNoImpliedTransition) {
 TEST(Minimize, TraceIsDeterministicAndHasTheSameTraces) {
   for (unsigned seed = 0; seed < systemsToTry(3000); ++seed) {
     RandomSystems random(seed + 40000);
-    Lts lts = random.lts(shape(seed));
+    Lts lts = random.lts(shapeToMinimize(seed));
     Lts small = minimal(lts, Equivalence::Trace);
     std::string context = "seed " + std::to_string(seed) + " " + describe(lts) + "\n  is " + describe(small);
     ASSERT_TRUE(NaiveSystem(lts, small).traceEquivalent()) << context;
@@ -223,7 +223,7 @@ TEST(Minimize, TraceIsDeterministicAndHasTheSameTraces) {
 
 RC_GTEST_PROP(Minimize, EveryShapeThatShrinks, ()) {
   Lts lts = *arbitraryLts();
-  for (Equivalence equivalence : Bisimilarities) {
+  for (Equivalence equivalence : MinimizedUnder) {
     auto related = NaiveSystem(lts).bisimilarity(equivalence);
     Partition partition = partitionBy(lts, equivalence);
     for (StateId s = 0; s < lts.stateCount(); ++s)
@@ -233,48 +233,50 @@ RC_GTEST_PROP(Minimize, EveryShapeThatShrinks, ()) {
 }
 
 TEST(Minimize, ErrorBehindASilentStep) {
-  Lts lts = make(2, {{0, "a", 1}, {0, "b", 0}, {1, "tau", -1}});
-  Lts expected = make(1, {{0, "a", -1}, {0, "b", 0}});
+  Lts lts = ltsWithEdges(2, {{0, "a", 1}, {0, "b", 0}, {1, "tau", -1}});
+  Lts expected = ltsWithEdges(1, {{0, "a", -1}, {0, "b", 0}});
   EXPECT_TRUE(identical(minimal(lts, Equivalence::Weak), expected)) << describe(minimal(lts, Equivalence::Weak));
   EXPECT_TRUE(identical(minimal(lts, Equivalence::Branching), expected));
   EXPECT_TRUE(identical(minimal(lts, Equivalence::Strong), lts));
 }
 
 TEST(Minimize, ErrorAtOnceStaysASilentStep) {
-  Lts lts = make(1, {{0, "tau", -1}});
+  Lts lts = ltsWithEdges(1, {{0, "tau", -1}});
   for (Equivalence equivalence : {Equivalence::Strong, Equivalence::Branching, Equivalence::Weak, Equivalence::Trace})
     EXPECT_TRUE(identical(minimal(lts, equivalence), lts)) << equivalenceName(equivalence).str();
-  EXPECT_TRUE(identical(minimal(make(3, {{0, "tau", 1}, {1, "tau", 2}, {2, "tau", -1}}), Equivalence::Weak), lts));
+  EXPECT_TRUE(
+      identical(minimal(ltsWithEdges(3, {{0, "tau", 1}, {1, "tau", 2}, {2, "tau", -1}}), Equivalence::Weak), lts));
 }
 
 TEST(Minimize, ASilentChoiceOfErrorIsKept) {
-  Lts lts = make(1, {{0, "tau", -1}, {0, "a", 0}});
-  for (Equivalence equivalence : Bisimilarities)
+  Lts lts = ltsWithEdges(1, {{0, "tau", -1}, {0, "a", 0}});
+  for (Equivalence equivalence : MinimizedUnder)
     EXPECT_TRUE(identical(minimal(lts, equivalence), lts));
 }
 
 TEST(Minimize, DivergenceIsNotObserved) {
-  EXPECT_TRUE(identical(minimal(make(1, {{0, "tau", 0}}), Equivalence::Weak), make(1, {})));
-  EXPECT_TRUE(identical(minimal(make(2, {{0, "tau", 1}, {1, "tau", 0}}), Equivalence::Branching), make(1, {})));
+  EXPECT_TRUE(identical(minimal(ltsWithEdges(1, {{0, "tau", 0}}), Equivalence::Weak), ltsWithEdges(1, {})));
+  EXPECT_TRUE(
+      identical(minimal(ltsWithEdges(2, {{0, "tau", 1}, {1, "tau", 0}}), Equivalence::Branching), ltsWithEdges(1, {})));
 }
 
 TEST(Minimize, EndDiffersFromStop) {
-  Lts lts = make(3, {{0, "a", 1}, {0, "b", 2}}, 1);
-  for (Equivalence equivalence : Bisimilarities)
+  Lts lts = ltsWithEdges(3, {{0, "a", 1}, {0, "b", 2}}, 1);
+  for (Equivalence equivalence : MinimizedUnder)
     EXPECT_TRUE(identical(minimal(lts, equivalence), lts));
-  EXPECT_EQ(minimal(make(3, {{0, "a", 1}, {0, "b", 2}}), Equivalence::Strong).stateCount(), 2u);
+  EXPECT_EQ(minimal(ltsWithEdges(3, {{0, "a", 1}, {0, "b", 2}}), Equivalence::Strong).stateCount(), 2u);
 }
 
 TEST(Minimize, MilnersTauLaws) {
   // a.(b + tau.c) + a.c = a.(b + tau.c) holds weakly, not for branching.
-  Lts withChoice = make(4, {{0, "a", 1}, {1, "b", 3}, {1, "tau", 2}, {2, "c", 3}, {0, "a", 2}});
-  Lts without = make(4, {{0, "a", 1}, {1, "b", 3}, {1, "tau", 2}, {2, "c", 3}});
+  Lts withChoice = ltsWithEdges(4, {{0, "a", 1}, {1, "b", 3}, {1, "tau", 2}, {2, "c", 3}, {0, "a", 2}});
+  Lts without = ltsWithEdges(4, {{0, "a", 1}, {1, "b", 3}, {1, "tau", 2}, {2, "c", 3}});
   EXPECT_TRUE(identical(minimal(withChoice, Equivalence::Weak), without));
   EXPECT_TRUE(identical(minimal(withChoice, Equivalence::Branching), withChoice));
 }
 
 TEST(Minimize, TerminationSurvivesDeterminizationOnlyAlone) {
-  Lts lts = make(4, {{0, "a", 1}, {0, "a", 2}, {2, "b", 1}}, 1);
+  Lts lts = ltsWithEdges(4, {{0, "a", 1}, {0, "a", 2}, {2, "b", 1}}, 1);
   Lts small = minimal(lts, Equivalence::Trace);
   EXPECT_EQ(small.stateCount(), 3u);
   EXPECT_EQ(small.end(), std::optional<StateId>(2));
@@ -286,8 +288,8 @@ TEST(Minimize, ABudgetEndsIt) {
   std::vector<std::tuple<unsigned, std::string, int>> edges;
   for (unsigned s = 0; s < 20000; ++s)
     edges.emplace_back(s, s % 3 ? "a" : "tau", s % 7 ? s / 2 : s + 1);
-  Lts lts = make(20001, edges);
-  for (Equivalence equivalence : Bisimilarities) {
+  Lts lts = ltsWithEdges(20001, edges);
+  for (Equivalence equivalence : MinimizedUnder) {
     llvm::Expected<Lts> result = minimized(lts, equivalence, budget);
     ASSERT_FALSE(bool(result));
     EXPECT_NE(llvm::toString(result.takeError()).find("interrupted"), std::string::npos);

@@ -110,8 +110,8 @@ TEST(Relations, BisimilaritiesAgreeWithTheDefinitionAndFormulasHold) {
       ASSERT_FALSE(checker.holds(result.formula, both.initial(1))) << context << "\n  " << result.formula;
     }
   }
-  EXPECT_GT(different, 2000u);
-  EXPECT_GT(same, 2000u);
+  EXPECT_GT(different, casesToSee(2000));
+  EXPECT_GT(same, casesToSee(2000));
 }
 
 TEST(Relations, TraceEquivalenceAgreesWithSubsets) {
@@ -157,7 +157,7 @@ TEST(Relations, TraceEquivalenceAgreesWithSubsets) {
       }
     }
   }
-  EXPECT_GT(different, 1000u);
+  EXPECT_GT(different, casesToSee(1000));
 }
 
 TEST(Relations, Hierarchy) {
@@ -262,8 +262,8 @@ TEST(Relations, RefinementAgreesWithTheDefinition) {
       ASSERT_TRUE(at.count(l.error())) << context;
     }
   }
-  EXPECT_GT(holds, 1000u);
-  EXPECT_GT(fails, 500u);
+  EXPECT_GT(holds, casesToSee(1000));
+  EXPECT_GT(fails, casesToSee(500));
 }
 
 RC_GTEST_PROP(Relations, RefinementBothWaysIsTraceEquivalence, ()) {

@@ -13,7 +13,7 @@
 namespace tenon::test {
 namespace {
 
-RandomLtsOptions shape(uint64_t seed) {
+RandomLtsOptions simulatedShape(uint64_t seed) {
   RandomLtsOptions options;
   options.maxStates = 2 + seed % 7;
   options.maxLabels = 1 + seed % 3;
@@ -51,7 +51,7 @@ TEST(Simulation, preorderIsTheGreatestSimulation) {
   Budget budget;
   for (uint64_t seed = 0; seed < systemsToTry(1500); ++seed) {
     RandomSystems random(seed);
-    RandomLtsOptions options = shape(seed);
+    RandomLtsOptions options = simulatedShape(seed);
     options.maxStates *= 2;
     Lts lts = random.lts(options);
     SimulationPreorder preorder = llvm::cantFail(simulationPreorder(lts, budget));
@@ -71,7 +71,7 @@ TEST(Simulation, minimizationIsEquivalentAndMinimal) {
   size_t smaller = 0;
   for (uint64_t seed = 0; seed < systemsToTry(1000); ++seed) {
     RandomSystems random(seed);
-    RandomLtsOptions options = shape(seed);
+    RandomLtsOptions options = simulatedShape(seed);
     options.maxStates *= 2;
     Lts lts = random.lts(options);
     Lts minimal = llvm::cantFail(minimizedBySimulation(lts, budget));
@@ -86,14 +86,14 @@ TEST(Simulation, minimizationIsEquivalentAndMinimal) {
     EXPECT_LE(minimal.stateCount(), strong.stateCount());
     smaller += minimal.stateCount() < strong.stateCount() || minimal.transitionCount() < strong.transitionCount();
   }
-  EXPECT_GT(smaller, 50U);
+  EXPECT_GT(smaller, casesToSee(50));
 }
 
 /// A random system, and another that is like it: random pairs are rarely simulated.
-std::pair<Lts, Lts> randomPair(RandomSystems &random, uint64_t seed) {
-  Lts left = random.lts(shape(seed), "L");
+std::pair<Lts, Lts> pairToSimulate(RandomSystems &random, uint64_t seed) {
+  Lts left = random.lts(simulatedShape(seed), "L");
   if (seed % 3 == 0)
-    return {left, random.lts(shape(seed), "R")};
+    return {left, random.lts(simulatedShape(seed), "R")};
   LtsBuilder builder(left.alphabet().table());
   builder.reserveStates(left.stateCount());
   if (left.end())
@@ -116,7 +116,7 @@ TEST(Simulation, searchAgreesWithTheDefinition) {
   size_t simulated = 0, refuted = 0;
   for (uint64_t seed = 0; seed < systemsToTry(4000); ++seed) {
     RandomSystems random(seed);
-    auto [left, right] = randomPair(random, seed);
+    auto [left, right] = pairToSimulate(random, seed);
     SimulationOptions options{seed % 5 < 2, seed % 7 < 3};
     SimulationSearch search = searchSimulation(std::make_shared<const Lts>(left), right, options, budget);
     EXPECT_EQ(search.simulated, *certifySimulation(left, right, options, budget)) << seed;
@@ -125,8 +125,8 @@ TEST(Simulation, searchAgreesWithTheDefinition) {
                                                                                     << describe(left) << '\n'
                                                                                     << describe(right);
   }
-  EXPECT_GT(simulated, 500U);
-  EXPECT_GT(refuted, 500U);
+  EXPECT_GT(simulated, casesToSee(500));
+  EXPECT_GT(refuted, casesToSee(500));
 }
 
 TEST(Simulation, networksAreNotComposed) {
@@ -134,10 +134,10 @@ TEST(Simulation, networksAreNotComposed) {
   for (uint64_t seed = 0; seed < systemsToTry(1000); ++seed) {
     RandomSystems random(seed);
     RandomNetworkOptions shapeOfNetwork;
-    shapeOfNetwork.component = shape(seed);
+    shapeOfNetwork.component = simulatedShape(seed);
     Network network = random.network(shapeOfNetwork);
     Lts whole = llvm::cantFail(compose(network, budget));
-    Lts right = random.chance(0.5) ? whole : random.lts(shape(seed), "R");
+    Lts right = random.chance(0.5) ? whole : random.lts(simulatedShape(seed), "R");
     SimulationOptions options{seed % 2 == 0, seed % 3 == 0};
     SimulationSearch search = searchSimulation(network, right, options, budget);
     EXPECT_EQ(search.simulated, *certifySimulation(whole, right, options, budget)) << seed;

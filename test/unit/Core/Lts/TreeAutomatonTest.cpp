@@ -139,7 +139,7 @@ TEST(TreeAutomata, languageOfAnLts) {
     ASSERT_EQ(smallest.has_value(), expected.has_value()) << seed;
     EXPECT_EQ(tree.store.letterCount(smallest.value_or(0)), tree.store.letterCount(expected.value_or(0))) << seed;
   }
-  EXPECT_GT(members, 3000U);
+  EXPECT_GT(members, casesToSee(3000));
 }
 
 } // namespace

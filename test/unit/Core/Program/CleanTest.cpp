@@ -72,10 +72,10 @@ TEST(Clean, ChangesNoBehavior) {
     ++compared;
     ASSERT_EQ(expected, behaviorOf(after, 1000)) << "seed " << seed << "\n" << example.describe();
   }
-  EXPECT_GT(compared, 150U);
-  EXPECT_GT(removedLocations, 50U);
-  EXPECT_GT(removedTransitions, 50U);
-  EXPECT_GT(removedConditions, 50U);
+  EXPECT_GT(compared, casesToSee(150));
+  EXPECT_GT(removedLocations, casesToSee(50));
+  EXPECT_GT(removedTransitions, casesToSee(50));
+  EXPECT_GT(removedConditions, casesToSee(50));
 }
 
 TEST(Clean, DecidesByRanges) {

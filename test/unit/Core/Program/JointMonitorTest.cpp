@@ -68,8 +68,8 @@ TEST(JointMonitor, ViolatesWhereOneOfItsPartsDoes) {
     system.monitor.reset();
     EXPECT_EQ(joint.deadlocks, faultsOf(system, {}).deadlocks);
   }
-  EXPECT_GT(held, 30U);
-  EXPECT_GT(onlyOne, 10U);
+  EXPECT_GT(held, casesToSee(30));
+  EXPECT_GT(onlyOne, casesToSee(10));
 }
 
 } // namespace

@@ -78,8 +78,8 @@ TEST(ProgramSystem, StepsAreThoseOfTheDefinitions) {
     }
   }
   // The random systems are worth trying.
-  EXPECT_GT(violated, 100U);
+  EXPECT_GT(violated, casesToSee(100));
   EXPECT_LT(violated, test::systemsToTry(400) * 7 / 8);
   for (unsigned count : stepKinds)
-    EXPECT_GT(count, 1000U);
+    EXPECT_GT(count, casesToSee(1000));
 }

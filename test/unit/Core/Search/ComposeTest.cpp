@@ -22,7 +22,7 @@ std::vector<std::string> labelsOf(const Network &network, const Trace &trace) {
   return result;
 }
 
-std::string describe(const Network &network) {
+std::string describeNetwork(const Network &network) {
   std::string text;
   for (const Component &c : network.components)
     text += test::describe(*c.lts) + "\n";
@@ -35,7 +35,7 @@ std::string describe(const Network &network) {
 
 /// The traces, verdicts and culprits of one network against the reference.
 void checkAgainstReference(const Network &network) {
-  SCOPED_TRACE(describe(network));
+  SCOPED_TRACE(describeNetwork(network));
   NaiveComposition naive(network);
   auto error = naive.leastTrace(true), deadlock = naive.leastTrace(false);
 

@@ -76,5 +76,5 @@ TEST(ComposedStates, AreThoseOfTheInterpreter) {
       EXPECT_FALSE(less->has_value()) << "seed " << seed;
     }
   }
-  EXPECT_GT(states, 3000u) << "the systems are worth looking at";
+  EXPECT_GT(states, casesToSee(3000)) << "the systems are worth looking at";
 }

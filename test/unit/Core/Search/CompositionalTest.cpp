@@ -11,7 +11,7 @@
 
 using namespace tenon;
 using namespace tenon::test;
-using detail::Strategy;
+using tenon::detail::Strategy;
 
 namespace {
 
@@ -20,7 +20,7 @@ SafetySearch compositional(const Network &network, const SafetyOptions &options 
   return llvm::cantFail(searchCompositional(network, options, Budget(), statistics));
 }
 
-std::string describe(const Network &network) {
+std::string describeComponents(const Network &network) {
   std::string text;
   for (const Component &c : network.components)
     text += test::describe(*c.lts) + "\n";
@@ -40,8 +40,8 @@ std::vector<Strategy> singleStrategies() {
 
 SafetySearch compositional(const Network &network, const SafetyOptions &options, llvm::ArrayRef<Strategy> strategies,
                            CompositionalStatistics *statistics = nullptr) {
-  return detail::searchCompositional(network, options, {options.wantDeadlock, options.wantError}, strategies, Budget(),
-                                     statistics);
+  return tenon::detail::searchCompositional(network, options, {options.wantDeadlock, options.wantError}, strategies,
+                                            Budget(), statistics);
 }
 
 /// Takes the very transitions that the steps name, and fails the test if the network has no such step.
@@ -153,7 +153,7 @@ TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
   uint64_t runs = systemsToTry(200);
   for (uint64_t seed = 0; seed < runs; ++seed)
     for (const Network &network : randomNetworks(seed, /*withError=*/true)) {
-      SCOPED_TRACE(describe(network));
+      SCOPED_TRACE(describeComponents(network));
       SafetySearch expected = searchSafety(network, {}, Budget());
       for (size_t i = 0; i < strategies.size(); ++i) {
         checkAgainstSearch(network, expected, strategies[i], coverage[i]);
@@ -172,7 +172,7 @@ TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
 /// become a run of the network.
 void checkProjection(const Network &network, llvm::ArrayRef<LabelId> seen, Strategy strategy, uint64_t &lifted) {
   Budget budget;
-  ProjectedNetwork projection = detail::project(network, seen, 0, strategy, budget);
+  ProjectedNetwork projection = tenon::detail::project(network, seen, 0, strategy, budget);
   ASSERT_EQ(projection.limit, Budget::Limit::None);
   if (!network.restRule().isPossible()) {
     Lts whole = mapLabels(llvm::cantFail(compose(network, budget)), [&](LabelId label, auto &images) {
@@ -200,7 +200,7 @@ TEST(Compositional, RandomProjectionsKeepTheRuns) {
   uint64_t runs = systemsToTry(100), lifted = 0;
   for (uint64_t seed = 0; seed < runs; ++seed)
     for (const Network &network : randomNetworks(seed, /*withError=*/false)) {
-      SCOPED_TRACE(describe(network));
+      SCOPED_TRACE(describeComponents(network));
       std::vector<LabelId> seen = network.visibleAlphabet().labels();
       if (seen.empty())
         continue;
@@ -294,19 +294,20 @@ TEST(Compositional, EndsWithTheBudget) {
   EXPECT_EQ(result.limit, Budget::Limit::Cancelled);
 }
 
-Component cycle(const std::shared_ptr<LabelTable> &table, const std::vector<std::string> &labels) {
+Component cyclicComponent(const std::shared_ptr<LabelTable> &table, const std::vector<std::string> &labels) {
   std::vector<std::tuple<StateId, std::string, StateId>> edges;
   for (StateId s = 0; s < labels.size(); ++s)
     edges.emplace_back(s, labels[s], (s + 1) % labels.size());
   return component(table, edges);
 }
 
-Network dining(unsigned n) {
+Network diningTable(unsigned n) {
   Network network{"DINERS", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
   auto at = [](unsigned i, const char *what) { return "phil." + std::to_string(i) + "." + what; };
   for (unsigned i = 0; i < n; ++i) {
-    network.components.push_back(cycle(network.table, {at(i, "sitdown"), at(i, "right.get"), at(i, "left.get"),
-                                                       at(i, "eat"), at(i, "left.put"), at(i, "right.put")}));
+    network.components.push_back(
+        cyclicComponent(network.table, {at(i, "sitdown"), at(i, "right.get"), at(i, "left.get"), at(i, "eat"),
+                                        at(i, "left.put"), at(i, "right.put")}));
     std::string mine = at(i, "left"), neighbors = at((i + n - 1) % n, "right");
     network.components.push_back(component(
         network.table,
@@ -319,7 +320,7 @@ Network buffers(unsigned n) {
   Network network{"CHAIN", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
   auto link = [](unsigned i) { return "link." + std::to_string(i); };
   for (unsigned i = 0; i < n; ++i)
-    network.components.push_back(cycle(network.table, {link(i), link(i + 1)}));
+    network.components.push_back(cyclicComponent(network.table, {link(i), link(i + 1)}));
   return network;
 }
 
@@ -330,15 +331,15 @@ Network tokenRing(unsigned n) {
   for (unsigned i = 0; i < n; ++i) {
     std::string work = "work." + std::to_string(i);
     if (i == 0)
-      network.components.push_back(cycle(network.table, {work, pass(1), pass(0)}));
+      network.components.push_back(cyclicComponent(network.table, {work, pass(1), pass(0)}));
     else
-      network.components.push_back(cycle(network.table, {pass(i), work, pass(i + 1)}));
+      network.components.push_back(cyclicComponent(network.table, {pass(i), work, pass(i + 1)}));
   }
   return network;
 }
 
 TEST(Compositional, DiningPhilosophers) {
-  Network network = dining(50);
+  Network network = diningTable(50);
   CompositionalStatistics statistics;
   SafetySearch result = compositional(network, {}, &statistics);
   ASSERT_TRUE(result.deadlock.has_value());
@@ -364,7 +365,7 @@ TEST(Compositional, ACommonLabelIsNoLink) {
       std::string on = "on." + std::to_string(i), off = "off." + std::to_string(i);
       network.components.push_back(component(network.table, {{0, "reset", 0}, {0, on, 1}, {1, off, 0}}));
     }
-  for (Strategy strategy : detail::StandardStrategies) {
+  for (Strategy strategy : tenon::detail::StandardStrategies) {
     CompositionalStatistics statistics;
     EXPECT_FALSE(compositional(network, {}, strategy, &statistics).deadlock.has_value());
     EXPECT_LT(statistics.largestStates, 10u);
@@ -386,7 +387,7 @@ TEST(Compositional, NeighborsRestrain) {
   std::vector<std::string> turns;
   for (unsigned s = 0; s < 40; ++s)
     turns.push_back((s < 20 ? "p" : "q") + std::to_string(s % 20));
-  network.components.push_back(cycle(network.table, turns));
+  network.components.push_back(cyclicComponent(network.table, turns));
   for (auto [restrains, states] : {std::pair(false, 400u), std::pair(true, 40u)}) {
     CompositionalStatistics statistics;
     compositional(network, {}, Strategy{Strategy::Order::CloseLink, restrains}, &statistics);
@@ -416,18 +417,18 @@ TEST(Compositional, OrdersTakeTurnsByWork) {
     Work total = 0;
     Budget budget;
     budget.onWork = [&](Work work) { return (total += work) <= most; };
-    SafetySearch result = detail::searchCompositional(network, {}, {}, strategies, budget, nullptr);
+    SafetySearch result = tenon::detail::searchCompositional(network, {}, {}, strategies, budget, nullptr);
     EXPECT_FALSE(result.deadlock.has_value());
     return std::pair(total, result.limit);
   };
-  auto [needed, limit] = run(detail::StandardStrategies, 2000 * WorkPerMillisecond);
+  auto [needed, limit] = run(tenon::detail::StandardStrategies, 2000 * WorkPerMillisecond);
   ASSERT_EQ(limit, Budget::Limit::None);
-  EXPECT_EQ(run(detail::StandardStrategies, needed), std::pair(needed, Budget::Limit::None));
-  EXPECT_EQ(run(detail::StandardStrategies[0], needed / 2).second, Budget::Limit::States);
+  EXPECT_EQ(run(tenon::detail::StandardStrategies, needed), std::pair(needed, Budget::Limit::None));
+  EXPECT_EQ(run(tenon::detail::StandardStrategies[0], needed / 2).second, Budget::Limit::States);
 }
 
 TEST(Compositional, Deterministic) {
-  Network network = dining(8);
+  Network network = diningTable(8);
   SafetySearch first = compositional(network), second = compositional(network);
   ASSERT_EQ(first.deadlock->trace.size(), second.deadlock->trace.size());
   for (size_t i = 0; i < first.deadlock->trace.size(); ++i)

@@ -14,7 +14,7 @@ using namespace tenon::test;
 
 namespace {
 
-std::string describe(const std::optional<SafetySearch::Finding> &finding, const LabelTable &labels) {
+std::string describeFinding(const std::optional<SafetySearch::Finding> &finding, const LabelTable &labels) {
   if (!finding)
     return "none";
   std::string text;
@@ -33,9 +33,10 @@ std::string outcome(const Network &network, SafetyOptions options, unsigned jobs
   options.compress = compress;
   Budget budget;
   SafetySearch search = searchSafety(network, options, budget);
-  return "error " + describe(search.error, *network.table) + "; deadlock " + describe(search.deadlock, *network.table) +
-         "; states " + std::to_string(search.statistics.states) + ", transitions " +
-         std::to_string(search.statistics.transitions) + ", depth " + std::to_string(search.statistics.depth);
+  return "error " + describeFinding(search.error, *network.table) + "; deadlock " +
+         describeFinding(search.deadlock, *network.table) + "; states " + std::to_string(search.statistics.states) +
+         ", transitions " + std::to_string(search.statistics.transitions) + ", depth " +
+         std::to_string(search.statistics.depth);
 }
 
 TEST(Engine, ThreadsDoNotChangeTheResult) {
@@ -64,7 +65,9 @@ TEST(Engine, ThreadsDoNotChangeTheResult) {
     Budget budget;
     large += searchSafety(network, {}, budget).statistics.states > 5000;
   }
-  EXPECT_GT(large, 10u) << "the threads have hardly had anything to do together";
+  if (isLongSuite()) {
+    EXPECT_GT(large, 10U) << "the threads have hardly had anything to do together";
+  }
 }
 
 /// Many copies that move in lockstep: as many states, in longer vectors.
@@ -90,9 +93,9 @@ TEST(Engine, TreesGiveBackTheVectors) {
   RandomSystems random(7);
   for (unsigned words = 2; words <= 9; ++words) {
     Budget budget;
-    detail::TreeStore store(words, 1);
-    detail::TreeStore::Worker writer(store, 0);
-    detail::SuccessorBuffer buffer(words);
+    tenon::detail::TreeStore store(words, 1);
+    tenon::detail::TreeStore::Worker writer(store, 0);
+    tenon::detail::SuccessorBuffer buffer(words);
     std::map<std::vector<uint64_t>, StateId> known;
     std::vector<std::vector<uint64_t>> states;
     std::vector<uint64_t> parent(words, 0);
@@ -113,7 +116,7 @@ TEST(Engine, TreesGiveBackTheVectors) {
         buffer.reserve(1);
         std::copy(next.begin(), next.end(), buffer.append(TauAction));
       }
-      while (writer.stage(buffer, 0, budget) == detail::Room::Grow)
+      while (writer.stage(buffer, 0, budget) == tenon::detail::Room::Grow)
         ASSERT_TRUE(store.beginGrowth(budget) && store.growShare(0, budget));
       size_t i = 0;
       auto check = [&](Action, StateId number) {
@@ -122,7 +125,7 @@ TEST(Engine, TreesGiveBackTheVectors) {
         if (isNew)
           states.push_back(entry->first);
       };
-      while (writer.flush(buffer, budget, check) == detail::Room::Grow)
+      while (writer.flush(buffer, budget, check) == tenon::detail::Room::Grow)
         ASSERT_TRUE(store.beginGrowth(budget) && store.growShare(0, budget));
     }
     EXPECT_EQ(states.size(), store.states().size());
@@ -134,8 +137,8 @@ TEST(Engine, LevelTableIsExact) {
   for (unsigned bits : {5, 17, 41, 64}) {
     std::mt19937_64 random(bits);
     Budget budget;
-    detail::PagePool pool;
-    detail::LevelTable table(pool, 1, bits == 41);
+    tenon::detail::PagePool pool;
+    tenon::detail::LevelTable table(pool, 1, bits == 41);
     std::map<uint64_t, uint64_t> known;
     std::vector<uint64_t> all{0};
     for (uint64_t round = 1; round <= 100; ++round) {

@@ -15,7 +15,7 @@ using namespace tenon::test;
 namespace {
 
 using State = NaiveComposition::State;
-using Labels = std::set<std::string>;
+using LabelNames = std::set<std::string>;
 
 Word wordOf(llvm::ArrayRef<Step> steps, const LabelTable &table) {
   Word word;
@@ -66,8 +66,8 @@ public:
     LabelId id = network.table->intern(label);
     return label != "tau" && network.hiding && network.hiding->hides(id) ? "tau" : label;
   }
-  Labels actionsOf(const std::set<State> &set) const {
-    Labels labels;
+  LabelNames actionsOf(const std::set<State> &set) const {
+    LabelNames labels;
     for (const State &s : set)
       for (const auto &[label, to] : product.row(s))
         labels.insert(visible(label));
@@ -133,7 +133,7 @@ ProgressRequirement randomRequirement(RandomSystems &random, const std::vector<s
   return requirement;
 }
 
-bool violates(const Labels &actions, const ProgressRequirement &requirement, const LabelTable &table) {
+bool violates(const LabelNames &actions, const ProgressRequirement &requirement, const LabelTable &table) {
   auto has = [&](LabelId label) { return actions.count(table.text(label).str()) != 0; };
   bool isAsked =
       !requirement.conditional || std::any_of(requirement.condition.begin(), requirement.condition.end(), has);
@@ -142,8 +142,8 @@ bool violates(const Labels &actions, const ProgressRequirement &requirement, con
   return isAsked && !occur;
 }
 
-Labels actionTexts(const TerminalSet &set, const LabelTable &table) {
-  Labels labels;
+LabelNames actionTexts(const TerminalSet &set, const LabelTable &table) {
+  LabelNames labels;
   for (LabelId label : set.actions)
     labels.insert(table.text(label).str());
   return labels;
@@ -154,7 +154,7 @@ void compareProgress(const Network &network, const std::vector<ProgressRequireme
   Budget budget;
   ProgressSearch search = searchProgress(network, requirements, budget);
   ASSERT_EQ(search.limit, Budget::Limit::None);
-  using Described = std::pair<Word, Labels>;
+  using Described = std::pair<Word, LabelNames>;
   struct Order {
     bool operator()(const Described &a, const Described &b) const {
       return a.first != b.first ? WordOrder()(a.first, b.first) : a.second < b.second;
@@ -163,7 +163,7 @@ void compareProgress(const Network &network, const std::vector<ProgressRequireme
   for (size_t i = 0; i < requirements.size(); ++i) {
     std::multiset<Described, Order> wanted, found;
     for (const std::set<State> &set : naive.terminal)
-      if (Labels actions = naive.actionsOf(set); violates(actions, requirements[i], *network.table))
+      if (LabelNames actions = naive.actionsOf(set); violates(actions, requirements[i], *network.table))
         wanted.insert({naive.traceTo(set), actions});
     Word last;
     for (uint32_t number : search.violations[i].sets) {

@@ -21,10 +21,6 @@ LtsRef cycle(const std::shared_ptr<LabelTable> &table, const std::vector<std::st
   return std::make_shared<const Lts>(builder.build("CYCLE"));
 }
 
-Network emptyNetwork() {
-  return {"S", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
-}
-
 /// Philosophers who take their forks in the same order, all of them or all but the last.
 Network dining(unsigned n, bool deadlocks = true) {
   Network network = emptyNetwork();
@@ -65,11 +61,11 @@ Network switchesAndFailure(unsigned n) {
 } // namespace
 
 TEST(PartialOrder, VerdictsAreThoseOfThePlainSearch) {
-  ReductionCounts counts = compareMany(OrderOnly, 0, 12000);
-  EXPECT_GT(counts.errors, 1000u);
-  EXPECT_GT(counts.deadlocks, 1000u);
-  EXPECT_GT(counts.clean, 1000u);
-  EXPECT_GT(counts.reduced, 300u);
+  ReductionCounts counts = compareMany(OrderOnly, 0, systemsToTry(12000));
+  EXPECT_GT(counts.errors, casesToSee(1000));
+  EXPECT_GT(counts.deadlocks, casesToSee(1000));
+  EXPECT_GT(counts.clean, casesToSee(1000));
+  EXPECT_GT(counts.reduced, casesToSee(300));
 }
 
 TEST(PartialOrder, TheDeadlockOfManyPhilosophersIsFoundAtOnce) {
@@ -107,9 +103,9 @@ TEST(PartialOrder, EndlessCyclesDoNotHideAnError) {
   EXPECT_TRUE(canReplayTo(network, found.error->trace, ReplayOutcome::Error));
   EXPECT_LT(found.statistics.states, 1000u);
 
-  detail::ReductionRules rules;
+  tenon::detail::ReductionRules rules;
   rules.stubborn.ignoring = false;
-  EXPECT_FALSE(detail::searchReduced(network, {true, false, false}, Budget(), OrderOnly, rules).error)
+  EXPECT_FALSE(tenon::detail::searchReduced(network, {true, false, false}, Budget(), OrderOnly, rules).error)
       << "without the condition the first switch goes on and off for ever";
 }
 
@@ -127,15 +123,16 @@ TEST(PartialOrder, SomethingDisabledMayBecomeAnAlternative) {
   network.components.push_back({"P", std::make_shared<const Lts>(p.build("P"))});
   network.components.push_back({"Q", std::make_shared<const Lts>(q.build("Q"))});
   EXPECT_TRUE(searchReduced(network, {}, Budget(), OrderOnly).deadlock);
-  detail::ReductionRules rules;
+  tenon::detail::ReductionRules rules;
   rules.stubborn.disabled = false;
-  EXPECT_FALSE(detail::searchReduced(network, {}, Budget(), OrderOnly, rules).deadlock);
+  EXPECT_FALSE(tenon::detail::searchReduced(network, {}, Budget(), OrderOnly, rules).deadlock);
 }
 
 TEST(PartialOrder, EveryConditionIsNeeded) {
-  for (bool detail::StubbornRules::*rule :
-       {&detail::StubbornRules::shared, &detail::StubbornRules::disabled, &detail::StubbornRules::ignoring}) {
-    detail::ReductionRules rules;
+  for (bool tenon::detail::StubbornRules::*rule :
+       {&tenon::detail::StubbornRules::shared, &tenon::detail::StubbornRules::disabled,
+        &tenon::detail::StubbornRules::ignoring}) {
+    tenon::detail::ReductionRules rules;
     rules.stubborn.*rule = false;
     EXPECT_TRUE(firstWrongVerdict(OrderOnly, rules, 6000));
   }
@@ -145,13 +142,13 @@ TEST(PartialOrder, WhatIsExcludedIsUnreachable) {
   unsigned excluded = 0;
   for (uint64_t seed = 0; seed < systemsToTry(1000); ++seed) {
     Network network = randomNetwork(seed);
-    detail::Product product(network);
-    detail::Participation participation(product);
-    detail::Exclusions exclusions(product, participation);
-    detail::Expander<0> expander(product);
+    tenon::detail::Product product(network);
+    tenon::detail::Participation participation(product);
+    tenon::detail::Exclusions exclusions(product, participation);
+    tenon::detail::Expander<0> expander(product);
     std::set<std::vector<uint64_t>> seen{product.initial()};
     std::vector<std::vector<uint64_t>> queue(seen.begin(), seen.end());
-    detail::SuccessorBuffer buffer(product.words());
+    tenon::detail::SuccessorBuffer buffer(product.words());
     for (size_t i = 0; i < queue.size(); ++i) {
       std::vector<uint64_t> state = queue[i];
       auto stateOf = [&](uint32_t c) { return product.componentState(state.data(), c); };
@@ -170,7 +167,7 @@ TEST(PartialOrder, WhatIsExcludedIsUnreachable) {
           queue.push_back(next);
     }
   }
-  EXPECT_GT(excluded, 1000u);
+  EXPECT_GT(excluded, casesToSee(1000));
 }
 
 TEST(PartialOrder, PriorityTurnsItOff) {

@@ -95,16 +95,20 @@ inline ReductionCounts compareMany(const Reductions &reductions, uint64_t firstS
 }
 
 /// The first of the networks on which a search with these rules gives another verdict than the plain one.
-inline std::optional<uint64_t> firstWrongVerdict(const Reductions &reductions, const detail::ReductionRules &rules,
-                                                 uint64_t count) {
+inline std::optional<uint64_t> firstWrongVerdict(const Reductions &reductions,
+                                                 const tenon::detail::ReductionRules &rules, uint64_t count) {
   for (uint64_t seed = 0; seed < count; ++seed) {
     Network network = randomNetwork(seed);
     for (SafetyOptions options : {SafetyOptions{true, false, false}, SafetyOptions{false, true, false}})
       if (!agree(searchSafety(network, options, Budget()),
-                 detail::searchReduced(network, options, Budget(), reductions, rules)))
+                 tenon::detail::searchReduced(network, options, Budget(), reductions, rules)))
         return seed;
   }
   return std::nullopt;
+}
+
+inline Network emptyNetwork() {
+  return {"S", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
 }
 
 } // namespace tenon::test

@@ -13,10 +13,6 @@ namespace {
 
 constexpr Reductions SymmetryOnly{false, true}, Both{true, true};
 
-Network emptyNetwork() {
-  return {"S", std::make_shared<LabelTable>(), {}, {}, {}, false, {}};
-}
-
 struct SymmetryTest : testing::Test {
   using Edge = std::tuple<StateId, std::string, StateId>;
   Network network = emptyNetwork();
@@ -37,8 +33,8 @@ struct SymmetryTest : testing::Test {
       component("p." + std::to_string(i), {{0, at(i, "enter"), 1}, {1, at(i, "leave"), 0}});
   }
   std::string symmetry() {
-    detail::Product product(network);
-    return detail::Symmetry(product).describe();
+    tenon::detail::Product product(network);
+    return tenon::detail::Symmetry(product).describe();
   }
   uint64_t states() { return searchReduced(network, {}, Budget(), SymmetryOnly).statistics.states; }
 };
@@ -46,19 +42,19 @@ struct SymmetryTest : testing::Test {
 } // namespace
 
 TEST(Symmetry, VerdictsAreThoseOfThePlainSearch) {
-  ReductionCounts counts = compareMany(SymmetryOnly, 20000, 12000);
-  EXPECT_GT(counts.errors, 1000u);
-  EXPECT_GT(counts.deadlocks, 1000u);
-  EXPECT_GT(counts.clean, 1000u);
-  EXPECT_GT(counts.reduced, 300u);
+  ReductionCounts counts = compareMany(SymmetryOnly, 20000, systemsToTry(12000));
+  EXPECT_GT(counts.errors, casesToSee(1000));
+  EXPECT_GT(counts.deadlocks, casesToSee(1000));
+  EXPECT_GT(counts.clean, casesToSee(1000));
+  EXPECT_GT(counts.reduced, casesToSee(300));
 }
 
 TEST(Symmetry, TogetherWithPartialOrderToo) {
-  ReductionCounts counts = compareMany(Both, 40000, 12000);
-  EXPECT_GT(counts.errors, 1000u);
-  EXPECT_GT(counts.deadlocks, 1000u);
-  EXPECT_GT(counts.clean, 1000u);
-  EXPECT_GT(counts.reduced, 300u);
+  ReductionCounts counts = compareMany(Both, 40000, systemsToTry(12000));
+  EXPECT_GT(counts.errors, casesToSee(1000));
+  EXPECT_GT(counts.deadlocks, casesToSee(1000));
+  EXPECT_GT(counts.clean, casesToSee(1000));
+  EXPECT_GT(counts.reduced, casesToSee(300));
 }
 
 TEST_F(SymmetryTest, CopiesAreSorted) {
@@ -146,7 +142,7 @@ TEST_F(SymmetryTest, NoneIsSaidSo) {
 }
 
 TEST(Symmetry, SharedComponentsMustBeVerified) {
-  detail::ReductionRules rules;
+  tenon::detail::ReductionRules rules;
   rules.verifyShared = false;
   EXPECT_TRUE(firstWrongVerdict(SymmetryOnly, rules, 6000));
 }
@@ -157,13 +153,13 @@ TEST(Symmetry, RepresentativesAreReachableAndStable) {
   unsigned symmetric = 0;
   for (uint64_t seed = 0; seed < systemsToTry(600); ++seed) {
     Network network = ReplicatedSystems(seed).network();
-    detail::Product product(network);
-    detail::Symmetry symmetry(product);
+    tenon::detail::Product product(network);
+    tenon::detail::Symmetry symmetry(product);
     symmetric += !symmetry.empty();
-    detail::Expander<0> expander(product);
+    tenon::detail::Expander<0> expander(product);
     std::set<std::vector<uint64_t>> seen{product.initial()};
     std::vector<std::vector<uint64_t>> queue(seen.begin(), seen.end());
-    detail::SuccessorBuffer buffer(product.words());
+    tenon::detail::SuccessorBuffer buffer(product.words());
     for (size_t i = 0; i < queue.size(); ++i) {
       buffer.clear();
       expander.expand(queue[i].data(), buffer);
@@ -180,5 +176,5 @@ TEST(Symmetry, RepresentativesAreReachableAndStable) {
       ASSERT_EQ(again, state) << "seed " << seed << "\n" << describe(network);
     }
   }
-  EXPECT_GT(symmetric, 200u);
+  EXPECT_GT(symmetric, casesToSee(200));
 }

@@ -78,9 +78,9 @@ TEST(Walk, FindsWhatTheDirectSearchFinds) {
       EXPECT_EQ(shortenTrace(network, best, Budget()).trace.size(), best.trace.size());
     }
   }
-  EXPECT_GT(found, 500U);
+  EXPECT_GT(found, casesToSee(500));
   EXPECT_GT(found, 100 * missed);
-  EXPECT_GT(shortened, 100U);
+  EXPECT_GT(shortened, casesToSee(100));
 }
 
 /// Coins that are all tossed at once, so that each toss has 2^count outcomes. They stop after so many tosses.
@@ -156,8 +156,8 @@ TEST(Walk, ReplayRefusesWhatIsNoMove) {
       now = move.target;
     }
   }
-  EXPECT_GT(accepted, 500U);
-  EXPECT_GT(refused, 100U);
+  EXPECT_GT(accepted, casesToSee(500));
+  EXPECT_GT(refused, casesToSee(100));
 }
 
 } // namespace

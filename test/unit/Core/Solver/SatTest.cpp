@@ -91,8 +91,8 @@ TEST(Sat, AgreesWithTruthTablesWhileClausesAreAdded) {
     EXPECT_EQ(solver.variableCount(), Variables);
     EXPECT_EQ(solver.clauseCount(), clauses.size());
   }
-  EXPECT_GT(satisfiable, 500U);
-  EXPECT_GT(unsatisfiable, 500U);
+  EXPECT_GT(satisfiable, test::casesToSee(500));
+  EXPECT_GT(unsatisfiable, test::casesToSee(500));
 }
 
 TEST(Sat, NothingSatisfiesTheEmptyClause) {

@@ -170,8 +170,8 @@ TEST(SmtTest, RandomTermsAgreeWithTryingAllValues) {
     solver.pop();
     EXPECT_EQ(solver.check(budget), SmtAnswer::Satisfiable);
   }
-  EXPECT_GT(satisfiable, 40U);
-  EXPECT_GT(unsatisfiable, 40U);
+  EXPECT_GT(satisfiable, test::casesToSee(40));
+  EXPECT_GT(unsatisfiable, test::casesToSee(40));
 }
 
 TEST(SmtTest, CoresContradictThemselves) {
@@ -193,7 +193,7 @@ TEST(SmtTest, CoresContradictThemselves) {
     EXPECT_EQ(solver.check(core, budget), SmtAnswer::Unsatisfiable) << "seed " << seed;
     ++cores;
   }
-  EXPECT_GT(cores, 5U);
+  EXPECT_GT(cores, test::casesToSee(5));
 }
 
 TEST(SmtTest, LeastValuesOfUnboundedTerms) {
@@ -283,8 +283,8 @@ TEST(EliminationTest, AgreesWithTryingAllValues) {
           EXPECT_TRUE(projection.complete ? isIn == expected : !isIn || expected) << "seed " << seed;
         }
   }
-  EXPECT_GT(eliminated, 50U);
-  EXPECT_GT(projected, 40U);
+  EXPECT_GT(eliminated, test::casesToSee(50));
+  EXPECT_GT(projected, test::casesToSee(40));
 }
 
 TEST(EliminationTest, AbductsTheBoundOfThePassword) {
@@ -379,8 +379,8 @@ TEST(SmtTest, WordsAsNumbersHaveTheSameSolutions) {
     ASSERT_EQ(solver.check(Budget()), isPossible ? SmtAnswer::Satisfiable : SmtAnswer::Unsatisfiable)
         << "seed " << seed;
   }
-  EXPECT_GT(possible, 15U);
-  EXPECT_GT(impossible, 8U);
+  EXPECT_GT(possible, test::casesToSee(15));
+  EXPECT_GT(impossible, test::casesToSee(8));
 }
 
 } // namespace

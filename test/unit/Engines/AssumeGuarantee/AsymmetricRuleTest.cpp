@@ -16,14 +16,7 @@ using namespace tenon::test;
 
 namespace {
 
-std::string shown(const RuleSystem &system) {
-  std::string text = describe(*system.property);
-  for (const Component &component : system.network.components)
-    text += '\n' + describe(*component.lts);
-  return text;
-}
-
-VerifyOptions optionsFor(Rule rule, llvm::StringRef assume = "") {
+VerifyOptions asymmetricOptions(Rule rule, llvm::StringRef assume = "") {
   VerifyOptions options;
   options.rule = rule;
   options.assume = assume.str();
@@ -85,10 +78,10 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
     violated += direct.has_value();
     Budget budget;
     for (const char *side : {"M1", "M2"}) {
-      VerifyOptions sat = optionsFor(Rule::AsymSat, side);
+      VerifyOptions sat = asymmetricOptions(Rule::AsymSat, side);
       RuleEvidence smallest = verified(system, sat, budget);
       expectRight(system, sat, smallest, direct);
-      VerifyOptions learn = optionsFor(Rule::AsymLearn, side);
+      VerifyOptions learn = asymmetricOptions(Rule::AsymLearn, side);
       // Every way in turn; all of them on some.
       for (unsigned way = 0; way < 4; ++way) {
         if (seed % 10 != 0 && way != seed % 4)
@@ -107,11 +100,13 @@ TEST(AsymmetricRule, AllMethodsAgreeWithTheComposition) {
       }
     }
   }
-  EXPECT_GT(violated, 2000U);
+  EXPECT_GT(violated, casesToSee(2000));
   EXPECT_LT(violated, systemsToTry(8000) * 13 / 16);
-  EXPECT_GT(smaller, 150U);
-  for (unsigned size = 1; size < 5; ++size)
-    EXPECT_GT(bySize[size], 5U) << size;
+  EXPECT_GT(smaller, casesToSee(150));
+  if (isLongSuite()) {
+    for (unsigned size = 1; size < 5; ++size)
+      EXPECT_GT(bySize[size], 5U) << size;
+  }
 }
 
 TEST(AsymmetricRule, RecursionAgreesWithTheComposition) {
@@ -126,7 +121,7 @@ TEST(AsymmetricRule, RecursionAgreesWithTheComposition) {
     size_t sides = system.operands.size();
     holds[sides] += !direct;
     Budget budget;
-    VerifyOptions options = optionsFor(seed % 5 == 4 ? Rule::AsymSat : Rule::AsymLearn);
+    VerifyOptions options = asymmetricOptions(seed % 5 == 4 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed % 4);
     for (unsigned division = 0; division < 3; ++division) {
       options.split = {};
@@ -148,8 +143,8 @@ TEST(AsymmetricRule, RecursionAgreesWithTheComposition) {
     options.split.leaves = true;
     expectRight(system, options, verified(system, options, budget), direct);
   }
-  EXPECT_GT(holds[3], 75U);
-  EXPECT_GT(holds[4], 75U);
+  EXPECT_GT(holds[3], casesToSee(75));
+  EXPECT_GT(holds[4], casesToSee(75));
 }
 
 /// Where the whole is too large to be searched, the word that shows the violation guides the search.
@@ -164,7 +159,7 @@ TEST(AsymmetricRule, GuidedTracesAreRuns) {
     if (!direct)
       continue;
     Budget budget;
-    VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
+    VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
     options.shortestTraceStates = 1;
     RuleEvidence result = verified(system, options, budget);
@@ -175,9 +170,11 @@ TEST(AsymmetricRule, GuidedTracesAreRuns) {
     longer += result.counterexample->trace.size() > *direct;
     tooLong += result.counterexample->trace.size() > 2 * *direct;
   }
-  EXPECT_GT(found, 800U);
+  EXPECT_GT(found, casesToSee(800));
   EXPECT_LT(longer, found / 5);
-  EXPECT_LT(tooLong, found / 50);
+  if (isLongSuite()) {
+    EXPECT_LT(tooLong, found / 50);
+  }
 }
 
 TEST(AsymmetricRule, GivenAssumptions) {
@@ -190,7 +187,7 @@ TEST(AsymmetricRule, GivenAssumptions) {
     RuleSystem system = randomRuleSystem(seed + 3000000, shape);
     bool holds = !directLength(system);
     Budget budget;
-    VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
+    VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     RuleEvidence found = verified(system, options, budget);
     ASSERT_EQ(found.verdict, holds ? Verdict::Holds : Verdict::Violated);
     // Of three sides, the assumption is about two: the order must be the same.
@@ -249,15 +246,15 @@ TEST(AsymmetricRule, GivenAssumptions) {
       EXPECT_TRUE(result.assumptions.empty());
     }
   }
-  EXPECT_GT(accepted, 1000U);
+  EXPECT_GT(accepted, casesToSee(1000));
   for (unsigned count : refused)
-    EXPECT_GT(count, 100U);
+    EXPECT_GT(count, casesToSee(100));
 }
 
 TEST(AsymmetricRule, SameProblemSameAnswer) {
   for (uint64_t seed = 0; seed < systemsToTry(200); ++seed) {
     Budget budget;
-    VerifyOptions options = optionsFor(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
+    VerifyOptions options = asymmetricOptions(seed % 2 ? Rule::AsymSat : Rule::AsymLearn);
     options.learning = learningOptions(seed / 2 % 4);
     RuleEvidence results[2];
     for (RuleEvidence &result : results)

@@ -212,7 +212,7 @@ bool isViolated(const RandomProblem &problem) {
   return searchSafety(wholeOf(problem), options, budget).error.has_value();
 }
 
-std::string describe(const RandomProblem &problem) {
+std::string describeProblem(const RandomProblem &problem) {
   std::string text = tenon::test::describe(*problem.property);
   for (const LtsRef &side : problem.sides)
     text += '\n' + tenon::test::describe(*side);
@@ -361,8 +361,8 @@ TEST(CircularAssumptions, PaperExample) {
 namespace {
 
 /// The ways to look for assumptions, by number. The first two find the smallest over all letters.
-constexpr unsigned Ways = 8;
-CircularOptions optionsFor(unsigned way) {
+constexpr unsigned SearchWays = 8;
+CircularOptions searchOptions(unsigned way) {
   CircularOptions options;
   options.encoding = way % 2 ? SatEncoding::Binary : SatEncoding::OneHot;
   options.smallest = way < 4;
@@ -389,7 +389,7 @@ uint32_t checkProof(const RandomProblem &problem, llvm::ArrayRef<std::optional<L
     tables.push_back(tableOf(*assumptions[i]));
     total += assumptions[i]->stateCount();
   }
-  EXPECT_TRUE(ruleApplies(taking, tables)) << describe(problem);
+  EXPECT_TRUE(ruleApplies(taking, tables)) << describeProblem(problem);
   return total;
 }
 
@@ -406,18 +406,18 @@ TEST(CircularAssumptions, AgreeWithTheDirectSearch) {
     bool violated = isViolated(problem);
     violations += violated;
     std::optional<uint32_t> smallest;
-    for (unsigned way = 0; way < Ways; ++way) {
+    for (unsigned way = 0; way < SearchWays; ++way) {
       SCOPED_TRACE(way);
       Budget budget;
-      CircularResult result = findCircularAssumptions({problem.sides, *problem.property}, optionsFor(way), budget);
+      CircularResult result = findCircularAssumptions({problem.sides, *problem.property}, searchOptions(way), budget);
       ASSERT_EQ(result.limit, Budget::Limit::None);
-      ASSERT_EQ(result.violation.has_value(), violated) << describe(problem);
+      ASSERT_EQ(result.violation.has_value(), violated) << describeProblem(problem);
       ASSERT_EQ(result.assumptions.has_value(), !violated);
       if (violated)
         continue;
       uint32_t total = checkProof(problem, *result.assumptions);
       ASSERT_FALSE(HasFailure());
-      EXPECT_TRUE(way != 1 || total == *smallest) << describe(problem);
+      EXPECT_TRUE(way != 1 || total == *smallest) << describeProblem(problem);
       if (way == 0)
         ++totals[*(smallest = total)];
     }
@@ -453,7 +453,7 @@ TEST(CircularAssumptions, AreTheSmallest) {
       continue; // Nothing smaller is possible, or too many are.
     ++compared;
     ++totals[total];
-    ASSERT_FALSE(hasAssumptions(taking, labels, total - 1)) << describe(problem);
+    ASSERT_FALSE(hasAssumptions(taking, labels, total - 1)) << describeProblem(problem);
   }
   EXPECT_GT(totals[4], wanted / 10);
   EXPECT_GT(totals[5], wanted / 100);

@@ -123,10 +123,10 @@ TEST(PartsEngine, AgreesWithTheDirectSearch) {
       assumptions += !found && !about.assumptions.empty();
     }
   }
-  EXPECT_GT(violations, 300U);
-  EXPECT_GT(smallProofs[false], 100U);
-  EXPECT_GT(smallProofs[true], 100U);
-  EXPECT_GT(assumptions, 5U);
+  EXPECT_GT(violations, casesToSee(300));
+  EXPECT_GT(smallProofs[false], casesToSee(100));
+  EXPECT_GT(smallProofs[true], casesToSee(100));
+  EXPECT_GT(assumptions, casesToSee(5));
 }
 
 // In the engine, the rules get a turn only when a subset has become expensive.
@@ -161,9 +161,9 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
       ASSERT_TRUE(!violation || isExactRun(network, *violation, ReplayOutcome::Error));
       violations += violation.has_value();
     }
-  EXPECT_GT(violations, 200U);
-  EXPECT_GT(assumptions[false], 50U);
-  EXPECT_GT(assumptions[true], 50U);
+  EXPECT_GT(violations, casesToSee(200));
+  EXPECT_GT(assumptions[false], casesToSee(50));
+  EXPECT_GT(assumptions[true], casesToSee(50));
 }
 
 TEST(PartsEngine, AnAssumptionByModesProvesOnlyWhatHolds) {
@@ -187,8 +187,8 @@ TEST(PartsEngine, AnAssumptionByModesProvesOnlyWhatHolds) {
     proofs += !proof->assumptions.empty();
     withModes += !proof->assumptions.empty() && proof->assumptions.front().lts->stateCount() > 1;
   }
-  EXPECT_GT(proofs, 100U);
-  EXPECT_GT(withModes, 20U);
+  EXPECT_GT(proofs, casesToSee(100));
+  EXPECT_GT(withModes, casesToSee(20));
 }
 
 TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
@@ -214,7 +214,9 @@ TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
                 return report.about == llvm::join(question.sides.back(), " || ");
               });
   }
-  EXPECT_GT(proofs, 0U);
+  if (isLongSuite()) {
+    EXPECT_GT(proofs, 0U);
+  }
 }
 
 TEST(PartsEngine, AnyLimitOfWorkEndsItWithoutAWrongVerdict) {
@@ -255,7 +257,7 @@ TEST(PartsEngine, AnyLimitOfWorkEndsTheRulesWithoutAWrongVerdict) {
         stops += !outcome.isDecided();
       }
   }
-  EXPECT_GT(stops, 200U);
+  EXPECT_GT(stops, casesToSee(200));
 }
 
 TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {

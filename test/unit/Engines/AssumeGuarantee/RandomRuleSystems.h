@@ -188,6 +188,13 @@ inline RuleEvidence verified(const RuleSystem &system, const VerifyOptions &opti
   return llvm::cantFail(verify(system.network, system.operands, "P", system.property, options, budget));
 }
 
+inline std::string shown(const RuleSystem &system) {
+  std::string text = describe(*system.property);
+  for (const Component &component : system.network.components)
+    text += '\n' + describe(*component.lts);
+  return text;
+}
+
 } // namespace tenon::test
 
 #endif // TENON_TEST_RANDOMRULESYSTEMS_H

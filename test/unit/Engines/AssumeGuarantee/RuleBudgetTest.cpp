@@ -53,8 +53,8 @@ property Exclusion = (c[i:C].grant -> c[i].cancel -> Exclusion).
 };
 
 /// By number: two ways to learn, by SAT, and with a side for each component.
-constexpr unsigned Ways = 6;
-VerifyOptions optionsFor(unsigned way) {
+constexpr unsigned RuleWays = 6;
+VerifyOptions ruleOptions(unsigned way) {
   VerifyOptions options;
   options.rule = way == 4 ? Rule::AsymSat : Rule::AsymLearn;
   options.learning = {way & 1 ? LearnerKind::DiscriminationTree : LearnerKind::ObservationTable, (way & 2) == 0};
@@ -79,7 +79,7 @@ void expectRightOrUnknown(const RuleEvidence &result, Verdict right, llvm::Strin
 TEST(RuleBudget, EndsAtAnyConjecture) {
   for (bool isCareless : {false, true}) {
     ClientServer system(3, isCareless);
-    for (unsigned way = 0; way < Ways; ++way) {
+    for (unsigned way = 0; way < RuleWays; ++way) {
       SCOPED_TRACE(way);
       uint64_t shown = 0, most = 0;
       Budget whole;
@@ -88,7 +88,7 @@ TEST(RuleBudget, EndsAtAnyConjecture) {
         most = std::max(most, p.assumptionStates);
       };
       Verdict right = isCareless ? Verdict::Violated : Verdict::Holds;
-      ASSERT_EQ(system.verify(optionsFor(way), whole).verdict, right);
+      ASSERT_EQ(system.verify(ruleOptions(way), whole).verdict, right);
       EXPECT_TRUE(isCareless || shown > 1);
       EXPECT_TRUE(isCareless || most > 1);
       unsigned unknown = 0;
@@ -100,7 +100,7 @@ TEST(RuleBudget, EndsAtAnyConjecture) {
           if (++count == end)
             budget.cancel();
         };
-        RuleEvidence result = system.verify(optionsFor(way), budget);
+        RuleEvidence result = system.verify(ruleOptions(way), budget);
         expectRightOrUnknown(result, right, "interrupted");
         unknown += result.verdict == Verdict::Unknown;
       }
@@ -111,25 +111,25 @@ TEST(RuleBudget, EndsAtAnyConjecture) {
 
 TEST(RuleBudget, EndsBeforeItBegins) {
   ClientServer system(4, false);
-  for (unsigned way = 0; way < Ways; ++way) {
+  for (unsigned way = 0; way < RuleWays; ++way) {
     SCOPED_TRACE(way);
     Budget budget;
     budget.cancel();
-    expectRightOrUnknown(system.verify(optionsFor(way), budget), Verdict::Holds, "interrupted");
+    expectRightOrUnknown(system.verify(ruleOptions(way), budget), Verdict::Holds, "interrupted");
   }
 }
 
 /// The limit grows from one that nothing can meet until it is enough, however fast the machine is.
 TEST(RuleBudget, EndsAtAnyMoment) {
   ClientServer system(4, false);
-  for (unsigned way = 0; way < Ways; ++way) {
+  for (unsigned way = 0; way < RuleWays; ++way) {
     SCOPED_TRACE(way);
     unsigned unknown = 0;
     for (double seconds = 1e-9;; seconds *= 1.5, ++unknown) {
       ASSERT_LT(seconds, 3600);
       Budget budget;
       budget.setTimeout(seconds);
-      RuleEvidence result = system.verify(optionsFor(way), budget);
+      RuleEvidence result = system.verify(ruleOptions(way), budget);
       expectRightOrUnknown(result, Verdict::Holds, "time limit");
       if (result.verdict != Verdict::Unknown)
         break;
@@ -141,10 +141,10 @@ TEST(RuleBudget, EndsAtAnyMoment) {
 /// A table that does not fit is a limit, too, even if the process itself is still within it.
 TEST(RuleBudget, EndsWithoutMemory) {
   ClientServer system(4, false);
-  for (unsigned way = 0; way < Ways; ++way) {
+  for (unsigned way = 0; way < RuleWays; ++way) {
     SCOPED_TRACE(way);
     Budget budget;
     budget.setMaxMemory(1e-6);
-    expectRightOrUnknown(system.verify(optionsFor(way), budget), Verdict::Holds, "memory limit");
+    expectRightOrUnknown(system.verify(ruleOptions(way), budget), Verdict::Holds, "memory limit");
   }
 }

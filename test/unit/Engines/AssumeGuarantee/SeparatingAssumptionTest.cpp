@@ -17,12 +17,12 @@ using namespace tenon::test;
 namespace {
 
 /// Two sides that share labels i.*; each may have one of its own besides.
-struct RandomProblem {
+struct RandomSeparation {
   Lts checked, covered;
   Alphabet interface;
 };
 
-RandomProblem randomProblem(uint64_t seed, unsigned letters) {
+RandomSeparation randomSeparation(uint64_t seed, unsigned letters) {
   RandomSystems random(seed);
   std::vector<std::string> shared;
   for (unsigned i = 1; i <= letters; ++i)
@@ -49,7 +49,7 @@ RandomProblem randomProblem(uint64_t seed, unsigned letters) {
 
 /// Both sides have one automaton in mind: `covered` does some of what it does, `checked` does not bear most of what it
 /// does not. Steps may have a silent one before them. Sometimes a side errs.
-RandomProblem relatedProblem(uint64_t seed, unsigned letterCount) {
+RandomSeparation relatedSeparation(uint64_t seed, unsigned letterCount) {
   RandomSystems random(seed);
   LabelId own[] = {random.table()->intern("checked"), random.table()->intern("covered")};
   std::vector<LabelId> letters;
@@ -86,7 +86,7 @@ RandomProblem relatedProblem(uint64_t seed, unsigned letterCount) {
   return {sides[0].build("CHECKED"), sides[1].build("COVERED"), Alphabet(random.table(), letters)};
 }
 
-bool reachesError(const Lts &a, const Lts &b) {
+bool pairReachesError(const Lts &a, const Lts &b) {
   Network network{"N",
                   a.alphabet().table(),
                   {{"a", std::make_shared<const Lts>(a)}, {"b", std::make_shared<const Lts>(b)}},
@@ -130,10 +130,10 @@ std::set<StateId> statesAfter(const Lts &lts, const Alphabet &interface, llvm::A
 }
 
 /// An automaton as a table: the target of each state and letter, or stateCount for none.
-using Table = std::vector<uint32_t>;
+using Targets = std::vector<uint32_t>;
 
 /// Whether both premises hold, by a search of pairs for each.
-bool isAssumption(const RandomProblem &problem, const Table &table, uint32_t states) {
+bool isAssumption(const RandomSeparation &problem, const Targets &table, uint32_t states) {
   uint32_t letters = problem.interface.size();
   for (const Lts *side : {&problem.covered, &problem.checked}) {
     std::vector<bool> seen(size_t(states) * side->stateCount());
@@ -162,8 +162,8 @@ bool isAssumption(const RandomProblem &problem, const Table &table, uint32_t sta
 }
 
 /// Whether any automaton with so many states will do; nullopt if there are too many to try.
-std::optional<bool> hasAssumption(const RandomProblem &problem, uint32_t states) {
-  Table table(size_t(states) * problem.interface.size());
+std::optional<bool> hasAssumption(const RandomSeparation &problem, uint32_t states) {
+  Targets table(size_t(states) * problem.interface.size());
   double count = std::pow(states + 1, table.size());
   if (count > 5000)
     return std::nullopt;
@@ -179,8 +179,8 @@ std::optional<bool> hasAssumption(const RandomProblem &problem, uint32_t states)
   }
 }
 
-Table tableOf(const Lts &assumption) {
-  Table table(size_t(assumption.stateCount()) * assumption.alphabet().size(), assumption.stateCount());
+Targets targetsOf(const Lts &assumption) {
+  Targets table(size_t(assumption.stateCount()) * assumption.alphabet().size(), assumption.stateCount());
   for (StateId s = 0; s < assumption.stateCount(); ++s)
     for (const Transition &t : assumption.successors(s))
       table[s * assumption.alphabet().size() + t.action - 1] = t.target;
@@ -188,8 +188,8 @@ Table tableOf(const Lts &assumption) {
 }
 
 /// Whether `covered` takes every transition: without any one of them it is not covered.
-bool hasNoUselessTransition(const RandomProblem &problem, const Lts &assumption) {
-  Table table = tableOf(assumption);
+bool hasNoUselessTransition(const RandomSeparation &problem, const Lts &assumption) {
+  Targets table = targetsOf(assumption);
   for (uint32_t &target : table) {
     if (target == assumption.stateCount())
       continue;
@@ -207,12 +207,12 @@ TEST(SeparatingAssumption, AgreesWithTheDirectSearchAndIsSmallest) {
   unsigned violations = 0, bySize[8] = {}, provedSmallest = 0;
   for (uint64_t seed = 0; seed < systemsToTry(6000); ++seed) {
     SCOPED_TRACE(seed);
-    RandomProblem problem = seed % 2 ? randomProblem(seed, 1 + seed % 3) : relatedProblem(seed, 1 + seed % 3);
+    RandomSeparation problem = seed % 2 ? randomSeparation(seed, 1 + seed % 3) : relatedSeparation(seed, 1 + seed % 3);
     Budget budget;
     AssumptionResult result = findSeparatingAssumption({problem.checked, problem.covered, problem.interface}, budget);
     ASSERT_EQ(result.limit, Budget::Limit::None);
     ASSERT_NE(result.assumption.has_value(), result.violation.has_value());
-    ASSERT_EQ(result.violation.has_value(), reachesError(problem.checked, problem.covered))
+    ASSERT_EQ(result.violation.has_value(), pairReachesError(problem.checked, problem.covered))
         << describe(problem.checked) << '\n'
         << describe(problem.covered);
     if (result.violation) {
@@ -227,9 +227,9 @@ TEST(SeparatingAssumption, AgreesWithTheDirectSearchAndIsSmallest) {
     EXPECT_FALSE(assumption.hasError());
     EXPECT_TRUE(assumption.alphabet() == problem.interface);
     EXPECT_TRUE(identical(reachable(assumption), assumption));
-    EXPECT_FALSE(reachesError(problem.checked, assumption));
-    EXPECT_FALSE(reachesError(completedProperty(assumption), problem.covered));
-    EXPECT_TRUE(isAssumption(problem, tableOf(assumption), assumption.stateCount()));
+    EXPECT_FALSE(pairReachesError(problem.checked, assumption));
+    EXPECT_FALSE(pairReachesError(completedProperty(assumption), problem.covered));
+    EXPECT_TRUE(isAssumption(problem, targetsOf(assumption), assumption.stateCount()));
     EXPECT_TRUE(hasNoUselessTransition(problem, assumption));
     if (assumption.stateCount() > 1)
       if (std::optional<bool> smaller = hasAssumption(problem, assumption.stateCount() - 1)) {
@@ -237,17 +237,17 @@ TEST(SeparatingAssumption, AgreesWithTheDirectSearchAndIsSmallest) {
         ++provedSmallest;
       }
   }
-  EXPECT_GT(violations, 500U);
+  EXPECT_GT(violations, casesToSee(500));
   for (StateId size = 1; size <= 5; ++size)
-    EXPECT_GT(bySize[size], 50U) << size;
-  EXPECT_GT(provedSmallest, 500U);
+    EXPECT_GT(bySize[size], casesToSee(50)) << size;
+  EXPECT_GT(provedSmallest, casesToSee(500));
 }
 
 TEST(SeparatingAssumption, SameProblemSameAnswer) {
   for (uint64_t seed = 0; seed < systemsToTry(300); ++seed) {
     Budget budget;
     auto solve = [&] {
-      RandomProblem problem = seed % 2 ? randomProblem(seed, 3) : relatedProblem(seed, 3);
+      RandomSeparation problem = seed % 2 ? randomSeparation(seed, 3) : relatedSeparation(seed, 3);
       return findSeparatingAssumption({problem.checked, problem.covered, problem.interface}, budget);
     };
     AssumptionResult a = solve(), b = solve();
@@ -265,7 +265,7 @@ TEST(SeparatingAssumption, SameProblemSameAnswer) {
 namespace {
 
 /// `covered` counts to `count` and may then go back; `checked` does not bear that it goes back earlier or goes on.
-RandomProblem counter(unsigned count) {
+RandomSeparation counter(unsigned count) {
   auto table = std::make_shared<LabelTable>();
   LabelId go = table->intern("go"), back = table->intern("back");
   LtsBuilder covered(table), checked(table);
@@ -290,7 +290,7 @@ RandomProblem counter(unsigned count) {
 
 TEST(SeparatingAssumption, NeedsAllStatesOfACounter) {
   for (unsigned count : {0U, 1U, 4U, 9U}) {
-    RandomProblem problem = counter(count);
+    RandomSeparation problem = counter(count);
     Budget budget;
     AssumptionResult result = findSeparatingAssumption({problem.checked, problem.covered, problem.interface}, budget);
     ASSERT_TRUE(result.assumption);
@@ -300,7 +300,7 @@ TEST(SeparatingAssumption, NeedsAllStatesOfACounter) {
 }
 
 TEST(SeparatingAssumption, EndsAtLimits) {
-  RandomProblem problem = counter(5);
+  RandomSeparation problem = counter(5);
   AssumptionProblem sides{problem.checked, problem.covered, problem.interface};
   Budget cancelled;
   cancelled.cancel();

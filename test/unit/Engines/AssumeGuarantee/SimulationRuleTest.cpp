@@ -125,7 +125,9 @@ TEST(SimulationRule, agreesWithTheDirectCheck) {
   EXPECT_GT(holds, runs() / 8);
   EXPECT_GT(violated, runs() / 8);
   EXPECT_GT(learned, runs() / 8);
-  EXPECT_GT(beyondTraces, runs() / 150) << "not simulated, but trace-included";
+  if (isLongSuite()) {
+    EXPECT_GT(beyondTraces, runs() / 150) << "not simulated, but trace-included";
+  }
   std::printf(
       "%zu hold, %zu violated (%zu of them trace-included), %zu with more than one conjecture, |A| up to %llu\n", holds,
       violated, beyondTraces, learned, static_cast<unsigned long long>(mostStates));

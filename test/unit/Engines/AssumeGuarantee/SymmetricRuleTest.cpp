@@ -17,19 +17,12 @@ using namespace tenon::test;
 namespace {
 
 /// The four ways to learn, by number.
-VerifyOptions optionsFor(uint64_t way) {
+VerifyOptions symmetricOptions(uint64_t way) {
   VerifyOptions options;
   options.rule = Rule::Symmetric;
   options.learning = {way & 1 ? LearnerKind::DiscriminationTree : LearnerKind::ObservationTable, (way & 2) == 0};
   options.certify = true;
   return options;
-}
-
-std::string shown(const RuleSystem &system) {
-  std::string text = describe(*system.property);
-  for (const Component &component : system.network.components)
-    text += '\n' + describe(*component.lts);
-  return text;
 }
 
 /// Whether the LTS, which is deterministic, has the part of the word in its alphabet; ERROR and missing transitions end
@@ -67,8 +60,8 @@ void expectCovered(const std::vector<AssumptionReport> &assumptions, const Lts &
   }
 }
 
-void expectRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
-                 bool isShortest) {
+void expectSymmetricRight(const RuleSystem &system, const RuleEvidence &result, const std::optional<size_t> &direct,
+                          bool isShortest) {
   SCOPED_TRACE(result.reason + "\n" + shown(system));
   ASSERT_EQ(result.verdict, direct ? Verdict::Violated : Verdict::Holds);
   EXPECT_EQ(result.certified, true);
@@ -104,19 +97,19 @@ TEST(SymmetricRule, AgreesWithTheComposition) {
       // Every way in turn; all of them on some.
       if (seed % 10 != 0 && way != seed % 4)
         continue;
-      RuleEvidence result = verified(system, optionsFor(way), budget);
-      expectRight(system, result, direct, true);
+      RuleEvidence result = verified(system, symmetricOptions(way), budget);
+      expectSymmetricRight(system, result, direct, true);
       if (HasFatalFailure())
         return;
       for (size_t i = 0; i < result.assumptions.size(); ++i)
         ++bySize[i][std::min<uint64_t>(result.assumptions[i].automaton.states, 4)];
     }
   }
-  EXPECT_GT(violated, 1000U);
+  EXPECT_GT(violated, casesToSee(1000));
   EXPECT_LT(violated, test::systemsToTry(12000) * 5 / 6);
   for (unsigned side : {0, 1})
     for (unsigned size = 1; size < 5; ++size)
-      EXPECT_GT(bySize[side][size], 20U) << side << ' ' << size;
+      EXPECT_GT(bySize[side][size], casesToSee(20)) << side << ' ' << size;
 }
 
 TEST(SymmetricRule, AnyNumberOfSides) {
@@ -130,17 +123,17 @@ TEST(SymmetricRule, AnyNumberOfSides) {
     std::optional<size_t> direct = directLength(system);
     holds[system.operands.size()] += !direct;
     Budget budget;
-    VerifyOptions options = optionsFor(seed);
+    VerifyOptions options = symmetricOptions(seed);
     RuleEvidence result = verified(system, options, budget);
-    expectRight(system, result, direct, true);
+    expectSymmetricRight(system, result, direct, true);
     if (HasFatalFailure())
       return;
     EXPECT_EQ(result.assumptions.size(), direct ? 0 : system.operands.size());
     options.split.leaves = true;
-    expectRight(system, verified(system, options, budget), direct, true);
+    expectSymmetricRight(system, verified(system, options, budget), direct, true);
   }
-  EXPECT_GT(holds[3], 200U);
-  EXPECT_GT(holds[4], 200U);
+  EXPECT_GT(holds[3], casesToSee(200));
+  EXPECT_GT(holds[4], casesToSee(200));
 }
 
 /// Without ERROR in the sides and hiding, where the property is what it is for the assumptions, too.
@@ -152,7 +145,7 @@ TEST(SymmetricRule, TheLastPremiseHoldsByDefinition) {
     SCOPED_TRACE(seed);
     RuleSystem system = randomRuleSystem(seed + 7000000, shape);
     Budget budget;
-    RuleEvidence result = verified(system, optionsFor(seed), budget);
+    RuleEvidence result = verified(system, symmetricOptions(seed), budget);
     if (result.verdict != Verdict::Holds)
       continue;
     bool isOwn = llvm::all_of(system.property->alphabet().labels(), [&](LabelId label) {
@@ -163,7 +156,7 @@ TEST(SymmetricRule, TheLastPremiseHoldsByDefinition) {
     ++holds;
     expectCovered(result.assumptions, *system.property, 6);
   }
-  EXPECT_GT(holds, 200U);
+  EXPECT_GT(holds, casesToSee(200));
 }
 
 /// Where the whole is too large to be searched, the word that shows the violation guides the search.
@@ -179,13 +172,13 @@ TEST(SymmetricRule, GuidedTracesAreRuns) {
       continue;
     ++found;
     Budget budget;
-    VerifyOptions options = optionsFor(seed);
+    VerifyOptions options = symmetricOptions(seed);
     options.shortestTraceStates = 1;
-    expectRight(system, verified(system, options, budget), direct, false);
+    expectSymmetricRight(system, verified(system, options, budget), direct, false);
     if (HasFatalFailure())
       return;
   }
-  EXPECT_GT(found, 120U);
+  EXPECT_GT(found, casesToSee(120));
 }
 
 TEST(SymmetricRule, SameProblemSameAnswer) {
@@ -193,7 +186,7 @@ TEST(SymmetricRule, SameProblemSameAnswer) {
     Budget budget;
     RuleEvidence results[2];
     for (RuleEvidence &result : results)
-      result = verified(randomRuleSystem(seed), optionsFor(seed), budget);
+      result = verified(randomRuleSystem(seed), symmetricOptions(seed), budget);
     EXPECT_EQ(results[0].verdict, results[1].verdict);
     EXPECT_EQ(results[0].iterations, results[1].iterations);
     EXPECT_EQ(results[0].membershipQueries, results[1].membershipQueries);

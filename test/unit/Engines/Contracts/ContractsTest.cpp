@@ -1,6 +1,7 @@
 //===- ContractsTest.cpp - Proofs by contracts against the direct search --===//
 
 #include "Methods.h"
+#include "RandomSystems.h"
 
 #include "tenon/Services/Workspace/ContractDrafts.h"
 
@@ -150,11 +151,6 @@ struct Loaded {
   bool isGood = false;
 };
 
-unsigned runs(unsigned usual) {
-  const char *given = std::getenv("TENON_RUNS");
-  return std::max(usual, given ? static_cast<unsigned>(std::stoul(given)) : 0);
-}
-
 void compareWithSearch(unsigned count, bool hasData) {
   std::map<string, unsigned> tally;
   for (unsigned seed = 0; seed < count; ++seed) {
@@ -182,11 +178,11 @@ void compareWithSearch(unsigned count, bool hasData) {
 }
 
 TEST(Contracts, NeverContradictTheSearchOfProcesses) {
-  compareWithSearch(runs(5000), /*hasData=*/false);
+  compareWithSearch(test::systemsToTry(5000), /*hasData=*/false);
 }
 
 TEST(Contracts, NeverContradictTheSearchOfComponents) {
-  compareWithSearch(runs(1000), /*hasData=*/true);
+  compareWithSearch(test::systemsToTry(1000), /*hasData=*/true);
 }
 
 /// A row of relays with requests and replies on each link. Most of them keep the protocol, and some fail if others do
@@ -231,7 +227,7 @@ private:
 
 TEST(Contracts, WithProtocolsNeverContradictTheSearch) {
   std::map<Verdict, unsigned> tally;
-  for (unsigned seed = 0; seed < runs(200); ++seed) {
+  for (unsigned seed = 0; seed < test::systemsToTry(200); ++seed) {
     RandomLinks text(seed);
     string source = text.model + text.contracts + (seed % 2 == 0 ? text.outer : "");
     Loaded loaded(source);
@@ -242,13 +238,13 @@ TEST(Contracts, WithProtocolsNeverContradictTheSearch) {
         << source;
   }
   std::cout << tally[Verdict::Holds] << " hold, " << tally[Verdict::Violated] << " violated\n";
-  EXPECT_GE(tally[Verdict::Holds], 30U);
-  EXPECT_GE(tally[Verdict::Violated], 1U);
+  EXPECT_GE(tally[Verdict::Holds], test::casesToSee(30));
+  EXPECT_GE(tally[Verdict::Violated], test::casesToSee(1));
 }
 
 TEST(Contracts, OfPartsChangeNoVerdictOfAComposition) {
   unsigned nested = 0, violated = 0;
-  for (unsigned seed = 0; seed < runs(100); ++seed) {
+  for (unsigned seed = 0; seed < test::systemsToTry(100); ++seed) {
     RandomLinks text(seed);
     Loaded with(text.model + text.outer + text.contracts), without(text.model + text.outer);
     auto outerIn = [](Workspace &workspace) {
@@ -260,7 +256,7 @@ TEST(Contracts, OfPartsChangeNoVerdictOfAComposition) {
     violated += answer.verdict == Verdict::Violated;
   }
   std::cout << nested << " nested, " << violated << " violated\n";
-  EXPECT_GE(std::min(nested, violated), 15U);
+  EXPECT_GE(std::min(nested, violated), test::casesToSee(15));
 }
 
 /// The definition of the manual, for a process. The first `assumed` clauses are its assumptions.
@@ -293,7 +289,7 @@ bool keepsContract(const Lts &process, const std::vector<LtsRef> &clauses, ptrdi
 
 TEST(Contracts, MeanWhatTheManualSays) {
   std::map<bool, unsigned> tally;
-  for (unsigned seed = 0; seed < runs(500); ++seed) {
+  for (unsigned seed = 0; seed < test::systemsToTry(500); ++seed) {
     RandomContracts text(seed, /*hasData=*/false);
     if (text.contracts.find("assert") != string::npos)
       continue;
@@ -313,13 +309,13 @@ TEST(Contracts, MeanWhatTheManualSays) {
           << text.model << text.contracts;
     }
   }
-  EXPECT_GE(std::min(tally[false], tally[true]), 100U);
+  EXPECT_GE(std::min(tally[false], tally[true]), test::casesToSee(100));
 }
 
 /// The goal is the process itself, so a draft proves it only if it allows exactly the same.
 TEST(Contracts, AreDraftedWithFoldedStates) {
   unsigned folded = 0;
-  for (unsigned seed = 0; seed < 200; ++seed) {
+  for (unsigned seed = 0; seed < test::systemsToTry(200); ++seed) {
     std::mt19937 random(seed);
     auto pick = [&](const Words &words) { return string(words[random() % words.size()]); };
     string body = "X[2]";
@@ -337,12 +333,12 @@ TEST(Contracts, AreDraftedWithFoldedStates) {
     ASSERT_TRUE(draft && draft->source.find("contract M") != string::npos) << body;
     folded += draft->source.find("[v:") != string::npos;
   }
-  EXPECT_GE(folded, 20U);
+  EXPECT_GE(folded, test::casesToSee(20));
 }
 
 TEST(Contracts, AreDraftedForWhatHolds) {
   unsigned wanted = 0, drafted = 0;
-  for (unsigned seed = 0; seed < runs(300); ++seed) {
+  for (unsigned seed = 0; seed < test::systemsToTry(300); ++seed) {
     RandomContracts text(seed, /*hasData=*/seed % 3 == 0);
     SCOPED_TRACE(text.model);
     Loaded loaded(text.model);
@@ -364,7 +360,7 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     ASSERT_EQ(both.errors(), "");
   }
   std::cout << drafted << " of " << wanted << " drafted\n";
-  EXPECT_GE(drafted, std::max(50U, wanted * 9 / 10));
+  EXPECT_GE(drafted, std::max<uint64_t>(test::casesToSee(50), wanted * 9 / 10));
 }
 
 } // namespace

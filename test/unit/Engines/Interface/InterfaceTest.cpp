@@ -113,7 +113,7 @@ Lts randomGiven(uint64_t seed, const Alphabet &alphabet) {
   return random.lts(options, "G");
 }
 
-constexpr uint64_t Cases = 4000;
+const uint64_t Cases = systemsToTry(4000);
 
 } // namespace
 
@@ -198,7 +198,7 @@ TEST(Interface, LearnedIsTheConstructedOneWhereProved) {
     }
   }
   EXPECT_GT(proved, Cases / 2);
-  EXPECT_GT(unproved, 100u);
+  EXPECT_GT(unproved, casesToSee(100));
   EXPECT_GT(tooNarrow, 0u) << "what is not proved may be wrong";
 }
 
@@ -329,7 +329,7 @@ TEST(Interface, PrintedOnesReadBackTheSame) {
     EXPECT_TRUE(identical(reachable(*lts), reachable(completedProperty(*found.interface))));
     ++read;
   }
-  EXPECT_GT(read, 500u);
+  EXPECT_GT(read, casesToSee(500));
 }
 
 TEST(Interface, ClosedSystems) {

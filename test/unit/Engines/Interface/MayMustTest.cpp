@@ -160,7 +160,9 @@ void compareWithConstruction(const Shape &shape, unsigned runs, uint64_t firstSe
   }
   for (Environments environments : {Environments::All, Environments::None, Environments::Some})
     EXPECT_GT(tally[environments], runs / 50);
-  EXPECT_GT(split, runs / 50);
+  if (isLongSuite()) {
+    EXPECT_GT(split, runs / 50);
+  }
 }
 
 /// Where indices are outside, what is read has no value there (the component's own transition system names it).

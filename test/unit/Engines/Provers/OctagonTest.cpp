@@ -161,7 +161,7 @@ TEST(OctagonTest, NothingPossibleIsLost) {
     }
     shrunk += left < points.size();
   }
-  EXPECT_GT(shrunk, 20U);
+  EXPECT_GT(shrunk, test::casesToSee(20));
 }
 
 /// Bounds of sums and differences of two variables are told exactly: what is left is what is possible.
@@ -205,8 +205,10 @@ TEST(OctagonTest, OctagonalConstraintsAreExact) {
       ASSERT_EQ(-static_cast<int64_t>(bounds.negated.number()), lowest) << "seed " << seed;
     }
   }
-  EXPECT_GT(empty, 4U);
-  EXPECT_LT(empty, test::systemsToTry(40) * 9 / 10);
+  EXPECT_GT(empty, test::casesToSee(4));
+  if (test::isLongSuite()) {
+    EXPECT_LT(empty, test::systemsToTry(40) * 9 / 10);
+  }
 }
 
 TEST(OctagonTest, JoinsAndWideningsIncludeBoth) {

@@ -108,8 +108,8 @@ TEST(ProgramCheckerTest, StatesAndSearchFindTheSameRun) {
       ASSERT_EQ(answers[0].run->initialValues, answers[1].run->initialValues) << context;
     }
   }
-  EXPECT_GT(violated, 8U);
-  EXPECT_GT(deadlocked, 8U);
+  EXPECT_GT(violated, casesToSee(8));
+  EXPECT_GT(deadlocked, casesToSee(8));
 }
 
 TEST(ProgramCheckerTest, AllEnginesAgreeWithTryingAllValues) {
@@ -161,8 +161,8 @@ TEST(ProgramCheckerTest, DeadlockAgreesWithTryingAllValues) {
           << "seed " << seed;
     }
   }
-  EXPECT_GT(stops, 15U);
-  EXPECT_GT(goesOn, 15U);
+  EXPECT_GT(stops, casesToSee(15));
+  EXPECT_GT(goesOn, casesToSee(15));
 }
 
 /// Over unbounded numbers there is nothing to compare with, but the evidence can be checked.
@@ -191,8 +191,8 @@ TEST(ProgramCheckerTest, EvidenceAboutUnboundedDataIsRight) {
           << "seed " << seed << system.describe();
     }
   }
-  EXPECT_GT(tally.holds, 8U);
-  EXPECT_GT(tally.violated, 15U);
+  EXPECT_GT(tally.holds, casesToSee(8));
+  EXPECT_GT(tally.violated, casesToSee(15));
   EXPECT_LT(unknown, test::systemsToTry(60) / 5);
 }
 

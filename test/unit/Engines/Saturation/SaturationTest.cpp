@@ -139,7 +139,7 @@ TEST(Saturation, FindsTheFaultsAndCountsOfTheDirectSearch) {
       }
     }
   }
-  EXPECT_GT(std::min({errors, deadlocks, whole}), 300u);
+  EXPECT_GT(std::min({errors, deadlocks, whole}), casesToSee(300));
 }
 
 TEST(Saturation, CountsWhatCompositionBuilds) {
@@ -160,7 +160,7 @@ TEST(Saturation, CountsWhatCompositionBuilds) {
     EXPECT_EQ(size->errorTransitions.getZExtValue(), lts.errorTransitionCount());
     ++counted;
   }
-  EXPECT_GT(counted, 950u);
+  EXPECT_GT(counted, casesToSee(950));
 }
 
 TEST(Saturation, FindsTheTerminalSetsOfTheDirectSearch) {
@@ -192,7 +192,7 @@ TEST(Saturation, FindsTheTerminalSetsOfTheDirectSearch) {
       EXPECT_EQ(follow(network, terminal.run.entry, terminal.run.cycle), terminal.run.entry);
     }
   }
-  EXPECT_GT(std::min(violated, met), 500u);
+  EXPECT_GT(std::min(violated, met), casesToSee(500));
 }
 
 TEST(Saturation, TheCertificateMissesNoState) {
@@ -214,7 +214,7 @@ TEST(Saturation, TheCertificateMissesNoState) {
     edges.erase(edges.begin() + random.below(edges.size()));
     EXPECT_EQ(certifyInvariant(network, set, {}, Unlimited), false);
   }
-  EXPECT_GT(tampered, 100u);
+  EXPECT_GT(tampered, casesToSee(100));
 }
 
 TEST(Saturation, CountsBeyondAnyMachineNumber) {

@@ -202,7 +202,7 @@ TEST(RandomClaims, TheReferenceConfirmsEachSentence) {
         Witness{faulty, edited, *before, *after, tally}.confirm(sentence);
     }
   }
-  for (const auto &[words, count] : isLongRun() ? tally : decltype(tally)())
+  for (const auto &[words, count] : isSoakRun() ? tally : decltype(tally)())
     outs() << count << ' ' << words << '\n';
   EXPECT_GT(tally["synchronization: each thread computes what it did"], 0U);
   EXPECT_GT(tally["condition: all good runs are kept"], 0U);

@@ -99,7 +99,7 @@ std::optional<std::string> repair(const std::string &source, const RepairQuestio
   ++(result->verdict == Verdict::Unknown                   ? tally.unknown
      : result->repair()->outcome == RepairOutcome::Trivial ? tally.trivial
                                                            : tally.unrepairable);
-  if (result->verdict == Verdict::Unknown && isLongRun())
+  if (result->verdict == Verdict::Unknown && isSoakRun())
     outs() << "seed " << seed << ": " << result->reason << '\n';
   EXPECT_TRUE(result->repair()->source.empty());
   return std::nullopt;
@@ -110,7 +110,7 @@ void report(const Tally &tally, unsigned compared) {
       formatv("{0} systems, {1} flawed: {2} repaired, {3} only trivially, {4} not repairable, {5} undecided", compared,
               tally.flawed, tally.repaired, tally.trivial, tally.unrepairable, tally.unknown);
   testing::Test::RecordProperty("figures", figures);
-  if (isLongRun())
+  if (isSoakRun())
     outs() << figures << '\n';
 }
 

@@ -1,6 +1,7 @@
 //===- RegretTest.cpp - The fixes of real bugs make nothing worse ---------===//
 
 #include "Methods.h"
+#include "RandomSystems.h"
 
 #include "tenon/Repair/Selection/RepairSearch.h"
 
@@ -19,6 +20,8 @@ namespace {
 
 /// The conditions on a repair must not be so strict that they refuse what the projects themselves have done.
 TEST(Regret, AcceptsTheFixesOfRealBugs) {
+  if (!test::isLongSuite())
+    GTEST_SKIP() << "it belongs to the long suite";
   const char *root = std::getenv("TENON_CORPUS");
   RepairSettings settings;
   settings.check = test::optionsFor();

@@ -92,5 +92,5 @@ TEST(Abduction, BlocksTracesOfRandomSystems) {
       blocked += abduction.atEnd.has_value();
     }
   }
-  EXPECT_GT(blocked, 10U);
+  EXPECT_GT(blocked, casesToSee(10));
 }

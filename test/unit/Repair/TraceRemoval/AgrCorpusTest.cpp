@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "MinimalAutomata.h"
+#include "RandomSystems.h"
 
 #include "tenon/Front/Sema/Frontend.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -59,6 +60,8 @@ constexpr SyntacticMethod Methods[] = {SyntacticMethod::Exact, SyntacticMethod::
 } // namespace
 
 TEST(AgrCorpus, RowsComeOutAsPublished) {
+  if (!test::isLongSuite())
+    GTEST_SKIP() << "it belongs to the long suite";
   const Row rows[] = {
       {"client1_c", SyntacticMethod::Exact, Outcome::Verified, 1, 4},
       {"simple_error", SyntacticMethod::Aggressive, Outcome::Repaired, 2, 3},
@@ -96,6 +99,8 @@ TEST(AgrCorpus, RowsComeOutAsPublished) {
 }
 
 TEST(AgrCorpus, FlawedSystemsGetARepair) {
+  if (!test::isLongSuite())
+    GTEST_SKIP() << "it belongs to the long suite";
   for (const char *name : {"client1_c_error_constraints", "client2_c_error", "client2_c_error_constraints",
                            "clt2_transit_errEq1", "infinite_bugs_c1", "simple_error", "with_constraints"}) {
     bool isTrivial = std::string(name) == "with_constraints", isRepaired = false;

@@ -220,8 +220,8 @@ TEST(AssumeGuaranteeRepair, RepairsRandomSystems) {
     for (const RepairStep &step : result.repairs)
       constraints += !step.constraint.empty();
   }
-  EXPECT_GT(outcomes[static_cast<int>(Outcome::Verified)], 3U);
-  EXPECT_GT(outcomes[static_cast<int>(Outcome::Repaired)], 1U);
+  EXPECT_GT(outcomes[static_cast<int>(Outcome::Verified)], casesToSee(3));
+  EXPECT_GT(outcomes[static_cast<int>(Outcome::Repaired)], casesToSee(1));
   EXPECT_LT(outcomes[static_cast<int>(Outcome::Unknown)], 3U);
-  EXPECT_GT(constraints, 5U);
+  EXPECT_GT(constraints, casesToSee(5));
 }

@@ -1,0 +1,16 @@
+//===- tenon/Support/ExpensiveChecks.h - Assertions on request ------------===//
+
+#ifndef TENON_SUPPORT_EXPENSIVECHECKS_H
+#define TENON_SUPPORT_EXPENSIVECHECKS_H
+
+namespace tenon {
+
+/// Whether the environment variable TENON_EXPENSIVE_CHECKS is 1, as it is in the tests. It is read at the first call.
+///
+/// Users run Tenon with assertions. One that costs about as much as the work that it checks is therefore written as
+/// `assert(!hasExpensiveChecks() || condition)`.
+bool hasExpensiveChecks();
+
+} // namespace tenon
+
+#endif // TENON_SUPPORT_EXPENSIVECHECKS_H
