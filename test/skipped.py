@@ -29,6 +29,7 @@ def main() -> None:
     build, suite = pathlib.Path(sys.argv[1]), sys.argv[2]
     log = (build / "Testing/Temporary/LastTest.log").read_text(errors="replace")
     skipped = {name: why for why, name in re.findall(r": Skipped\n(.*)\n+\[  SKIPPED \] ([^\s,]+)", log)}
+    skipped = {name: why for name, why in skipped.items() if why != "it belongs to the long suite"}
     for area in re.findall(r"^\d+/\d+ Test: lit\.(\w+)$", log, re.M):
         results = build / "test" / area / "results.xml"
         for case in ElementTree.parse(results).iterfind(".//testcase[skipped]") if results.exists() else []:
@@ -41,7 +42,7 @@ def main() -> None:
     for name, why in sorted(skipped.items()):
         print(f"  {name}: {why}")
     if suite == "short":
-        print("This was the short suite. `./dev test --long` has more random models, larger sizes and the corpus.")
+        print("This was the short suite. `./dev test --long` has more random models and larger sizes.")
 
 
 main()
