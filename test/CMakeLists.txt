@@ -55,13 +55,6 @@ if(TARGET tenon)
   endforeach()
 endif()
 
-# ctest starts the tests first that took longest in its last run. Until there is one, it goes by these. To renew them:
-#   awk '$3 >= 5 { print $1, 1, int($3) }' build/release/Testing/Temporary/CTestCostData.txt | sort -k3 -rn
-if(NOT EXISTS ${PROJECT_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/Testing/Temporary)
-  file(COPY_FILE ${CMAKE_CURRENT_SOURCE_DIR}/slowest.txt ${PROJECT_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
-endif()
-
 add_custom_target(check-lit COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} -sv ${CMAKE_CURRENT_BINARY_DIR}
                   USES_TERMINAL VERBATIM)
 foreach(tool tenon tenon-opt tenon-mpi tenon-client)
