@@ -1,9 +1,13 @@
-"""Changes of a random model that keep its verdicts. Each leaves a goal alone where the manual does not promise that."""
+"""Changes of the form of a random model, such as its names, which keep its verdicts. One variant has several of them.
+
+Each leaves a goal alone where the manual does not promise that.
+"""
 
 import re
+from dataclasses import replace
 
-from model import Definition, System, braces
-from random_goals import add_systems
+from model import System, braces
+from random_models import add_compositions, draw_goals
 from random_systems import composition, parallel
 from renaming import rename
 from text_changes import add_comments, reorder_goals
@@ -21,8 +25,11 @@ def may_have_open_variables(goal):
 
 
 def wrappable_goals(model):
-    """A nested composition with a priority becomes one leaf, which matters to fairness and to deadlocks."""
+    """A nested composition with a priority becomes one leaf, which matters to fairness and to deadlocks. One around a
+    main thread makes variables open for the comparisons of its threads."""
+    barred = {"open", "main"} if any(map(may_have_open_variables, model.goals)) else {"open"}
     return [goal for goal in model.goals if not may_have_open_variables(goal)
+            and not any(side and side.traits & barred for side in (goal.system, goal.other))
             and ("priority" not in goal.system.traits or goal.kind in SAFETY)]
 
 
@@ -69,7 +76,7 @@ def wrap_properties(model, dice):
             continue
         parts = [goal.other]
         events = [label.text + value for label in goal.system.labels for value in ("", *label.values[:3])
-                  if dice.chance(0.6)]
+                  if label.kind not in ("step", "variant") and dice.chance(0.6)]
         if events and dice.chance(0.9):
             name = model.name("Process")
             model.define(f"property {name} = ({braces(events)} -> {name}).")
@@ -158,7 +165,9 @@ def add_unrelated(model, dice):
     """Adds another system, and perhaps goals about it. The default checks would cover it, so the model needs goals."""
     if model.goals:
         # Tenon rightly refuses some random contracts and interfaces.
-        goals = [goal for goal in add_systems(model, dice, 1, 2) if goal.kind not in ("contract", "interface")]
+        writers, goals = add_compositions(model, dice)
+        goals += draw_goals(model, dice, writers, 2)
+        goals = [goal for goal in goals if goal.kind not in ("contract", "interface")]
         model.goals[:0] = dice.some(goals, 0, 2)
 
 
@@ -169,7 +178,7 @@ def add_similar_formulas(model, dice):
         head, _, formula = definition.text.partition(" = ")
         similar = re.sub(r"(?<== )\w+", lambda value: others.get(value[0], value[0]), formula)
         if head.startswith("assert ") and similar != formula:
-            model.definitions.insert(number, Definition(f"assert {model.name('Assertion')} = {similar}"))
+            model.definitions.insert(number, replace(definition, text=f"assert {model.name('Assertion')} = {similar}"))
 
 
 def change_methods(model, dice):
@@ -177,7 +186,10 @@ def change_methods(model, dice):
     if any("large" in goal.system.traits for goal in model.goals):
         return
     if not model.goals or dice.chance(0.1):
-        model.method = dice.choice(COMPLETE_METHODS + PARTIAL_METHODS * bool(model.goals))
+        # A rule refuses a condition on a single component with shared variables.
+        can_be_divided = model.goals and not any(goal.system.traits & {"shared", "main"} == {"shared"}
+                                                 for goal in model.goals if goal.kind in ("invariant", "condition"))
+        model.method = dice.choice(COMPLETE_METHODS + PARTIAL_METHODS * bool(can_be_divided))
         return
     for goal in model.goals:
         if goal.kind in WITH_METHOD:

@@ -1,45 +1,46 @@
-"""Random types and expressions, and the declarations that the threads of a model have in common."""
+"""The declarations that the threads of a random model have in common."""
 
 from dataclasses import dataclass, field
 
 from model import Label, System
+from random_expressions import Expressions
+from random_types import BIT, BITS, BOOL, REAL, Type, TypeWriter, Variable, array_type, shifted_range
 
 # Each model has only some features, so that it stays small, and those that it has meet often.
-FEATURES = {"enumeration": 0.55, "record": 0.12, "collection": 0.15, "constant": 0.6, "function": 0.35, "channel": 0.6,
-            "buffer": 0.2, "shared": 0.3, "mutex": 0.1, "operation": 0.3, "failure": 0.25, "crash": 0.1, "unfair": 0.06,
-            "idle": 0.3, "prefix": 0.45, "unset": 0.3}
+FEATURES = {
+    "enumeration": 0.3, "enum": 0.15, "shifted range": 0.25, "record": 0.12, "array": 0.25, "set": 0.12, "list": 0.15,
+    "option": 0.17, "union": 0.1, "int": 0.15, "bits": 0.04, "real": 0.02,
+    "constant": 0.4, "typed constant": 0.2, "function": 0.2, "helper": 0.3,
+    "channel": 0.4, "buffer": 0.17, "shared": 0.3, "mutex": 0.1, "cond": 0.04, "operation": 0.25,
+    "failure": 0.3, "crash": 0.15, "unfair": 0.06, "fairness": 0.15, "idle": 0.3, "accept": 0.1, "prefix": 0.45,
+    "unset": 0.25, "any": 0.25, "input": 0.1, "initially": 0.1, "step": 0.3, "bound": 0.17}
+# The README's style has threads, which mostly talk through shared variables.
+FEATURES_OF_THREADS = {**FEATURES, "int": 0.5, "channel": 0.15, "shared": 1, "mutex": 0.35, "cond": 0.12,
+                       "operation": 0.15, "prefix": 0, "contract": 0.25}
+# A component by itself has an environment, which passes its arguments, answers its calls and changes shared variables.
+FEATURES_OF_ONE = {**FEATURES, "int": 0.05, "array": 0.4, "list": 0.3, "option": 0.3, "helper": 0.5, "channel": 0.25,
+                   "buffer": 0, "shared": 0.5, "operation": 0, "prefix": 0, "any": 0.35, "input": 0.25, "answer": 0.3}
 
-
-@dataclass(frozen=True)
-class Type:
-    kind: str
-    text: str
-    literals: tuple
-    values: tuple = ()  # The literals as the ends of labels.
-    parts: tuple = ()   # Pairs of a selector, such as `[0]`, and its type.
-
-
-@dataclass(frozen=True)
-class Variable:
-    text: str
-    type: Type
-    is_shared: bool = False
-
-    def with_parts(self):
-        return [self] + [Variable(self.text + selector, part, self.is_shared) for selector, part in self.type.parts]
+# The initializers of constants that are written as in C, and the operations that show their values and types.
+TYPED_CONSTANTS = {
+    "int": (["7", "-7", "7 / 2", "65536 * 65536", "2147483647 + 1", "1 << 33", "3 - 100000 * 100000"],
+            ["", " / 2", " % 2", " * 65536 * 65536"]),
+    "real": (["3", "7 / 2", "1"], [" / 2", " * 3"]),
+    "bits[8]": (["200", "255", "3"], [" + 100", " - 4", " * 2"]),
+    "0..9": (["0", "3", "9"], [" - 4", " / 2"])}
 
 
 @dataclass
 class Function:
-    """A function or an operation. Its parameter and its result may be None."""
+    """A function, an operation or a named step. Its parameter and its result may be None."""
     name: str
     parameter: Type
-    result: Type
+    result: Type = None
     reads: list = field(default_factory=list)  # Shared variables.
 
-    def label(self):
+    def label(self, kind="call"):
         arguments, results = (part.values if part else [""] for part in (self.parameter, self.result))
-        return Label(self.name, "call", tuple(one + other for one in arguments for other in results if one + other))
+        return Label(self.name, kind, tuple(one + other for one in arguments for other in results if one + other))
 
 
 @dataclass
@@ -51,84 +52,46 @@ class Channel:
 
     def labels(self):
         if not self.has_buffer:
-            return [Label(self.text, "channel", self.type.values, not self.is_shared)]
+            kind = "variant" if self.type.kind == "option" else "channel"
+            return [Label(self.text, kind, self.type.values, not self.is_shared)]
         return [] if self.is_shared else [Label(self.text + end, "buffer", self.type.values) for end in ("", ".out")]
 
 
-def range_type(size, text=None):
-    return Type("range", text or f"0..{size - 1}", tuple(map(str, range(size))), tuple(f"[{n}]" for n in range(size)))
+@dataclass
+class TypedConstant:
+    name: str
+    type: str
+    initializer: str
 
-
-BOOL = Type("bool", "bool", ("false", "true"), (".false", ".true"))
-BIT = range_type(2)
-
-
-class Expressions:
-    """Writes expressions over some variables, and over constants whose values are 0 or 1."""
-
-    def __init__(self, vocabulary, variables, constants=(), functions=()):
-        self.vocabulary, self.dice = vocabulary, vocabulary.dice
-        self.variables = [part for variable in variables for part in variable.with_parts()]
-        self.constants, self.functions = list(constants), list(functions)
-
-    def value(self, wanted):
-        dice = self.dice
-        fitting = [variable.text for variable in self.variables if variable.type == wanted]
-        functions = [function for function in self.functions if function.result == wanted]
-        is_number = wanted.kind == "range"
-        return dice.weighted([
-            (3, lambda: dice.choice(wanted.literals)),
-            (2 * bool(fitting), lambda: dice.choice(fitting)),
-            (3 * bool(functions), lambda: self.call(dice.choice(functions))),
-            (3 * bool(is_number and self.constants), lambda: dice.choice(self.constants)),
-            (2 * bool(is_number and fitting), lambda: self.successor(dice.choice(fitting), wanted)),
-        ])()
-
-    def successor(self, text, wanted):
-        if self.vocabulary.has("failure") and self.dice.chance(0.5):
-            return f"{text} + 1"
-        return f"({text} + 1) % {len(wanted.literals)}"
-
-    def call(self, function):
-        plain = Expressions(self.vocabulary, self.variables, self.constants)
-        return f"{function.name}({plain.value(function.parameter) if function.parameter else ''})"
-
-    def test(self, variable):
-        dice, text, kind = self.dice, variable.text, variable.type.kind
-        if kind == "record":
-            return self.test(dice.choice(variable.with_parts()[1:]))
-        if kind == "set":
-            return dice.choice([f"{self.value(BIT)} in {text}", f"#{text} == 1"])
-        if kind == "array":
-            index = self.vocabulary.model.name("index")
-            form = dice.choice(["(forall {})", "(exists {})", "count {} == 1"])
-            return form.format(f"[{index}:0..1] ({text}[{index}])")
-        if kind == "bool" and dice.chance(0.6):
-            return dice.choice(["", "!"]) + text
-        other = self.value(variable.type)
-        relation = dice.choice(["==", "!=", "<="] if kind == "range" else ["==", "!="])
-        return f"{text} {relation} {dice.choice(variable.type.literals) if other == text else other}"
-
-    def condition(self):
-        tests = [self.test(self.dice.choice(self.variables)) for _ in range(self.dice.choice([1, 1, 1, 2]))]
-        return self.dice.choice([" && ", " || "]).join(tests)
+    def declaration(self, name):
+        return f"const {self.type} {name} = {self.initializer};"
 
 
 class Vocabulary:
     """Declares the types, constants, actions, channels, shared variables, functions and operations of a model."""
 
-    def __init__(self, model, dice):
+    def __init__(self, model, dice, features):
         self.model, self.dice = model, dice
-        self.features = {feature for feature, probability in FEATURES.items() if dice.chance(probability)}
+        self.features = {feature for feature, probability in features.items() if dice.chance(probability)}
         self.constants = self.several("constant", self.constant)
-        self.ranges = [BIT, self.named_range()]
-        self.types = dice.some([BOOL] + self.ranges, 1, 2) + self.several("enumeration", self.enumeration)
-        self.types += self.several("record", self.record, most=1)
+        self.typed_constants = self.several("typed constant", self.typed_constant)
+        self.declare_types(TypeWriter(model, dice))
         self.actions = [Label(model.name("action") + dice.choice(["", "", "", "[1]"]))
                         for _ in range(dice.randint(2, 4))]
+        self.steps = self.several("step", self.step)
         self.channels = self.several("channel", self.channel, most=3) + self.several("buffer", self.buffer, most=1)
-        self.shared = self.several("shared", self.shared_variable)
-        self.mutexes = self.several("mutex", self.mutex)
+        self.inputs = self.several("input", self.input)
+        self.answers = self.several("answer", self.answer, most=1)
+        self.restrictions = []  # Each has a variable, the spot that does without it, and its text.
+        self.first_steps = []   # What a main thread does in the place of `initially`.
+        self.shared = self.several("shared", self.shared_variable, most=3)
+        if self.shared and self.has("array"):  # Something has to say which element is meant.
+            self.shared.append(self.shared_variable(BIT))
+        self.shared += self.several("initially", self.restricted_variable, most=1)
+        self.counters = self.several("bound", self.counter, most=1)
+        self.shared += [counter for counter, _ in self.counters]
+        self.conds = self.several("cond", lambda: self.lock("cond"), most=1)
+        self.mutexes = self.several("mutex", self.lock) or [self.lock() for _ in self.conds]
         self.functions = self.several("function", self.function)
         self.operations = self.several("operation", self.operation)
 
@@ -138,65 +101,127 @@ class Vocabulary:
     def several(self, feature, make, most=2):
         return [make() for _ in range(self.dice.randint(1, most))] if self.has(feature) else []
 
+    # Constants and types
+
     def constant(self):
         name = self.model.name("Constant")
-        self.model.define(f"const {name} = {self.dice.randint(0, 1)}", is_early=True)
+        form = self.dice.choice(["const {} = {}", "const int {} = {};", "#define {} {}"])
+        self.model.define(form.format(name, self.dice.randint(0, 1)), is_early=True)
         if self.dice.chance(0.8):
             return name
         macro, index = self.model.name("Macro"), self.model.name("index")
         self.model.define(f"def {macro}({index}) = ({index} + {name}) % 2", is_early=True)
         return f"{macro}(1)"
 
-    def named_range(self):
-        name = self.model.name("Range")
-        self.model.define(f"range {name} = 0..2", is_early=True)
-        return range_type(3, name)
+    def typed_constant(self):
+        written = self.dice.choice(["int", *TYPED_CONSTANTS])
+        constant = TypedConstant(self.model.name("Constant"), written, self.dice.choice(TYPED_CONSTANTS[written][0]))
+        self.model.define(constant.declaration(constant.name), is_early=True)
+        return constant
 
-    def enumeration(self):
-        name, members = self.model.name("Set"), [self.model.name("member") for _ in range(self.dice.randint(2, 3))]
-        self.model.define(f"set {name} = {{{', '.join(members)}}}", is_early=True)
-        return Type("enumeration", name, tuple(members), tuple("." + member for member in members))
+    def fact(self, constant, name):
+        operation = self.dice.choice(TYPED_CONSTANTS[constant.type][1])
+        return f"{name}{operation} {self.dice.choice(['>', '==', '<'])} {self.dice.choice([0, 1, 1, 3, 50])}"
 
-    def record(self):
-        name, first, second = map(self.model.name, ["Record", "field", "field"])
-        inner = self.dice.choice(self.types)
-        self.model.define(f"struct {name} {{ {inner.text} {first}; 0..1 {second}; }}", is_early=True)
-        return Type("record", name, tuple(f"{{{one}, {bit}}}" for one in inner.literals for bit in BIT.literals),
-                    tuple(one + bit for one in inner.values for bit in BIT.values),
-                    (("." + first, inner), ("." + second, BIT)))
+    def declare_types(self, writer):
+        """Messages, parameters and results have one of the `types`, and variables can also have the `special` ones."""
+        dice = self.dice
+        self.ranges = [BIT, writer.named_range(dice.choice([3, 3, 4]))]
+        self.scalars = dice.some([BOOL] + self.ranges, 1, 2) + self.several("enumeration", writer.enumeration)
+        self.scalars += self.several("shifted range", lambda: shifted_range(dice), most=1)
+        pairs = [BIT] + [one for one in self.scalars if len(one.literals) == 2]
+        makers = {"enum": writer.c_enumeration, "record": lambda: writer.record(dice.choice(self.scalars)),
+                  "option": lambda: writer.option(dice.choice(pairs)), "union": writer.union}
+        carried = [make() for feature, make in makers.items() if self.has(feature)]
+        makers = {"array": lambda: array_type(dice.choice([BOOL, BIT])), "set": lambda: writer.set(dice.choice(pairs)),
+                  "list": lambda: writer.list(dice.choice(pairs)), "int": writer.integer, "bits": lambda: BITS,
+                  "real": lambda: REAL}
+        self.special = carried + [make() for feature, make in makers.items() if self.has(feature)]
+        self.types = self.scalars + carried * 2
 
     def variable_type(self):
-        if not self.has("collection") or self.dice.chance(0.5):
-            return self.dice.choice(self.types)
-        return self.dice.choice([
-            Type("set", "set<0..1>", ("{}", "{1}", "{0, 1}")),
-            Type("array", "bool[2]", ("{false, false}", "{true, false}"), parts=(("[0]", BOOL), ("[1]", BOOL)))])
+        return self.dice.choice(self.special if self.special and self.dice.chance(0.65) else self.types)
 
-    def declaration(self, variable):
-        is_unset = self.has("unset") and self.dice.chance(0.25)
-        start = "" if is_unset else " = " + self.dice.choice(variable.type.literals)
-        return f"{variable.type.text} {variable.text}{start};"
+    def open_type(self):
+        """Draws a finite type for something that can get any value."""
+        drawn = self.dice.choice([one for one in self.types + self.special if one.is_finite()])
+        drawn.bar_widening()
+        return drawn
+
+    # Variables
+
+    def shared_variable(self, wanted=None):
+        name, drawn = self.model.name("global"), wanted or self.variable_type()
+        is_unset = self.has("unset") and drawn in self.scalars and self.dice.chance(0.25)
+        start = "" if is_unset else self.dice.choice(drawn.literals)
+        self.model.define(f"shared {drawn.text} {name}{start and ' = ' + start};")
+        return Variable(name, drawn, is_shared=True, start=start)
+
+    def restricted_variable(self):
+        variable = Variable(self.model.name("global"), self.dice.choice(self.scalars), is_shared=True)
+        text, (one, other) = variable.text, self.dice.sample(variable.type.literals, 2)
+        either = self.model.spot("select_for_initially")
+        self.model.define(f"shared {variable.type.text} {text}{either('', ' = ' + one)};")
+        self.restrictions.append((variable, either, f"initially {text} == {one} || {text} == {other};"))
+        self.first_steps.append(either("", f"select {{ {text} = {one}; or {text} = {other}; }}"))
+        return variable
+
+    def counter(self):
+        """Returns a variable that only a bound keeps in its range, and the spot at which guards do so instead."""
+        name, either = self.model.name("global"), self.model.spot("guard_for_bound")
+        compared = f"{name} >= 0 && {name} <= {self.ranges[1].literals[-1]}"
+        limit = self.model.spot("range_for_comparisons")(compared, f"{name} in {self.ranges[1].text}")
+        variable = Variable(name, self.ranges[1], is_shared=True, is_fixed=True)
+        self.model.define(f"shared {variable.type.text} {name} = 0;")
+        self.restrictions.append((variable, either, f"bound {limit};"))
+        return variable, either
+
+    def define_restrictions(self, systems):
+        """Tenon refuses a bound or an initial condition whose variable no system has."""
+        for variable, either, text in self.restrictions:
+            either.is_barred = all(variable not in system.variables for system in systems)
+            if not either.is_barred:
+                self.model.define(either(text, ""))
+
+    def lock(self, written="mutex"):
+        name = self.model.name("mutex")
+        self.model.define(f"shared {written} {name};")
+        return name
+
+    # Communication
+
+    def step(self):
+        parameter = self.dice.weighted([(1, None), (3, self.dice.choice(self.scalars)), (2, shifted_range(self.dice))])
+        return Function(self.model.name("step"), parameter)
 
     def channel(self, traits=""):
         is_shared, has_index = self.dice.chance(0.3), self.dice.chance(0.1)
         name = self.model.name("buffer" if traits else "link" if is_shared else "channel")
-        carried = self.dice.choice(self.types if self.dice.chance(0.45) else self.ranges)
+        carried = self.dice.choice(self.types if self.dice.chance(0.55) else self.ranges)
         self.model.define(f"{'shared ' * is_shared}channel {name}{'[1..1]' * has_index} : {carried.text}{traits};")
         return Channel(name + "[1]" * has_index, carried, is_shared, bool(traits))
 
     def buffer(self):
         fault = self.dice.choice(["", "", "", " lossy", " duplicating", " reordering"])
-        return self.channel(f" buffer {self.dice.choice([1, 1, 2])}{fault}")
+        size, either = self.dice.choice([1, 1, 2]), self.model.spot("raise_buffer")
+        channel = self.channel(f" buffer {either(size, size + 1)}{fault}")
+        self.model.buffers.append((either, f"{channel.text}.length <= {size}"))
+        either.is_barred = not channel.is_shared  # The name of any other depends on prefixes.
+        return channel
 
-    def shared_variable(self):
-        variable = Variable(self.model.name("global"), self.variable_type(), is_shared=True)
-        self.model.define("shared " + self.declaration(variable))
-        return variable
+    def input(self):
+        """Declares a channel for one reader, whose partner is then the environment."""
+        channel = Channel(self.model.name("channel"), self.open_type(), is_shared=False, has_buffer=False)
+        self.model.define(f"channel {channel.text} : {channel.type.text};")
+        return channel
 
-    def mutex(self):
-        name = self.model.name("mutex")
-        self.model.define(f"shared mutex {name};")
-        return name
+    def answer(self):
+        """Declares an operation without a provider."""
+        operation = Function(self.model.name("call"), None, self.open_type())
+        self.model.define(f"operation {operation.result.text} {operation.name}();")
+        return operation
+
+    # Functions and operations
 
     def function(self):
         function = Function(self.model.name("function"), self.dice.choice(self.types + [BIT]),
@@ -204,21 +229,25 @@ class Vocabulary:
                             self.dice.some(self.shared, 0, 1))
         parameter = Variable(self.model.name("own"), function.parameter)
         inner = Expressions(self, [parameter] + function.reads, self.constants)
-        self.model.define(f"{function.result.text} {function.name}({parameter.type.text} {parameter.text}) {{ "
-                          f"if ({inner.condition()}) return {inner.value(function.result)}; "
-                          f"return {inner.value(function.result)}; }}")
+        early = f"if ({inner.condition()}) return {inner.value(function.result)}; " if self.dice.chance(0.6) else ""
+        self.model.define(f"{function.result.text} {function.name}({parameter.type.text} {parameter.text}) "
+                          f"{{ {early}return {inner.value(function.result)}; }}",
+                          is_early=function.result.kind == "option")  # After a period, `bool?` is read as a label.
         return function
 
     def operation(self):
         parameter, result = (self.dice.choice(self.types) if self.dice.chance(odds) else None for odds in (0.4, 0.8))
+        for part in filter(None, (parameter, result)):  # The environment may be the caller or the provider.
+            part.bar_widening()
         return Function(self.model.name("call"), parameter, result)
 
-    def provider(self):
-        """Defines a component that has all operations."""
+    def provider(self, operations, more=""):
+        """Defines a component that only has operations."""
         name, state = self.model.name("Component"), Variable(self.model.name("own"), self.dice.choice(self.types))
-        lines = [self.declaration(state)] + [self.operation_text(operation, state) for operation in self.operations]
+        lines = [f"{state.type.text} {state.text} = {self.dice.choice(state.type.literals)};"]
+        lines += [self.operation_text(operation, state) for operation in operations] + [more] * bool(more)
         self.model.define(f"component {name} {{\n  " + "\n  ".join(lines) + "\n}")
-        return System(name, [operation.label() for operation in self.operations], traits={"component", "call"})
+        return System(name, [operation.label() for operation in operations], traits={"component", "call"})
 
     def operation_text(self, operation, state):
         parameters = [Variable(self.model.name("own"), operation.parameter)] if operation.parameter else []

@@ -1,12 +1,39 @@
-"""Random goals of all kinds, with the properties that they name, and whole random models."""
+"""Random goals of all kinds, with the properties that they name."""
 
-from model import Goal, Model, System, braces, unique
-from random_data import Expressions, Vocabulary
-from random_systems import SystemWriter, named
-from words import respell
+import math
+import re
 
-FORMULAS = ["[]!{0}", "[]({0} -> {1})", "[]({0} || {1})", "<>{0}", "[]<>{0}", "<>[]!{0}", "[]({0} -> <>{1})",
-            "(!{0} W {1})", "(!{0} U {1})", "[]({0} -> X !{1})"]
+from model import Goal, System, braces, unique
+from random_expressions import Expressions
+from random_systems import named
+from random_types import Variable
+
+SAFETY_FORMULAS = ["[]!{0}", "[]({0} -> {1})", "[]({0} || {1})", "(!{0} W {1})", "[]({0} -> X !{1})"]
+LIVENESS_FORMULAS = ["<>{0}", "<>{0}", "[]<>{0}", "<>[]!{0}", "[]({0} -> <>{1})", "(!{0} U {1})"]
+
+
+def is_condition(atom):
+    return atom.startswith("[")
+
+
+def is_action(atom):
+    return not is_condition(atom) and not atom.startswith("Fluent")
+
+
+def counts_steps(form, atoms):
+    """Whether a silent step can change the truth of a formula. No action is true at such a step, and a formula without
+    a condition begins after the first step."""
+    if "X" in form or not (any(map(is_condition, atoms)) or all(map(is_action, atoms))):
+        return True
+    if "||" in form:
+        return any(map(is_action, atoms))
+    return "->" in form and not is_action(atoms[0]) and is_action(atoms[1])
+
+
+def is_quick_to_compare(system):
+    """Between any two steps, a comparison tries all values of the shared variables."""
+    types = [variable.type for variable in system.variables if variable.is_shared]
+    return all(one.is_finite() for one in types) and math.prod(len(one.literals) for one in types) <= 16
 
 
 class GoalWriter:
@@ -15,8 +42,9 @@ class GoalWriter:
     def __init__(self, vocabulary, system, rivals):
         self.vocabulary, self.model, self.dice = vocabulary, vocabulary.model, vocabulary.dice
         self.system, self.rivals = system, rivals
-        self.labels = system.labels
-        functions = [function for function in vocabulary.functions if not function.reads]
+        self.labels = system.labels or vocabulary.actions[:1]
+        # A condition that fails counts as false, and so does its negation.
+        functions = [one for one in vocabulary.functions if not one.reads and not vocabulary.has("failure")]
         self.expressions = Expressions(vocabulary, system.variables, vocabulary.constants, functions)
 
     def label(self):
@@ -68,11 +96,14 @@ class GoalWriter:
         return name
 
     def atom(self):
-        return self.dice.weighted([(3, self.event), (3, self.fluent),
-                                   (4 * bool(self.system.variables), lambda: f"[{self.expressions.condition()}]")])()
+        has_variables = bool(self.system.variables)
+        return self.dice.weighted([(3, self.event), (1.5, self.fluent),
+                                   (4 * has_variables, lambda: f"[{self.expressions.condition()}]")])()
 
     def fairness(self):
-        return " fair weak" if "unfair" in self.system.traits else self.dice.choice(["", "", " fair weak", " fair off"])
+        if self.system.traits & {"unfair", "fairness"}:
+            return " fair weak"
+        return self.dice.choice(["", "", " fair weak", " fair weak", " fair off"])
 
     # One method for each kind of goal
 
@@ -80,7 +111,7 @@ class GoalWriter:
         return Goal(kind, f"check {kind} $system", self.system)
 
     def about_property(self, kind, form):
-        return Goal(kind, form, self.system, self.automaton("property ", density=0.7))
+        return Goal(kind, form, self.system, self.automaton("property ", density=0.55))
 
     def observer(self):
         name, local = self.model.name("Process"), self.model.name("Local")
@@ -88,38 +119,91 @@ class GoalWriter:
                           f"{local} = ([{self.expressions.condition()}] -> {name} | [else] -> ERROR).")
         return Goal("observer", f"check $system satisfies {name}", self.system)
 
+    def likely_condition(self):
+        """A single random test is seldom true in all states."""
+        expressions = self.expressions
+        small = [one for one in expressions.variables if one.type.is_finite() and len(one.type.literals) <= 4]
+        if small and self.dice.chance(0.12):
+            return expressions.is_valid(self.dice.choice(small))
+        return expressions.condition([" || "], [1, 1, 2, 2])
+
     def invariant(self):
-        name = self.model.name("Assertion")
-        self.model.define(f"invariant {name} = {self.expressions.condition()};")
-        return Goal("invariant", f"check $system satisfies {name}", self.system)
+        """One with `old` is not tested in the initial state, so either both halves have that word or neither has."""
+        name, has_old = self.model.name("Assertion"), self.dice.chance(0.25)
+        write = self.expressions.relation if has_old else self.likely_condition
+        operands = [write() for _ in range(self.dice.choice([1, 1, 2]))]
+        formula = operands[0] if len(operands) == 1 else "({}) && ({})".format(*operands)
+        self.model.define(f"invariant {name} = {formula};")
+        return Goal("invariant", f"check $system satisfies {name}", self.system, formula=formula,
+                    operands=operands[1:] and operands, traits={"old"} if has_old else set())
 
-    def reaches(self):
-        target = self.atom()
-        return Goal("condition" if target.startswith("[") else "target", f"check $system reaches {target}", self.system)
+    def target(self, atom):
+        if is_condition(atom):
+            return Goal("condition", f"check $system reaches {atom}", self.system, formula=atom[1:-1])
+        return Goal("target", f"check $system reaches {atom}", self.system, formula=atom,
+                    traits=set() if is_action(atom) else {"counts steps"})
 
-    def reaches_value(self):
-        variable = self.dice.choice([one for one in self.expressions.variables if not one.type.parts])
-        value = self.dice.choice(variable.type.literals)
-        return Goal("condition", f"check $system reaches [{variable.text} == {value}]", self.system)
+    def has_values(self, most):
+        """An order of steps often shows only in a combination of values."""
+        whole = [one for one in self.expressions.variables if not one.type.parts]
+        variables = self.dice.some(whole, min(2, most), most)
+        return "[" + " && ".join(f"{one.text} == {self.dice.choice(one.type.literals)}" for one in variables) + "]"
+
+    def simple_formula(self):
+        """Returns the text, and its traits. Those of a conjunction must agree about where a run begins."""
+        form = self.dice.choice(SAFETY_FORMULAS + LIVENESS_FORMULAS)
+        atoms = [self.atom() for _ in range(form.count("{"))]
+        facts = {"safety": form in SAFETY_FORMULAS, "counts steps": counts_steps(form, atoms),
+                 "conditions": any(map(is_condition, atoms)), "fluents": any("Fluent" in atom for atom in atoms)}
+        return form.format(*atoms), {trait for trait, is_true in facts.items() if is_true}
 
     def formula(self):
-        name, form = self.model.name("Assertion"), self.dice.choice(FORMULAS)
-        self.model.define(f"assert {name} = {form.format(*(self.atom() for _ in range(form.count('{'))))}")
-        return Goal("formula", f"check $system satisfies {name}{self.fairness()}", self.system)
+        name, fairness, (formula, traits) = self.model.name("Assertion"), self.fairness(), self.simple_formula()
+        operands = ()
+        if self.dice.chance(0.5):
+            other, more = self.simple_formula()
+            # A condition makes a formula begin one step earlier. Under `fair off`, only safety counts runs that end.
+            must_agree = {"conditions", "safety"} if fairness == " fair off" else {"conditions"}
+            if not (traits ^ more) & must_agree and "fluents" not in traits | more:
+                operands, formula = (formula, other), f"({formula} && {other})"
+                traits = (traits | more) - ({"safety"} - (traits & more))
+        self.model.define(f"assert {name} = {formula}")
+        return Goal("formula", f"check $system satisfies {name}{fairness}", self.system, formula=formula,
+                    operands=operands, fairness=fairness, traits=traits)
+
+    def plain_formula(self, form, atom):
+        name, fairness = self.model.name("Assertion"), self.fairness()
+        self.model.define(f"assert {name} = {form.format(atom)}")
+        return Goal("formula", f"check $system satisfies {name}{fairness}", self.system, fairness=fairness,
+                    traits={"safety"} if form in SAFETY_FORMULAS else set())
+
+    def never(self, thread=""):
+        """Forbids an event, if possible one of the thread."""
+        labels = [label for label in self.labels if re.match(thread + r"\b", label.text)] or self.labels
+        label = self.dice.weighted([(3 if label.values else 1, label) for label in labels])
+        return self.plain_formula("[]!{0}", label.text + self.dice.choice(["", *label.values]))
+
+    def eventually(self):
+        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), self.has_values(most=1))
 
     def progress(self):
-        name = self.model.name("Progress")
-        condition = f"if {{{self.event()}}} then " if self.dice.chance(0.3) else ""
-        self.model.define(f"progress {name} = {condition}{braces(self.events(2))}")
-        return Goal("progress", f"check $system satisfies {name}{self.fairness()}", self.system)
+        name, fairness = self.model.name("Progress"), self.fairness()
+        actions = [label.text for label in self.labels if label.kind in ("action", "spawned")]
+        is_plain = actions and self.dice.chance(0.6)  # A progress test matches whole labels, and a formula does not.
+        wanted = braces(self.dice.some(actions, 1, 2) if is_plain else self.events(2))
+        condition = f"if {{{self.event()}}} then " if not is_plain and self.dice.chance(0.5) else ""
+        self.model.define(f"progress {name} = {condition}{wanted}")
+        return Goal("progress", f"check $system satisfies {name}{fairness}", self.system,
+                    formula=wanted if is_plain else "", fairness=fairness)
 
     def comparison(self):
         kind, form = self.dice.choice([("refines", "check $system refines $other"),
                                        ("simulates", "check $other simulates $system")])
-        if self.rivals and self.dice.chance(0.4):
+        is_quick = "shared" not in self.system.traits or (kind == "simulates" and is_quick_to_compare(self.system))
+        if self.rivals and is_quick and self.dice.chance(0.4):
             return Goal(kind, form, *self.dice.sample([self.system, self.dice.choice(self.rivals)], 2))
         if self.dice.chance(0.55):
-            return Goal(kind, form, self.system, self.automaton(density=0.9))
+            return Goal(kind, form, self.system, self.automaton(density=0.7))
         smaller = self.automaton(density=0.6, ends=["STOP"] * 5 + ["END"])
         self.model.definitions[-1].spelled_out = ""  # On this side, a plain channel does not stand for its values.
         return Goal(kind, form, smaller, self.system)
@@ -128,55 +212,60 @@ class GoalWriter:
         assumption = f" assumes {self.automaton('property ').text}" if self.dice.chance(0.5) else ""
         return self.about_property("contract", f"contract $system{assumption} guarantees $other")
 
+    def clause(self, variables):
+        expressions = Expressions(self.vocabulary, variables, self.vocabulary.constants)
+        kept = " && ".join(f"{one.text} == old({one.text})" for one in self.dice.some(variables, 1, 2))
+        held = f"holds({self.vocabulary.mutexes[0]})" if self.vocabulary.mutexes else ""
+        return "[" + self.dice.weighted([
+            (3, lambda: kept), (2, expressions.relation), (1, lambda: expressions.condition([" || "], [2, 3])),
+            (1 * bool(held), lambda: f"{self.dice.choice(['', '!'])}{held} ==> {kept}")])() + "]"
+
+    def thread_contract(self, thread):
+        shared = [variable for variable in self.system.variables if variable.is_shared] or self.vocabulary.shared
+        assumption = f" assumes {self.clause(shared)}" if self.dice.chance(0.6) else ""
+        unused = [variable for variable in shared if variable not in thread.variables]
+        guarantee = self.clause(unused if unused and self.dice.chance(0.5) else shared)  # Only a true one is of use.
+        return Goal("thread contract", f"contract $system{assumption} guarantees {guarantee}", thread)
+
+    def mapping(self):
+        """Maps a variable, or a part of it, to that of a specification with a few steps."""
+        dice, source = self.dice, self.dice.choice(self.system.variables)
+        name, image = self.model.name("Component"), Variable(self.model.name("own"), source.type)
+        inner = Expressions(self.vocabulary, [image], self.vocabulary.constants)
+        steps = [f"when ({inner.condition()}) " * dice.chance(0.3) + f"{image.text} = {value};"
+                 for value in dice.some(source.type.literals, 2, 7)]
+        start = dice.choice(source.type.literals)
+        if source.type.is_finite() and dice.chance(0.8):
+            source.type.bar_widening()
+            start = ""
+        if source.type.kind in ("list", "option", "union", "set"):
+            start = "{}"
+        self.model.define(f"component {name} {{ {image.type.text} {image.text}{start and ' = ' + start}; "
+                          f"while (true) select {{ {' or '.join(steps)} }} }}")
+        selectors = ["[0]", ".last"] if source.type.kind == "list" else [selector for selector, _ in source.type.parts]
+        selector = dice.choice(["", *selectors])
+        return Goal("mapping", f"check $system refines $other with {{ $other.{image.text}{selector} = "
+                    f"{source.text}{selector}; }}", self.system, System(name))
+
     def goal(self):
-        has_variables, is_closed = bool(self.system.variables), not self.system.traits & {"shared", "priority"}
+        traits, has_variables = self.system.traits, bool(self.system.variables)
+        is_closed = not traits & {"shared", "priority"} and all(label.kind != "step" for label in self.labels)
         return self.dice.weighted([
-            (2, lambda: self.freedom("deadlockfree")),
-            (2, lambda: self.freedom("errorfree")),
-            (1, lambda: self.freedom("stuckfree")),
+            (1.5, lambda: self.freedom("deadlockfree")),
+            (0.5, lambda: self.freedom("errorfree")),
+            (1 + 1.5 * ("main" in traits), lambda: self.freedom("stuckfree")),
+            (1.5 * ("shared" in traits), lambda: self.freedom("racefree")),
             (3, lambda: self.about_property("property", "check $system satisfies $other")),
             (0.4 * has_variables, self.observer),
-            (2 * has_variables, self.invariant),
-            (3, self.reaches),
-            (5 * has_variables, self.reaches_value),
-            (4, self.formula),
-            (1, self.progress),
-            (7, self.comparison),
+            (4 * has_variables, self.invariant),
+            (2, lambda: self.target(self.atom())),
+            (4 * has_variables, lambda: self.target(self.has_values(most=3))),
+            (5, self.formula),
+            (2, self.never),
+            ((1 + 15 * ("fairness" in traits)) * has_variables, self.eventually),
+            (1.3, self.progress),
+            (1 if "main" in traits else 5, self.comparison),
+            (1 * has_variables, self.mapping),
             (0.5 * is_closed, self.contract),
             (0.3 * is_closed, lambda: self.about_property("interface", "interface $system for $other")),
         ])()
-
-
-def twin(model, system, first_name, first_definition):
-    """Defines the latest system once more. A comparison with it notices nearly any difference that a change makes."""
-    names = {name: model.name(kind) for name, kind in list(model.kinds.items())[first_name:]}
-    for definition in model.definitions[first_definition:]:
-        model.define(respell(definition.text, names))
-    return System(names[system.text], system.labels, traits=set(system.traits))
-
-
-def add_systems(model, dice, system_count, goal_count):
-    """Defines systems that have nothing in common with earlier ones, and returns goals about them."""
-    vocabulary = Vocabulary(model, dice)
-    writer = SystemWriter(vocabulary)
-    first_name, first_definition = len(model.kinds), len(model.definitions)
-    systems = [writer.system(has_data=dice.chance(0.85))]
-    twins = [twin(model, systems[0], first_name, first_definition)] if model.may_grow or dice.chance(0.3) else []
-    systems += [writer.system(has_data=dice.chance(0.3)) for _ in range(system_count - 1)]
-    writers = [GoalWriter(vocabulary, system, [other for other in systems + twins if other is not system])
-               for system in systems]
-    goals = [dice.choice(writers).goal() for _ in range(goal_count)]
-    goals += [writers[0].comparison() for _ in range(2 * goal_count * model.may_grow)]
-    return goals + [Goal("simulates", "check $other simulates $system", systems[0], other) for other in twins]
-
-
-def random_model(dice):
-    model = Model()
-    # A large part costs as much as twenty models. So few get one, and these have many comparisons to make use of it.
-    model.may_grow = dice.chance(0.015)
-    goals = add_systems(model, dice, 1 if model.may_grow else dice.choice([1, 1, 2]), dice.randint(5, 9))
-    has_default_checks = dice.chance(0.05) and not any("unfair" in definition.text for definition in model.definitions)
-    model.goals = [] if has_default_checks else goals
-    for number, goal in enumerate(model.goals):
-        goal.origin = number
-    return model

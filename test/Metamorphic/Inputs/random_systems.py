@@ -35,12 +35,13 @@ def composition(model, body, modifier="", ending=""):
 class SystemWriter:
     def __init__(self, vocabulary):
         self.vocabulary, self.model, self.dice = vocabulary, vocabulary.model, vocabulary.dice
-        self.provider = vocabulary.provider() if vocabulary.operations else None
+        self.provider = vocabulary.provider(vocabulary.operations) if vocabulary.operations else None
         self.prefixes = vocabulary.several("prefix", lambda: self.model.name("prefix"))
 
     def process(self):
         dice, vocabulary = self.dice, self.vocabulary
-        messages = [replace(label, kind="mention") for channel in vocabulary.channels for label in channel.labels()]
+        messages = [replace(label, kind="mention") for channel in vocabulary.channels for label in channel.labels()
+                    if channel.type.kind != "option"]
         labels = dice.some(vocabulary.actions, 1, 2) + dice.some(messages, 0, 2)
         self.model.mentioned += [label.text for label in labels if label.values]
         name, local, index = map(self.model.name, ["Process", "Local", "index"])
@@ -67,7 +68,7 @@ class SystemWriter:
         """Returns the scripts of two components that talk to each other, which random statements seldom do. The second
         may have another channel in the place of one, and the third result is then that pair of labels."""
         dice, channels = self.dice, self.vocabulary.channels
-        numeric = [channel for channel in channels if channel.type.kind == "range" and not channel.has_buffer]
+        numeric = [channel for channel in channels if channel.type.has_bits() and not channel.has_buffer]
         new, old = dice.sample(numeric, 2) if len(numeric) > 1 and dice.chance(0.7) else (None, None)
         lines = [(channel, dice.choice(["!?", "?!"]))
                  for channel in [new or dice.choice(channels), *dice.some(channels, 0, 1)]]
@@ -85,7 +86,7 @@ class SystemWriter:
             needs_same_prefix = any(not channel.is_shared for channel, _ in script) or (script and connection)
             prefixes = [] if needs_same_prefix else self.draw_prefixes(may_copy=number == 0 and count < 3)
             if has_data and (number == 0 or script or self.dice.chance(0.7)):
-                leaf = ComponentWriter(self.vocabulary, script, is_single=len(prefixes) < 2).define()
+                leaf = ComponentWriter(self.vocabulary, is_single=len(prefixes) < 2).define_unspawned(script)
             else:
                 leaf = self.process()
             if connection and script is second:

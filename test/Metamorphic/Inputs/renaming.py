@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 
+from spots import resolve
 from words import BUILT_IN, ENDINGS, ENDS_OF_LABELS, INNER_LOWER, KEYWORDS, WORD, inner_word
 
 CHANNELS = {"channel", "link", "buffer"}  # A link is a shared channel without a buffer.
@@ -10,18 +11,26 @@ LABELS = CHANNELS | {"action", "call", "prefix"}
 
 # Two names must differ if their kinds are in one of these sets.
 NAMESPACES = [
-    LABELS | {"function", "helper", "global", "mutex"},
-    {"Constant"}, {"Macro"}, {"Range", "Set", "Record"}, {"Fluent", "Set"},
+    LABELS | {"function", "helper", "global", "mutex", "step"},
+    {"Constant", "Enumerator"}, {"Macro"}, {"Range", "Set", "Record"}, {"Fluent", "Set"},
     {"Process", "Component", "Composition", "Assertion", "Progress"},
 ]
 
 # So must a name of the first kinds and one of the second.
-RIVALS = [({"own", "index"}, CHANNELS | {"prefix"}), ({"member"}, {"buffer"})]
+RIVALS = [({"own", "index"}, CHANNELS | {"prefix"}), ({"member"}, {"buffer"}),
+          ({"tag"}, {"tag", "member", "field", "own", "index", "global", "function", "helper", "call"})]
+
+# More rivals for the models that have one of these words. The name of a thread begins labels, as that of a set does.
+# The argument of a step has no type that would tell what a member means, and neither has what is compared with `none`.
+# A contract sees the variables of its thread.
+RIVALS_BESIDE = [("spawn", {"Component"}, {"Set", "Range"}), ("step", {"member"}, {"member", "global", "mutex", "own"}),
+                 ("guarantees", {"own", "member"}, {"global", "mutex"}), ("guarantees", {"member"}, {"own"}),
+                 ("none", {"member"}, {"global"})]
 
 # Two names must also differ if their kinds are in one of these sets, and one definition has both.
 SCOPES = [
     {"own", "index", "global", "mutex", "member"}, {"own", "index", "action", "function", "helper", "call"}, {"field"},
-    {"Parameter", "Constant"}, {"Local", "Process", "Component"},
+    {"Parameter", "Constant", "Enumerator"}, {"Local", "Process", "Component"},
 ]
 
 UNQUALIFIED_WORD = re.compile(r"(?<![\w.])[^\W\d]\w*")
@@ -32,11 +41,13 @@ class Renamer:
         self.model, self.dice, self.kinds = model, dice, model.kinds
         self.holders = defaultdict(list)  # The names that have each spelling.
         self.places = defaultdict(set)    # The definitions and goals that have each name, other than after a dot.
-        texts = [definition.text for definition in model.definitions] + [goal.text() for goal in model.goals]
+        texts = [resolve(definition.text) for definition in model.definitions]
+        texts += [resolve(goal.text()) for goal in model.goals]
         for number, text in enumerate(texts):
             for name in UNQUALIFIED_WORD.findall(text):
                 self.places[name].add(number)
         self.words = set(WORD.findall(" ".join(texts)))
+        self.rivals = RIVALS + [(first, second) for word, first, second in RIVALS_BESIDE if word in self.words]
         self.matched = set(WORD.findall(" ".join(model.matched)))
 
     def has_type_in_common(self, one, other):
@@ -53,8 +64,10 @@ class Renamer:
             return False
         if kinds == {"member", "global"} and self.has_type_in_common(one, other):
             return False
-        if any(kinds & first and kinds & second for first, second in RIVALS):
-            return False
+        pair = self.kinds[one], self.kinds[other]
+        for first, second in self.rivals:
+            if any(left in first and right in second for left, right in (pair, pair[::-1])):
+                return False
         return self.places[one].isdisjoint(self.places[other]) or not any(kinds <= scope for scope in SCOPES)
 
     def may_be_called(self, name, spelling):
@@ -62,6 +75,8 @@ class Renamer:
             return False
         # The model may use the built-in meaning of a word, as in `or crash`. Every buffer has `c.out` and `c.clear`.
         if spelling in self.words and self.kinds[name] not in ("member", "field"):
+            return False
+        if spelling == "none" and "none" in self.words:
             return False
         if spelling in ("out", "clear") and self.kinds[name] == "member" and "buffer" in self.kinds.values():
             return False

@@ -1,95 +1,76 @@
 """Changes what must not matter in models, and fails if a verdict changes or a changed model is refused.
 
-Each seed gives one random model and one variant of it. With files or folders, it gives one variant of each model.
+Each seed gives one random model and a few variants of it. One has another form, such as other names. Each of the others
+comes from one transformation of a law. With files or folders, a seed gives one variant of the form of each model.
 """
 
 import argparse
-import collections
 import concurrent.futures
 import functools
 import os
 import pathlib
 import shutil
 import sys
-from dataclasses import dataclass
 
-import changes
+import constructs
 import text_changes
-from model import Dice
-from random_goals import random_model
-from verdicts import Checker, difference
+from shrinking import needed, shrink, shrink_names
+from summary import Summary
+from trials import FORM, LAW_OF, Trial
+from verdicts import Checker, compare, malfunction
 
-LIBRARY = pathlib.Path(__file__).resolve().parents[3] / "lib/Front/Library"
 TRIALS_OF_A_CALL = 25
 
 
-@dataclass
-class Trial:
-    seed: int
-    path: pathlib.Path = None
+def describe_failure(checker, shrinks, trial, name, fault):
+    original, chosen = trial.original.copy(), trial.changes_of(name)
+    check = functools.lru_cache(None)(lambda text, options: checker.call([text], list(options)))
 
-    def dice(self, purpose):
-        """Each change has dice of its own, so that it does much the same when another is left out."""
-        return Dice(f"{self.seed} {self.path.name if self.path else ''} {purpose}")
+    def fault_of(variant):
+        before, after = (check(model.text(), tuple(model.options())) for model in (original, variant))
+        return compare(original, before, variant, after)[0]
 
-    def changes(self):
-        dice, table, chosen = self.dice("changes"), (text_changes if self.path else changes).CHANGES, []
-        while not chosen:
-            chosen = [change for change, probability in table if dice.chance(probability)]
-        return chosen
+    def fails(variant):
+        return (found := fault_of(variant)) and found.kind == fault.kind
 
-    def model(self, chosen=()):
-        model = text_changes.read_model(self.path, LIBRARY) if self.path else random_model(self.dice("model"))
-        for change in chosen:
-            change(model, self.dice(change.__name__))
-        return model
-
-
-def needed(items, still_fails):
-    """Leaves out as many items as a failure allows, first in large pieces."""
-    size = len(items)
-    while size:
-        for start in reversed(range(0, len(items), size)):
-            if still_fails(items[:start] + items[start + size:]):
-                items = items[:start] + items[start + size:]
-        size = min(size // 2, len(items))
-    return items
-
-
-def shrunk(trial, fault_of):
-    """Returns the changes that a failure needs, and their variant with only the new names that it needs."""
-    chosen = needed(trial.changes(), lambda fewer: fault_of(trial.model(fewer)))
-    variant = trial.model(chosen)
-
-    def fault_with(spellings):
-        variant.spellings = dict(spellings)
-        return fault_of(variant)
-
-    if not trial.path:  # In a file, another name may have taken the old spelling.
-        variant.spellings = dict(needed(list(variant.spellings.items()), fault_with))
-    return chosen, variant
-
-
-def describe_failure(trial, fault_of, shrinks):
-    chosen, variant = shrunk(trial, fault_of) if shrinks else (trial.changes(), trial.model(trial.changes()))
-    return (f"FAILED: {trial.path or 'random model'} --seed {trial.seed} --count 1\n"
-            f"  fault: {fault_of(variant) or 'it fails only when one call checks several files'}\n"
+    if shrinks:
+        chosen = needed(chosen, lambda fewer: fails(trial.variant(name, fewer)))
+    variant = trial.variant(name, chosen)
+    if shrinks and not trial.path:  # In a file, another name may have taken the old spelling.
+        shrink_names(variant, lambda: fails(variant))
+        shrink(original, variant, lambda: fails(variant))
+    found = fault_of(variant)
+    return (f"FAILED: {trial.path or 'random model'} --seed {trial.seed} --count 1 --only {name}\n"
+            f"  law: {LAW_OF[name]}\n"
+            f"  fault: {found.text if found else 'only if one call checks several files: ' + fault.text}\n"
             f"  changes: {' '.join([change.__name__ for change in chosen] + variant.options())}\n"
             f"  names: {' '.join(f'{old}={new}' for old, new in variant.spellings.items())}\n"
-            f"--- the model\n{trial.model().text()}--- the variant\n{variant.text()}")
+            f"--- the model\n{original.text()}--- the variant\n{variant.text()}")
 
 
-def run_trials(checker, shrinks, trials):
-    """Returns the descriptions of the failures, and counts of what was compared."""
-    originals, variants = [trial.model() for trial in trials], [trial.model(trial.changes()) for trial in trials]
-    reports = checker.check_all(originals + variants)
-    failures, counts = [], collections.Counter()
-    for trial, original, variant, before, after in zip(trials, originals, variants, reports, reports[len(trials):]):
-        compare = functools.partial(difference, original, before)
-        counts.update(["refused"] if before.errors else [result["verdict"] for result in before.results])
-        if compare(variant, after):
-            failures.append(describe_failure(trial, lambda model: compare(model, checker.check(model)), shrinks))
-    return failures, counts
+def run_trials(checker, names, arguments, trials):
+    """Returns the descriptions of the failures, and the summary."""
+    failures, summary = [], Summary()
+    cases = [(trial, variants) for trial in trials if (variants := trial.variants(names, arguments.variants))]
+    reports = checker.check_all([trial.original for trial, _ in cases])
+    reports |= checker.check_all([variant for trial, variants in cases if reports[trial.original].results
+                                  for variant in variants.values()])
+    for trial, variants in cases:
+        original, before = trial.original, reports[trial.original]
+        summary.counts.update(["models", *(result["verdict"] for result in before.results)])
+        if before.errors:
+            summary.counts["refused"] += 1
+            continue
+        summary.pairs |= constructs.pairs_in(original.text())
+        for name, variant in variants.items():
+            fault, comparisons = compare(original, before, variant, reports.get(variant))
+            summary.add_variant(name, comparisons)
+            if fault:
+                summary.add_failure(name, fault, trial.seed)
+                failures += [] if arguments.quiet else [describe_failure(checker, arguments.shrink, trial, name, fault)]
+            if malfunction(original, before):  # Its other variants would say the same.
+                break
+    return failures, summary
 
 
 def models_under(paths):
@@ -97,33 +78,55 @@ def models_under(paths):
     return [file for file in files if file.suffix in (".fsp", ".lts") and not text_changes.needs_other_files(file)]
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+def transformations(text):
+    """Reads a list of laws and transformations."""
+    words = text.split(",")
+    if unknown := [word for word in words if word not in {*LAW_OF, *LAW_OF.values()}]:
+        raise argparse.ArgumentTypeError(f"there is no law or transformation {unknown[0]}; --help lists them")
+    return [name for name, law in LAW_OF.items() if name in words or law in words]
+
+
+def parse_arguments():
+    laws = [f"  {law}: {' '.join(transformations(law))}" for law in dict.fromkeys(LAW_OF.values())]
+    parser = argparse.ArgumentParser(description=__doc__, epilog="\n".join(["laws and their transformations:", *laws]),
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tenon", help="the program")
     parser.add_argument("paths", nargs="*", type=pathlib.Path, help="models, or folders of them")
     parser.add_argument("--seed", type=int, default=0, help="the first seed")
-    parser.add_argument("--count", type=int, help="the number of seeds (default: 1 for files, else TENON_RUNS or 400)")
-    parser.add_argument("--shrink", action="store_true", help="leave out the changes that a failure does not need")
+    parser.add_argument("--count", type=int, help="the number of seeds (default: 1 for files, else TENON_RUNS or 250)")
+    parser.add_argument("--only", type=transformations, default=list(LAW_OF), metavar="NAME,...",
+                        help="use only these laws or transformations")
+    parser.add_argument("--skip", type=transformations, default=[], metavar="NAME,...", help="leave these out")
+    parser.add_argument("--variants", type=int, default=3, help="the most variants of a model under laws (default: 3)")
+    parser.add_argument("--shrink", action="store_true", help="leave out what a failure does not need")
+    parser.add_argument("--quiet", action="store_true", help="print only the summary, which has seeds of the failures")
     parser.add_argument("--jobs", type=int, default=1, help="the number of calls at a time")
     arguments = parser.parse_args()
-    program = shutil.which(arguments.tenon) or parser.error(f"there is no program {arguments.tenon}")
-    count = arguments.count or (1 if arguments.paths else int(os.environ.get("TENON_RUNS") or 400))
+    arguments.tenon = shutil.which(arguments.tenon) or parser.error(f"there is no program {arguments.tenon}")
+    return arguments
+
+
+def main():
+    arguments = parse_arguments()
+    names = [FORM] if arguments.paths else [name for name in arguments.only if name not in arguments.skip]
+    count = arguments.count or (1 if arguments.paths else int(os.environ.get("TENON_RUNS") or 250))
     paths = models_under(arguments.paths) if arguments.paths else [None]
     trials = [Trial(seed, path) for seed in range(arguments.seed, arguments.seed + count) for path in paths]
-    checker = Checker(os.path.abspath(program))
+    run = functools.partial(run_trials, Checker(os.path.abspath(arguments.tenon)), names, arguments)
 
     batches = [trials[start:start + TRIALS_OF_A_CALL] for start in range(0, len(trials), TRIALS_OF_A_CALL)]
-    total = collections.Counter()
-    with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        for failures, counts in pool.map(functools.partial(run_trials, checker, arguments.shrink), batches):
-            total.update(counts, failed=len(failures))
+    total = Summary()
+    with concurrent.futures.ProcessPoolExecutor(arguments.jobs) as pool:
+        for failures, summary in pool.map(run, batches):
+            total.add(summary)
             for failure in failures:
                 print(failure, flush=True)
-    print(f"{len(trials)} models: {total['failed']} failed, {total['refused']} refused before any change; "
-          f"goals: {total['holds']} hold, {total['violated']} violated, {total['unknown']} unknown")
-    if total["refused"] * 5 >= len(trials):
+    if not arguments.paths and count > 1:
+        total.print_table(names)
+    total.print_total()
+    if total.counts["refused"] * 5 >= total.counts["models"]:
         sys.exit("too few models were compared")
-    sys.exit(1 if total["failed"] else 0)
+    sys.exit(1 if total.counts["failed"] else 0)
 
 
 if __name__ == "__main__":

@@ -23,9 +23,10 @@ def read_model(path, library):
     model = Model()
     model.max_states = 20_000
     model.define(GOAL.sub("", text).rstrip())
-    for number, found in enumerate(GOAL.finditer(text)):
+    for found in GOAL.finditer(text):
         form = text[found.start():found.start(1)] + "$system" + text[found.end(1):found.end() - 1]
-        model.goals.append(Goal(form.split()[0], form, System(found[1]), origin=number))
+        model.goals.append(Goal(form.split()[0], form, System(found[1]), number=model.number()))
+        model.goals[-1].origin = model.goals[-1].number
     fixed = re.findall(r'"[^"\n]*"|\b(?:using|fair)\s+[\w-]+', text)
     fixed += ["out clear"] * ("buffer" in text)
     for name in re.findall(r"\binclude\s*<(\w+)>", text):
@@ -46,13 +47,13 @@ def needs_other_files(path):
 def add_comments(model, dice):
     """Puts comments after signs. Equal signs get the same, so that texts which begin alike still do."""
     comments = {sign: " ".join(dice.some(COMMENTS, 0, 4)) for sign in ["[", "(", "{", ";", ",", "->", "==", "&&", "||"]}
-    signs = re.compile(r'("[^"\n]*"|\[\])|' + "|".join(map(re.escape, comments)))
+    signs = re.compile(r'("[^"\n]*"|\[\]|==>)|' + "|".join(map(re.escape, comments)))
     model.layouts.append(lambda text: signs.sub(lambda sign: sign[1] or f"{sign[0]} {comments[sign[0]]} ", text))
 
 
 def reorder_goals(model, dice):
     """Shuffles the goals, and repeats some."""
-    model.goals += map(copy.copy, dice.some([goal for goal in model.goals if goal.kind != "contract"], 0, 2))
+    model.goals += map(copy.copy, dice.some([goal for goal in model.goals if "contract" not in goal.kind], 0, 2))
     dice.shuffle(model.goals)
 
 
