@@ -67,6 +67,11 @@ void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t firs
       terms);
 }
 
+/// Whether the action is the part of a provider in a call.
+static bool answersCall(const ProgramAction &action) {
+  return action.kind == ActionKind::Read && action.isOperation();
+}
+
 namespace {
 
 class RaceSystemBuilder {
@@ -83,6 +88,11 @@ public:
       findRivals(list);
     addMemory();
     steps.resize(system.components.size());
+    stops.resize(system.components.size());
+    for (const auto &[variable, list] : uses)
+      for (const Use &use : list)
+        if (use.claim != 0)
+          addStop(use.component, use.from);
     for (const auto &[variable, list] : uses)
       for (const Use &use : list) {
         if (use.claim != 0)
@@ -111,6 +121,11 @@ private:
 
     const PlaceAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
+    bool isOfOperation() const { return step && answersCall(step->action); }
+    /// An operation runs for its caller, so it is a rival of what its own provider does next.
+    bool isBeside(const Use &other) const {
+      return component != other.component || (isOfOperation() && from == other.from);
+    }
   };
 
   /// All that a claim says beside its offset.
@@ -159,7 +174,7 @@ private:
       if (use.access().site->isAtomic || !use.isAlone())
         continue;
       for (Use &other : list) {
-        if (other.component == use.component || other.end <= use.begin || use.end <= other.begin ||
+        if (!other.isBeside(use) || other.end <= use.begin || use.end <= other.begin ||
             !(use.access().isWrite || (other.access().isWrite && other.access().site->isAtomic)))
           continue;
         if (use.claim == 0)
@@ -202,9 +217,37 @@ private:
     return test;
   }
 
+  /// Gives a component the location at which it waits after a claim. A provider still takes calls there, so it has one
+  /// for each location from which it claims.
+  void addStop(uint32_t component, Location from) {
+    Program &program = system.components[component];
+    std::map<Location, Location> &known = stops[component];
+    if (known.contains(from))
+      return;
+    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action); };
+    if (!known.empty() && none_of(program.transitions, isAnswer)) {
+      known.emplace(from, known.begin()->second);
+      return;
+    }
+    auto stop = static_cast<Location>(program.locations.size());
+    known.emplace(from, stop);
+    program.locations.push_back({"Claimed", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+    for (const ProgramTransition &step : make_filter_range(program.from(from), isAnswer)) {
+      auto position = static_cast<uint32_t>(&step - program.transitions.data());
+      ProgramTransition &answer = steps[component].emplace_back(step, Origin{Origin::Kind::Step, position}).first;
+      answer.from = stop;
+      withdrawClaim(answer.action);
+    }
+  }
+
+  /// An operation may change what the claim rests on. It cannot wait instead, because its caller may be a probe.
+  void withdrawClaim(ProgramAction &operation) const {
+    for (Term variable : {claimed, claimedOffset})
+      operation.stores.push_back({variable->variable(), nullptr, terms.integer(0)});
+  }
+
   void addClaim(const Use &use) {
-    auto stopped = static_cast<Location>(system.components[use.component].locations.size());
-    ProgramTransition claim = testOf(use, stopped);
+    ProgramTransition claim = testOf(use, stops[use.component].at(use.from));
     ProgramAction &action = claim.action;
     action.kind = ActionKind::Assign;
     append_range(action.choices, use.access().indices);
@@ -229,19 +272,23 @@ private:
       }
       return terms.orOf(cases);
     };
-    auto &[probe, origin] =
-        steps[use.component].emplace_back(testOf(use, ErrorLocation), Origin{Origin::Kind::Probe, 0, use.accesses});
+    ProgramTransition probe = testOf(use, ErrorLocation);
+    Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
+    steps[use.component].emplace_back(probe, origin);
+    if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
+      steps[use.component].emplace_back(probe, origin).first.from = stop->second;
   }
 
   /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
   void mergeSteps(uint32_t component) {
     Program &program = system.components[component];
     std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
-    if (any_of(all, [](const auto &step) { return step.second.kind == Origin::Kind::Claim; }))
-      program.locations.push_back({"Claimed", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
     for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
-      if (any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); }))
+      bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
+      if (changesGrounds && answersCall(step.action))
+        withdrawClaim(step.action);
+      else if (changesGrounds)
         for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
           addGuard(part, isUnclaimed, terms);
       all.emplace_back(std::move(step), Origin{Origin::Kind::Step, position++});
@@ -266,6 +313,7 @@ private:
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
   DenseSet<VariableId> grounds; ///< The shared variables that decide what a thread can claim.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
+  std::vector<std::map<Location, Location>> stops; ///< By component, and by the location of the claim.
 };
 
 } // namespace

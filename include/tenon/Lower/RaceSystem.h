@@ -5,7 +5,9 @@
 // slow. Beside each access they have a *probe*, which goes to ERROR if the access conflicts with the claim. All other
 // ways to ERROR are blocked.
 //
-// A run has at most one claim, and accesses that conflict with none of another thread get neither. The result is a
+// A provider that has claimed still takes calls, which withdraw the claim unless they are probes.
+//
+// A state has at most one claim, and accesses that conflict with none of another thread get neither. The result is a
 // system like any other, so all engines and reductions apply.
 //
 //===----------------------------------------------------------------------===//

@@ -74,7 +74,9 @@ bool isRace(ArrayRef<Prospect> prospects, ArrayRef<Meeting> meetings) {
       continue;
     NextAccesses &next = all.emplace_back();
     for (const Meeting::Part &part : meeting.parts) {
-      next.leaves.push_back(part.leaf);
+      // "An operation runs for its caller", so it can race with the next access of its own provider.
+      if (part.offer->kind != Offer::Kind::Answer)
+        next.leaves.push_back(part.leaf);
       append_range(next.accesses, part.outcome.accesses);
     }
   }

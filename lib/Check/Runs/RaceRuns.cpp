@@ -109,15 +109,22 @@ private:
     const ProgramAction &action = transitionAt(system, mover).action;
     bool isCalled = action.isOperation() && mover != leader;
     uint32_t thread = (isCalled ? leader : mover).first;
-    Run::Access access{system.components[thread].name, site.placeAt(scalar), made.isWrite, site.isAtomic,
-                       quoteOf(site.statement),        {site.statement},     {},           {}};
+    bool isOfEnvironment = action.isOperation() && action.kind == ActionKind::Read && mover == leader;
+    Run::Access access{isOfEnvironment ? "environment" : system.components[thread].name,
+                       site.placeAt(scalar),
+                       made.isWrite,
+                       site.isAtomic,
+                       quoteOf(site.statement),
+                       {site.statement},
+                       {},
+                       {}};
     locate(access.source, lowering);
     for (const ir::AccessSite::Call &call : reverse(site.calls))
       access.calls.push_back(describeCall(call.function, call.range));
     if (isCalled)
       access.calls.push_back(describeCall(system.labels->plainText(action.label), transitionAt(system, leader).range));
     for (const auto &[holder, lock] : held)
-      if (holder == thread && !is_contained(access.locks, lock))
+      if (holder == thread && !isOfEnvironment && !is_contained(access.locks, lock))
         access.locks.push_back(lock);
     return access;
   }
