@@ -73,7 +73,7 @@ private:
         spell(state, key);
       nodes.push_back({entry->getKey(), imageOf(key)});
       isCutShort |=
-          nodes.size() % 1024 == 0 && (budget.exceeded() != Budget::Limit::None || nodes.size() > budget.stateLimit());
+          !budget.allowsStates(nodes.size()) || (nodes.size() % 1024 == 0 && budget.exceeded() != Budget::Limit::None);
     }
     return entry->second;
   }
@@ -108,7 +108,7 @@ class MappedSteps::Expander final : public Generator {
 public:
   explicit Expander(const MappedSteps &source)
       : follower(*source.follower), words(source.ends.size() - 1), inner(source.system.generator()), buffer(words),
-        spell(source.system.keyOf(source.values)) {}
+        spell(source.system.keyOf(source.values)), isDefined(source.system.testOf(source.isDefined)) {}
 
   void expand(const uint64_t *state, SuccessorBuffer &out) override {
     buffer.clear();
@@ -123,7 +123,8 @@ public:
         continue;
       SmallString<128> key;
       spell(buffer.vector(i), key);
-      *std::copy_n(buffer.vector(i), words, next) = follower.after(state[words], key);
+      *std::copy_n(buffer.vector(i), words, next) =
+          isDefined(buffer.vector(i)) ? follower.after(state[words], key) : Lost;
     }
     out.reductionWork += std::exchange(buffer.reductionWork, 0);
   }
@@ -134,11 +135,12 @@ private:
   std::unique_ptr<Generator> inner;
   SuccessorBuffer buffer;
   std::function<void(const uint64_t *, SmallVectorImpl<char> &)> spell;
+  std::function<bool(const uint64_t *)> isDefined;
 };
 
-MappedSteps::MappedSteps(const CompiledSteps &system, ArrayRef<Term> values, const CompiledSteps &specification,
-                         ArrayRef<Term> targets, const Budget &budget)
-    : system(system), values(values), ends(system.endsOfFields()),
+MappedSteps::MappedSteps(const CompiledSteps &system, ArrayRef<Term> values, Term isDefined,
+                         const CompiledSteps &specification, ArrayRef<Term> targets, const Budget &budget)
+    : system(system), values(values), isDefined(isDefined), ends(system.endsOfFields()),
       follower(std::make_unique<Follower>(specification, targets, budget)) {
   ends.push_back(uint64_t(1) << 31);
 }

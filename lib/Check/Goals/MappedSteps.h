@@ -23,9 +23,10 @@ namespace tenon {
 /// ERROR. Only one thread may search it.
 class MappedSteps final : public NextState {
 public:
-  /// The terms are the two sides of the mapping. All arguments but these must outlive it.
-  MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, const CompiledSteps &specification,
-              llvm::ArrayRef<Term> targets, const Budget &budget);
+  /// The lists are the two sides of the mapping. The specification follows to no state of the system in which
+  /// `isDefined` is false. All arguments but the lists must outlive it.
+  MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term isDefined,
+              const CompiledSteps &specification, llvm::ArrayRef<Term> targets, const Budget &budget);
   ~MappedSteps() override;
 
   llvm::ArrayRef<uint64_t> endsOfFields() const override { return ends; }
@@ -44,6 +45,7 @@ private:
 
   const CompiledSteps &system;
   std::vector<Term> values;
+  Term isDefined;
   std::vector<uint64_t> ends;
   std::unique_ptr<Follower> follower;
 };

@@ -7,6 +7,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Lower/MappedTerms.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/UnboundedData.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -19,14 +20,19 @@ namespace {
 
 struct MappedSide {
   ProgramSystem programs;
-  std::vector<Term> terms = {}; ///< The mappedTerms() of each variable in turn.
+  std::vector<Term> terms = {};                   ///< The mappedTerms() of each variable in turn.
+  Term isDefined = programs.terms->boolean(true); ///< All of them are defined.
 };
 
 } // namespace
 
 static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir::ExprRef Goal::Mapped::*part,
                                            Lowering &lowering) {
+  // A mapping is about variables, on which neither labels nor marks have any effect.
+  constexpr FeatureSet Mapped = FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
   const SystemModel &system = *lowering.theModel().findSystem(name);
+  if (std::string why = whyDeclined(featuresOf(system), Mapped); !why.empty())
+    return LoweringFailure{Budget::Limit::States, why};
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   if (!programs)
     return programs.failure();
@@ -40,6 +46,7 @@ static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir:
     if (!terms)
       return std::nullopt;
     append_range(side.terms, *terms);
+    side.isDefined = side.programs.terms->andOf({side.isDefined, terms->front()});
   }
   return side;
 }
@@ -90,7 +97,7 @@ void Checker::checkMapping(const Question &question) {
     return addLimit(question, allowed.failure());
   CompiledSteps system(own->programs, planSteps(own->programs, {}), /*stopsAtViolation=*/false);
   CompiledSteps specification(allowed->programs, planSteps(allowed->programs, {}), /*stopsAtViolation=*/false);
-  MappedSteps both(system, own->terms, specification, allowed->terms, budget);
+  MappedSteps both(system, own->terms, own->isDefined, specification, allowed->terms, budget);
   StateSearch search(both, {.wantError = true, .wantDeadlock = false}, budget);
   StateSearch::Status status = search.advance(UINT64_MAX);
 

@@ -16,10 +16,10 @@ namespace {
 struct MappedGraph {
   struct Node {
     std::vector<State> choices, targets = {};
-    std::string image = {};
+    std::optional<std::string> image = {}; ///< There is none if a value is undefined, or has yet to be chosen.
   };
 
-  /// The first state of the specification sets `like`.
+  /// The first state of the specification that has an image sets `like`.
   bool read(System &system, const ast::GoalDefinition &goal, std::vector<Datum> &like, size_t maxStates,
             const Budget &budget) {
     const std::vector<Datum> given = like;
@@ -27,10 +27,12 @@ struct MappedGraph {
            explore(system, maxStates, budget, [&](State state, const Expansion &expansion) {
              Node &node = nodes.emplace_back(Node{expansion.choices});
              append_range(node.targets, map_range(expansion.steps, std::mem_fn(&Step::target)));
-             if (node.choices.empty()) {
-               std::vector<Datum> values = system.mappedValues(state, goal, given);
+             std::vector<Datum> values =
+                 node.choices.empty() ? system.mappedValues(state, goal, given) : std::vector<Datum>();
+             if (!values.empty() && none_of(values, [](const Datum &one) { return one.has(Datum::Kind::Undefined); })) {
+               node.image.emplace();
                for (const Datum &value : values)
-                 node.image += value.text() + ";";
+                 *node.image += value.text() + ";";
                if (like.empty())
                  like = std::move(values);
              }
@@ -59,7 +61,11 @@ std::optional<bool> refinesByMapping(System &system, System &specification, cons
                                      size_t maxStates, const Budget &budget) {
   MappedGraph own, allowed;
   std::vector<Datum> like;
-  if (!allowed.read(specification, goal, like, maxStates, budget) || !own.read(system, goal, like, maxStates, budget))
+  if (!allowed.read(specification, goal, like, maxStates, budget))
+    return std::nullopt;
+  if (like.empty()) // The specification has no state that a system could start with.
+    return false;
+  if (!own.read(system, goal, like, maxStates, budget))
     return std::nullopt;
   using Pair = std::pair<State, std::set<State>>;
   std::set<Pair> seen;
@@ -72,12 +78,14 @@ std::optional<bool> refinesByMapping(System &system, System &specification, cons
       pending.emplace_back(choice, before);
     if (!node.choices.empty())
       continue;
+    if (!node.image) // "An undefined expression violates the goal."
+      return false;
     std::set<State> after;
     if (before.empty())
-      allowed.addAlike(0, node.image, after);
+      allowed.addAlike(0, *node.image, after);
     for (const State &earlier : before)
       for (State next : concat<const State>(ArrayRef(earlier), allowed.nodes[earlier].targets))
-        allowed.addAlike(next, node.image, after);
+        allowed.addAlike(next, *node.image, after);
     if (after.empty())
       return false;
     if (seen.size() > maxStates || budget.exceeded() != Budget::Limit::None)
