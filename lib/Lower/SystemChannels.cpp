@@ -365,6 +365,12 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
+void sendArguments(ProgramAction &step) {
+  step.kind = ActionKind::Write;
+  step.sent = step.arguments;
+  step.message = step.signature;
+}
+
 /// A step whose arguments are a part of its labels writes them to a channel that nobody reads. Returns false after an
 /// error.
 static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
@@ -383,9 +389,7 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
       for (ProgramTransition &transition : program.transitions)
         if (ProgramAction &action = transition.action; action.label == rule.label) {
-          action.kind = ActionKind::Write;
-          action.sent = action.arguments;
-          action.message = action.signature;
+          sendArguments(action);
           if (!channel->message || *channel->message != *action.signature)
             good.erase(rule.label);
         }

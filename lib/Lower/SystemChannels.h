@@ -76,6 +76,9 @@ private:
   llvm::DenseSet<LabelId> actions; ///< The plain ones of components.
 };
 
+/// Makes the action of a named step write its arguments.
+void sendArguments(ProgramAction &step);
+
 } // namespace tenon
 
 #endif // TENON_LIB_LOWER_SYSTEMCHANNELS_H

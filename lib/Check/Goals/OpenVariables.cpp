@@ -2,9 +2,12 @@
 
 #include "tenon/Check/Goals/OpenVariables.h"
 
+#include "ComparedSteps.h"
+
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StepArguments.h"
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Support/Problem.h"
 
@@ -89,14 +92,25 @@ static const void *copyAround(const SystemLeaf &leaf, StringRef definition) {
   return leaf.definition == definition ? &leaf : nullptr;
 }
 
-/// The threads that some composite of the model puts beside a definition, further copies of it included. One copy of
-/// each of `own` does not count.
+/// The systems of the composites, and `withParents` also those of the components that start threads.
+static std::vector<const SystemModel *> compositionsOf(const Model &model, bool withParents) {
+  std::vector<const SystemModel *> systems;
+  for (const CompositeModel &composite : model.composites)
+    systems.push_back(model.systemOf(composite));
+  for (const ComponentModel &component : model.components)
+    if (withParents && !component.threads.empty())
+      systems.push_back(model.findSystem(component.declaredName));
+  llvm::erase(systems, nullptr);
+  return systems;
+}
+
+/// The threads that some composite or parent of the model puts beside a definition, further copies of it included. One
+/// copy of each of `own` does not count.
 static std::vector<const SystemLeaf *> neighborsOf(const SimulationSide &side, ArrayRef<const SystemLeaf *> own) {
   const Model &model = side.lowering.theModel();
   std::vector<const SystemLeaf *> neighbors;
-  for (const CompositeModel &composite : model.composites) {
-    const SystemModel *system = model.systemOf(composite);
-    if (!system || none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name); }))
+  for (const SystemModel *system : compositionsOf(model, /*withParents=*/true)) {
+    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name); }))
       continue;
     StringMap<int> copies;
     for (const SystemLeaf *leaf : own)
@@ -121,8 +135,9 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
                                                      const Model &model) {
   SetVector<const ComponentModel *> others;
   std::vector<const SystemLeaf *> own = threadsOf(&alone);
-  for (const CompositeModel &composite : model.composites) {
-    std::vector<const SystemLeaf *> threads = threadsOf(model.systemOf(composite));
+  // The threads that a definition starts itself would count as others, since only their parent has its name.
+  for (const SystemModel *system : compositionsOf(model, /*withParents=*/own.size() == 1)) {
+    std::vector<const SystemLeaf *> threads = threadsOf(system);
     SmallPtrSet<const void *, 4> copies;
     for (const SystemLeaf *leaf : threads)
       if (const void *copy = copyAround(*leaf, definition))
@@ -313,8 +328,12 @@ static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open,
   return Error::success();
 }
 
+static Error problemOf(const LoweringFailure &failure) {
+  return problem(failure.isLimit() ? failure.reason : "the model has errors");
+}
+
 static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
-                                  const ChannelNames &channels) {
+                                  const DenseSet<LabelId> &spelled, const ChannelNames &channels) {
   Lowering &lowering = side.lowering;
   std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(side.name);
   const SystemModel *data = lowering.theModel().findSystem(side.name);
@@ -330,27 +349,30 @@ static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVaria
     system = alone.failure();
   }
   if (!system)
-    return problem(system.failure().isLimit() ? system.failure().reason : "the model has errors");
+    return problemOf(system.failure());
   if (Error error = addOutsideSteps(*system, open, steps))
     return error;
+  spellArguments(*system, spelled);
   return lowerToLts(*system, lowering.theBudget());
 }
 
 static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
-                                            ArrayRef<OpenVariable> open,
+                                            ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
                                             function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
+  if (!named)
+    return problemOf(named.failure());
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
   if (!steps)
     return problem("there are too many values to try what those can do");
   const ChannelNames &channels = left.lowering.channelsOf(left.name);
-  Expected<Lts> one = besideOthers(left, open, *steps, channels);
+  Expected<Lts> one = besideOthers(left, open, *steps, named->left, channels);
   if (!one)
     return one.takeError();
-  Expected<Lts> other = besideOthers(right, open, *steps, channels);
+  Expected<Lts> other = besideOthers(right, open, *steps, named->right, channels);
   if (!other)
     return other.takeError();
-  LoweredLts watcher =
-      asSpecification(other->renamed(right.name.str()), right.name, channels, one->alphabet(), right.lowering);
+  Lts behavior = watchingValuesOf(named->right, other->renamed(right.name.str()), one->alphabet());
+  LoweredLts watcher = asSpecification(behavior, right.name, channels, one->alphabet(), right.lowering);
   if (!watcher)
     return problem(watcher.failure().reason);
   return compare(std::make_shared<const Lts>(std::move(*one)), watcher);
@@ -366,19 +388,30 @@ bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right)
 
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
                         function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, bool isSymmetric) {
-  std::vector<OpenVariable> open =
-      result.verdict == Verdict::Holds ? openVariablesOf(left, right, isSymmetric) : std::vector<OpenVariable>();
-  if (open.empty())
+  if (result.verdict == Verdict::Unknown)
     return;
-  std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
-  if (Error error = compareBesideOthers(left, right, open, compare).moveInto(result)) {
+  Lowered<ComparedSteps> named = comparedSteps(left, right);
+  auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &doubt) {
+    Error error = compareBesideOthers(left, right, open, named, compare).moveInto(result);
+    if (!error)
+      return true;
     result.verdict = Verdict::Unknown;
     result.certified.reset();
+    result.counterexample.reset();
+    result.tree.reset();
     result.searched = false;
-    result.reason = "it holds as long as no other component uses " + names + ", but " + toString(std::move(error));
-    return;
-  }
-  result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);
+    result.reason = doubt + ", but " + toString(std::move(error));
+    return false;
+  };
+  // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
+  bool mayMatchMore = named && named->left != named->right;
+  if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
+    compareAgain({}, "the arguments of steps count");
+  std::vector<OpenVariable> open =
+      result.verdict == Verdict::Holds ? openVariablesOf(left, right, isSymmetric) : std::vector<OpenVariable>();
+  std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
+  if (!open.empty() && compareAgain(open, "it holds as long as no other component uses " + names))
+    result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);
 }
 
 } // namespace tenon

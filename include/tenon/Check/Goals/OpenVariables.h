@@ -29,6 +29,9 @@ bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right)
 /// (docs/semantics.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
 /// variables have too many values for that, or if the budget ends. Both sides are composed. The right one is the
 /// specification, which says what variables count, unless the relation `isSymmetric`.
+///
+/// The second comparison also has the arguments of steps in its labels, where both sides have values behind one name.
+/// For those, it takes place even if no variable is open.
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
                         llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
                         bool isSymmetric = false);

@@ -1,0 +1,28 @@
+//===- ComparedSteps.h - The steps whose arguments a comparison counts ----===//
+
+#ifndef TENON_LIB_CHECK_GOALS_COMPAREDSTEPS_H
+#define TENON_LIB_CHECK_GOALS_COMPAREDSTEPS_H
+
+#include "tenon/Check/Goals/SimulationCheck.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+namespace tenon {
+
+/// The visible names of steps, on each side, whose arguments are missing in their labels although the other side has
+/// values behind the same name.
+struct ComparedSteps {
+  llvm::DenseSet<LabelId> left, right;
+
+  bool empty() const { return left.empty() && right.empty(); }
+};
+
+/// It lowers the two sides only if one has such arguments, and visits no state. It fails if a side cannot be lowered.
+Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right);
+
+/// Makes a specification watch all `occurring` values of its `steps`, also those that it never has.
+Lts watchingValuesOf(const llvm::DenseSet<LabelId> &steps, const Lts &specification, const Alphabet &occurring);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_COMPAREDSTEPS_H
