@@ -13,6 +13,7 @@
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -287,7 +288,8 @@ std::string tenon::whyInfinite(const SystemModel &system) {
 std::string tenon::whyNotExplicit(const SystemModel &system) {
   if (std::string infinite = whyInfinite(system); !infinite.empty())
     return infinite;
-  return whyRejecting(system);
+  // With `initially` or `bound`, the network has the whole system as its only component.
+  return whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound});
 }
 
 std::optional<ProgramVariable> tenon::channelType(const Model &model, LabelId label) {
@@ -416,11 +418,11 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
   channels.followValues(lowered.monitor->program, *lowered.terms);
   if (isTarget(property) || isInvariant(property, model)) {
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
-    suitToMonitor(lowered);
     if (const ObserverModel *observer = model.findObserver(property);
         observer && model.findSystem(system.name) == &system)
       lowered.monitor->explain = std::bind_front(reasonOfCondition, observer, &system);
   }
+  suitToMonitor(lowered);
   return IsLowered;
 }
 

@@ -3,6 +3,7 @@
 #include "tenon/Lower/Targets.h"
 
 #include "tenon/Lower/Participants.h"
+#include "tenon/Lower/UnstartedThreads.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -55,8 +56,10 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
 }
 
 void suitToMonitor(ProgramSystem &system) {
-  if (!system.monitor || system.monitor->role == Monitor::Role::Property)
+  if (!system.monitor)
     return;
+  if (system.monitor->role == Monitor::Role::Property)
+    return letThreadsStayUnstarted(system);
   for (Program &program : system.components)
     for (ProgramLocation &location : program.locations)
       location.accepting = true;
@@ -64,15 +67,15 @@ void suitToMonitor(ProgramSystem &system) {
     return;
   for (ProgramTransition &transition : system.monitor->program.transitions)
     blockFailuresOf(transition.action, system);
-  if (is_contained(ArrayRef<Location>(initialPlace(system)).drop_back(),
-                   ErrorLocation)) { // The system has no run at all.
-    system.monitor->program.transitions.clear();
-    system.monitor->program.events.clear();
-  }
   blockFailures(system);
 }
 
 void blockFailures(ProgramSystem &system) {
+  auto failsAtOnce = [](const Program &program) { return program.initial == ErrorLocation; };
+  if (system.monitor && any_of(system.components, failsAtOnce)) { // The system has no run at all.
+    system.monitor->program.transitions.clear();
+    system.monitor->program.events.clear();
+  }
   for (Program &program : system.components) {
     if (program.initial == ErrorLocation) {
       program.initial = static_cast<Location>(program.locations.size());

@@ -65,7 +65,7 @@ std::optional<ProgramVariable> channelType(const Model &model, LabelId label);
 /// many values. The result is empty if it can.
 std::string whyInfinite(const SystemModel &system);
 /// Explains why checking the system as transition systems would not give the same answers. The result is whyInfinite(),
-/// or a phrase about the first component with states that do not accept, or empty if neither applies.
+/// or a clause about the features that transition systems lack, or empty if neither applies.
 std::string whyNotExplicit(const SystemModel &system);
 
 /// A process as a program without variables, its states as locations in their order.

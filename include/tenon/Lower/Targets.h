@@ -15,10 +15,12 @@ namespace tenon {
 
 /// Makes the components suit the role of the monitor. Under an invariant or a target, they accept everywhere. Under a
 /// target, a step that would go to ERROR is impossible, unless it is itself an action of the target. Locations and
-/// transitions keep their numbers, so that each run is one of the system as it was. The time is linear.
+/// transitions keep their numbers, so that each run is one of the system as it was. The time is linear. Under a
+/// property, it only calls letThreadsStayUnstarted().
 void suitToMonitor(ProgramSystem &system);
 
-/// Makes each step impossible that would go to ERROR, unless it takes the monitor there, too.
+/// Makes each step impossible that would go to ERROR, unless it takes the monitor there, too. If the system starts in
+/// ERROR, the monitor sees nothing.
 void blockFailures(ProgramSystem &system);
 
 /// Makes an action wait unless the condition, which may be null, holds. Its halves stay as they are.

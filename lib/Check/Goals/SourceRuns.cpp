@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Goals/SourceRuns.h"
 
+#include "tenon/Lower/UnstartedThreads.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -54,6 +56,11 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
         break;
       if (step->isCut)
         continue;
+      if (auto mover = move.movers.front();
+          staysUnstarted(programAt(programs, mover.first), transitionAt(programs, mover))) {
+        now = std::move(*after);
+        continue;
+      }
       reference::SeenStep seen = seenStepOf(programs, *step, std::exchange(now, std::move(*after)), move.inputs);
       seen.hasValue = [&](const reference::Slot &slot, const Rational &value) {
         const Rational *own = variables.valueIn(now.values, slot);

@@ -99,6 +99,8 @@ private:
     Ways ways = machineAt(thread, scene).startOrFinish();
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
+    // "A thread counts only from its `spawn` on."
+    prospect.accepts |= thread.isUnstarted && prospect.offers.empty();
     return prospect;
   }
 
