@@ -13,6 +13,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -475,6 +476,13 @@ CheckKind Checker::kindOf(const Question &question) const {
                                                                                           : CheckKind::Progress;
 }
 
+/// Why a system cannot be a side of a comparison. That is about transition systems, which have no acceptance.
+static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
+  constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
+  std::string why = whyDeclined(featuresOf(side), Compared);
+  return why.empty() ? whyUnbounded(side, lowering) : why;
+}
+
 void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
   if (StringRef name = question.goal ? question.goal->method.text : "";
@@ -495,7 +503,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
     for (StringRef side : {StringRef(question.system), StringRef(question.property)})
       if (const SystemModel *data = lowering.theModel().findSystem(side))
-        if (std::string obstacle = whyUnbounded(*data, lowering); !obstacle.empty())
+        if (std::string obstacle = whyNotCompared(*data, lowering); !obstacle.empty())
           return addUnknown(question, kind, "", std::move(obstacle));
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
@@ -692,9 +700,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     }
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
     task.programs = &*programs;
-    // A race that corrupts data has a great many states behind it, and they all go when it is mended.
-    constexpr size_t NearStates = 20'000;
-    task.maxStates = isUnsafe && isProtocol(model, question.system) ? NearStates : 0;
+    task.maxStates = isUnsafe && isProtocol(model, question.system) ? StatesBesideError : 0;
     add(question, programResult(task, decidePrograms(task, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";

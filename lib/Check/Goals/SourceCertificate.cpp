@@ -33,8 +33,8 @@ void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed) {
 struct SourceCertifier::Sought {
   CheckKind kind;
   reference::SystemOptions options;
+  bool countsError = false;
 
-  bool countsError() const { return kind == CheckKind::Safety || kind == CheckKind::Invariant; }
   /// Where the manual leaves a doubt, only `isSure` decides.
   bool isIn(const reference::Expansion &state, bool isSure) const {
     if (!state.choices.empty())
@@ -56,13 +56,15 @@ struct SourceCertifier::Sought {
     if (step.breaksInvariant)
       return true;
     return step.target == ErrorState && !(isSure && step.isDoubtful) &&
-           (countsError() || (kind == CheckKind::Reachability && step.breaksWatcher));
+           (countsError || (kind == CheckKind::Reachability && step.breaksWatcher));
   }
 };
 
 std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &answer) const {
   const Model &model = lowering.theModel();
   Sought sought{answer.kind, {.areConstraintsUrgent = question.meaning.reading == ConstraintReading::Urgent}};
+  sought.countsError =
+      answer.kind == CheckKind::Safety || (answer.kind == CheckKind::Invariant && !question.leavesErrorToSafety());
   sought.options.findsRaces = answer.kind == CheckKind::Race;
   StringRef property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
   if (answer.kind == CheckKind::Deadlock || property.empty())
@@ -94,7 +96,7 @@ std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure
   if (errorToBool(interpret(system, lowering, sought.options).moveInto(source)))
     return std::nullopt;
   if (source->initial() == ErrorState)
-    return sought.countsError();
+    return sought.countsError;
   bool isFound = false;
   auto visit = [&](reference::State, const reference::Expansion &state) {
     isFound = sought.isIn(state, isSure) ||
@@ -137,7 +139,7 @@ std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
         any_of(followed->ends, [](const reference::Expansion &end) { return end.isPartial && end.mayBeDeadlock; }))
       return std::nullopt;
     if (followed->ends.empty())
-      return sought->countsError() || followed->breaksWatcher;
+      return sought->countsError || followed->breaksWatcher;
     return followed->breaksInvariant ||
            any_of(followed->ends, [&](const reference::Expansion &end) { return sought->isIn(end, /*isSure=*/false); });
   }

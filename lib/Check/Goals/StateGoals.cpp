@@ -7,9 +7,11 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Targets.h"
 
 using namespace llvm;
 
@@ -98,8 +100,42 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
 //===----------------------------------------------------------------------===//
 
 void Checker::checkInvariant(const Question &question, std::optional<DefinitionRef> definition) {
-  if (Answer *result = askWatched(question, definition); result && result->kind != CheckKind::Repair)
-    result->kind = CheckKind::Invariant;
+  Answer *result = askWatched(question, definition);
+  if (!result || result->kind == CheckKind::Repair)
+    return;
+  result->kind = CheckKind::Invariant;
+  if (question.leavesErrorToSafety())
+    lookBesideError(question, definition, /*maxStates=*/0);
+}
+
+void Checker::lookBesideError(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates) {
+  if (const Answer &last = results.back();
+      last.kind != CheckKind::Invariant || !last.counterexample || last.counterexample->condition)
+    return;
+  double seconds = results.back().seconds;
+  results.pop_back();
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering);
+  if (!programs)
+    return addLimit(question, CheckKind::Invariant, "", programs.failure());
+  blockFailures(*programs);
+  // The methods that lower a system by themselves would get its failures back.
+  Question asked = question;
+  if (const Engine *named = asked.method.engine; named && named->input == Engine::Input::Source)
+    asked.method = {};
+  Task task = taskFor(asked, SafetyAim());
+  task.programs = &*programs;
+  task.engines = options.engines.get();
+  task.maxStates = maxStates;
+  add(question, safetyResult(task, decide(task), /*isDeadlock=*/false));
+  Answer &result = results.back();
+  result.kind = CheckKind::Invariant;
+  result.seconds += seconds;
+  if (result.counterexample)
+    unwatch(result, definition);
+  else if (result.verdict == Verdict::Holds)
+    result.reason = EndsInError;
+  else if (maxStates != 0)
+    result.reason = "not searched to the end, because the system can reach ERROR; see its safety";
 }
 
 void Checker::checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition) {
@@ -111,12 +147,8 @@ void Checker::checkDefaultInvariants(const Question &question, std::optional<Def
     asked.aim = Goal::Kind::Satisfies;
     asked.property = invariant->name;
     checkInvariant(asked, definition);
-    if (const Answer &result = results.back();
-        result.kind == CheckKind::Invariant && result.counterexample && !result.counterexample->condition) {
-      results.pop_back();
-      addUnknown(asked, CheckKind::Invariant, "",
-                 "not searched to the end, because the system can reach ERROR; see its safety");
-    }
+    if (!results.empty())
+      lookBesideError(asked, definition, StatesBesideError);
   }
 }
 

@@ -35,6 +35,9 @@ public:
 
 private:
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
+  /// A race that corrupts data has a great many states behind it, and they all go when it is mended. So the default
+  /// checks visit only so many of a system that can reach ERROR.
+  static constexpr uint64_t StatesBesideError = 20'000;
   /// The definitions that get the default checks. Nullopt stands for DEFAULT.
   std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
@@ -108,6 +111,9 @@ private:
   /// Makes the run of a result one of the system alone, without the property that stood for the question.
   void unwatch(Answer &result, std::optional<DefinitionRef> definition);
   void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
+  /// If the last result is an invariant that only ERROR violates, it is replaced by the answer for the states that are
+  /// reached. `maxStates` is as in a Task.
+  void lookBesideError(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
   void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
   void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);

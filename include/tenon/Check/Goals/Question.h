@@ -60,6 +60,8 @@ struct Question {
   bool isAboutClosedSystem() const {
     return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates && aim != Goal::Kind::Contract;
   }
+  /// Whether a run to ERROR is left to another goal of the same `check S;`, or of the default checks.
+  bool leavesErrorToSafety() const { return !aim || (goal && goal->isPart); }
   llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
   /// The observer that the property names, bound to the system, if Sema has done that already.
   std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }
