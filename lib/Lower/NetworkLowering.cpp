@@ -8,6 +8,7 @@
 
 #include "Restrictions.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -369,7 +370,8 @@ static LoweredInPlace writeOutParts(ProgramSystem &parts, Lowering &lowering, co
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
                                                        bool mayStayWhole, function_ref<void(ProgramSystem &)> extend,
                                                        const ChannelValues &outer) {
-  std::string whole = system.restrictions.empty() ? "" : "`initially` and `bound` are about the whole system";
+  // No transition system has acceptance, so it is no reason to keep the system in one piece.
+  std::string whole = whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Acceptance});
   if (!whole.empty() && !mayStayWhole)
     return LoweringFailure{Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*isIndivisible=*/true};
   Lowered<SystemParts> parts = lowerParts(system, *this);

@@ -85,11 +85,4 @@ std::string whyUnbounded(const SystemModel &system, Lowering &lowering) {
   return reason;
 }
 
-std::string whyRejecting(const SystemModel &system) {
-  for (const SystemLeaf &leaf : system.leaves)
-    if (leaf.component && leaf.component->rejects)
-      return "'" + leaf.name + "' does not accept everywhere";
-  return {};
-}
-
 } // namespace tenon

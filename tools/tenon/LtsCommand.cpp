@@ -5,7 +5,9 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Saturation/Saturation.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/WholeSystem.h"
 #include "tenon/Services/Report/Drawing.h"
@@ -130,6 +132,23 @@ static ExitCode runStatistics(Session &session, Workspace &workspace) {
 // One LTS
 //===----------------------------------------------------------------------===//
 
+/// Names all that the model says of a system and that its transition system lacks.
+static void reportLeftOut(Lowering &lowering, StringRef name) {
+  constexpr FeatureSet Exported{Feature::Bound, Feature::Initially, Feature::StepValues};
+  const SystemModel *system = lowering.theModel().findSystem(name);
+  if (!system)
+    return;
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  std::string leavesOut = ("the export of '" + name + "' leaves out ").str();
+  warnOfDroppedAcceptance(lowering, name);
+  if (FeatureSet lost = featuresOf(*system).without(Exported).without({Feature::Acceptance}); !lost.empty())
+    diagnostics.remark(Warning::IgnoredConstruct, system->range, leavesOut + lost.describe());
+  for (const ObserverModel *invariant : invariantsOf(name, lowering.theModel(), diagnostics.sourceManager()))
+    diagnostics
+        .remark(Warning::IgnoredConstruct, invariant->range, leavesOut + "the invariant '" + invariant->name + "'")
+        .note("a transition system has no variables, but it keeps an `assert` in a component as a step to ERROR");
+}
+
 static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, StringRef name, ArrayRef<std::string> states,
                      raw_ostream &os) {
   switch (format) {
@@ -158,7 +177,8 @@ static Error emitLts(const Lts &lts, EmitFormat format, LabelStyle style, String
 static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef name) {
   Lowering &lowering = workspace.lowering();
   Lowered<Network> network = lowering.networkNamed(name);
-  warnOfDroppedAcceptance(lowering, name);
+  if (network)
+    reportLeftOut(lowering, name);
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   if (!network)
@@ -210,7 +230,8 @@ ExitCode runLts(Session &session) {
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
   LoweredLts lts = orFromCompiledSteps(lowering.ltsNamed(name), name, lowering);
-  warnOfDroppedAcceptance(lowering, name);
+  if (lts)
+    reportLeftOut(lowering, name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!lts)

@@ -6,6 +6,7 @@
 #include "OptionChecks.h"
 
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -311,9 +312,10 @@ ExitCode Session::undecided(const std::string &reason, StringRef what) const {
 
 void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  if (std::string why = system ? whyRejecting(*system) : ""; !why.empty() && whyUnbounded(*system, lowering).empty())
-    lowering.theDiagnostics().warning(Warning::DroppedAcceptance, system->range,
-                                      why + ", which a transition system cannot say: all runs count");
+  if (system && featuresOf(*system).contains(Feature::Acceptance) && whyUnbounded(*system, lowering).empty())
+    lowering.theDiagnostics().warning(
+        Warning::DroppedAcceptance, system->range,
+        "'" + name + "' does not accept everywhere, which a transition system cannot say: all runs count");
 }
 
 Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asSource) {

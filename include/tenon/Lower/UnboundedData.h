@@ -12,9 +12,6 @@ namespace tenon {
 /// short search, whose result the lowering keeps. Such a system has a graph, and a network of one component.
 std::string whyUnbounded(const SystemModel &system, Lowering &lowering);
 
-/// A phrase about the first component with states that do not accept. It is empty if there is none.
-std::string whyRejecting(const SystemModel &system);
-
 } // namespace tenon
 
 #endif // TENON_LOWER_UNBOUNDEDDATA_H

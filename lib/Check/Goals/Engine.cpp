@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Goals/Engine.h"
 
+#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -29,8 +31,20 @@ Verdict Finding::verdict() const {
   return isComplete && limit == Budget::Limit::None ? Verdict::Holds : Verdict::Unknown;
 }
 
+FeatureSet featuresOf(const Task &task, Engine::Input input) {
+  if (input == Engine::Input::Source && task.question)
+    return featuresOf(task.question->system, task.question->property, task.lowering->theModel());
+  bool readsNetwork = input == Engine::Input::Network && task.network;
+  return task.programs && !readsNetwork ? featuresOf(*task.programs) : FeatureSet();
+}
+
+std::string Engine::objection(const Task &task, bool isInSchedule) const {
+  std::string why = isInSchedule ? obstacleInSchedule(task) : obstacle(task);
+  return why.empty() ? whyDeclined(featuresOf(task, input), features(task)) : why;
+}
+
 Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
-  if (std::string why = obstacle(task); !why.empty())
+  if (std::string why = objection(task); !why.empty())
     return problem(why);
   Expected<Finding> finding = run(task, budget);
   if (finding)

@@ -102,7 +102,7 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   // A method that cannot take the programs may still take the transition systems of their components.
   if (const Engine *named = question.method.engine;
       named && (named->alsoReadsPrograms() || named == &options.engines->direct()) &&
-      hasEqualNetwork(question, system, model) && !named->obstacle(task).empty()) {
+      hasEqualNetwork(question, system, model) && !named->objection(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       Finding finding = decide(taskFor(question, task.aim, parts.get()));
@@ -143,7 +143,7 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<st
   constexpr uint64_t FewStates = 20'000;
   constexpr size_t MaxTransitions = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
-  if (task.question->expectation == Expectation::Violated || !search || !search->obstacle(task).empty() ||
+  if (task.question->expectation == Expectation::Violated || !search || !search->objection(task).empty() ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
   // Each goal of a small system comes here, so it must not lower the monitors of all later ones.

@@ -209,7 +209,7 @@ std::string Tournament::obstacleOf(const Engine &engine, const Task &own) const 
     return "only a short look is wanted";
   if (host->isOpenEnded() && engine.input != Engine::Input::Programs)
     return "the data is too large for it";
-  return engine.obstacleInSchedule(own);
+  return engine.objection(own, /*isInSchedule=*/true);
 }
 
 void Tournament::enter(const Turn &turn, Task own) {
@@ -639,11 +639,9 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
   return finding;
 }
 
-/// Turns an InternalError into a finding that fits the task and decides nothing. An obstacle stays as it is.
-Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
-  if (!attempt.errorIsA<InternalError>())
-    return attempt;
-  Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = toString(attempt.takeError())};
+/// A finding that fits the task and decides nothing.
+Finding undecidedFinding(const Task &task, const Engine &engine, std::string reason) {
+  Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = std::move(reason)};
   if (task.programs)
     finding.found.emplace<ProgramEvidence>().reason = finding.reason;
   else if (std::holds_alternative<SafetyAim>(task.aim))
@@ -658,12 +656,20 @@ Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, co
   return finding;
 }
 
-/// The host is the first engine without a turn that takes the task. The last one for each form of a system takes all.
+/// Turns an InternalError into a finding that decides nothing. An obstacle stays as it is.
+Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
+  if (!attempt.errorIsA<InternalError>())
+    return attempt;
+  return undecidedFinding(task, engine, toString(attempt.takeError()));
+}
+
+/// The host is the first engine without a turn that takes the task. The last one for each form of a system has no
+/// obstacle, but it may decline a feature.
 Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget, const ScheduleLog &log) {
   for (const Engine &host : task.engines->engines()) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host))
       continue;
-    if (std::string obstacle = host.obstacleInSchedule(task); !obstacle.empty()) {
+    if (std::string obstacle = host.objection(task, /*isInSchedule=*/true); !obstacle.empty()) {
       // That an engine reads another form of system is not worth a line.
       if (task.programs && host.input == Engine::Input::Programs)
         log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });
@@ -675,7 +681,8 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
     std::string obstacle = toString(finding.takeError());
     log.write([&] { return formatv("{0} gives up: {1}", host.title(), obstacle).str(); });
   }
-  llvm_unreachable("some engine takes every task");
+  return undecidedFinding(task, task.engines->direct(),
+                          "no method handles " + featuresOf(task, Engine::Input::Programs).describe());
 }
 
 /// Leaves the task to the schedule if the method has an obstacle.

@@ -313,6 +313,11 @@ public:
                                                            : "";
   }
 
+  FeatureSet features(const Task &task) const override {
+    const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
+    return search ? search->features(task) : FeatureSet();
+  }
+
   std::string obstacleInSchedule(const Task &task) const override {
     return task.network ? obstacle(task) : "it is for transition systems";
   }
@@ -342,7 +347,7 @@ private:
   /// The engine that does the work for programs, if there is one.
   const Engine *searchOfPrograms(const Task &task) const {
     const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
-    return !needsParts() && search && search->obstacle(task).empty() ? search : nullptr;
+    return !needsParts() && search && search->objection(task).empty() ? search : nullptr;
   }
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {

@@ -20,6 +20,9 @@ public:
         seed(seed) {}
 
   bool alsoReadsPrograms() const override { return true; }
+  FeatureSet features(const Task &) const override {
+    return FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+  }
 
   std::string obstacle(const Task &task) const override {
     if (task.programs)

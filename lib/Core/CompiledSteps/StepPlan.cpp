@@ -8,6 +8,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Features.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
@@ -126,6 +127,14 @@ static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
 // Safe steps
 //===----------------------------------------------------------------------===//
 
+/// The passes that forget variables, narrow them or exchange threads.
+static constexpr FeatureSet FeaturesOfStatePasses =
+    FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+/// A monitor's verdict counts only where all components accept, so it would see each of their steps. So does `old`, and
+/// under a bound, the variables of others decide whether a step is possible.
+static constexpr FeatureSet FeaturesOfPartialOrder{Feature::Initially, Feature::Invariant, Feature::Fairness,
+                                                   Feature::StepArguments, Feature::StepValues};
+
 namespace {
 
 class Planner {
@@ -144,7 +153,6 @@ private:
   };
 
   void keepVariables(uint32_t component);
-  bool mayReorder() const;
   bool isSeen(LabelId label) const;
   std::optional<SafeStep> asSafe(uint32_t component, uint32_t position) const;
   bool useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const;
@@ -160,6 +168,8 @@ private:
   }
 
   const ProgramSystem &system;
+  const FeatureSet features = featuresOf(system);
+  const bool mayReorder = features.isSubsetOf(FeaturesOfPartialOrder);
   StepPasses passes;
   const Budget &budget;
   TermContext &terms = *system.terms;
@@ -175,6 +185,8 @@ private:
 
 Planner::Planner(const ProgramSystem &source, StepPasses wanted, const Budget &limits)
     : system(source), passes(wanted), budget(limits), watched(source.variables.size()), safe(source.components.size()) {
+  if (!features.isSubsetOf(FeaturesOfStatePasses))
+    passes = {.resetDead = false};
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (Term term : transition.action.terms())
@@ -206,16 +218,6 @@ void Planner::keepVariables(uint32_t component) {
   std::vector<StepPlan::AtLocation> &locations = plan.components.emplace_back();
   for (BitVector &variables : live)
     locations.push_back({std::move(variables)});
-}
-
-/// A monitor's verdict counts only where all components accept, so it would see each of their steps. So does a breach,
-/// and under a bound, the variables of others decide whether a step is possible.
-bool Planner::mayReorder() const {
-  if (system.bound || watchesSteps(system))
-    return false;
-  return !system.monitor || all_of(system.components, [](const Program &program) {
-    return all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-  });
 }
 
 bool Planner::isSeen(LabelId label) const {
@@ -445,7 +447,7 @@ void Planner::reduce() {
              is_contained(plan.components[mover.first][transitionAt(system, mover).from].safe, mover.second);
     }));
   }
-  if (passes.persistentSets && mayReorder() && reductions->steps.size() <= MaxPersistentSteps)
+  if (passes.persistentSets && mayReorder && reductions->steps.size() <= MaxPersistentSteps)
     reductions->advances = findAdvancingSteps(system, *reductions);
   if (passes.symmetry)
     addSymmetries(system, plan, *reductions, budget);
@@ -468,7 +470,7 @@ StepPlan Planner::run() {
       reductions->steps = std::move(*steps);
     }
   }
-  if ((passes.mergeLocal || passes.orderBuffers) && mayReorder())
+  if ((passes.mergeLocal || passes.orderBuffers) && mayReorder)
     findEager();
   if (reductions && comparesSteps)
     reduce();

@@ -84,8 +84,6 @@ public:
     const Question *question = task.question;
     if (!question)
       return "it is for systems of a model";
-    if (std::string why = whyAboutWhole(*question, task.lowering->theModel()); !why.empty())
-      return why;
     if (takesData(task))
       return "";
     bool isProbed = hasConditions(*question, task.lowering->theModel());
@@ -96,7 +94,11 @@ public:
     if ((!namesProperty && !isAboutStates) || (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
-    return data ? whyNotExplicit(*data) : "";
+    return data ? whyInfinite(*data) : "";
+  }
+
+  FeatureSet features(const Task &task) const override {
+    return takesData(task) ? FeaturesOfRules | FeatureSet{Feature::Acceptance} : FeaturesOfRules;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
@@ -106,7 +108,10 @@ public:
     own.jobs = task.jobs;
     own.certify = task.certify;
     if (takesData(task)) {
-      if (lowering.theModel().findSystem(question.system)->leaves.size() < 2)
+      auto isPart = [](const SystemLeaf &leaf) {
+        return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
+      };
+      if (count_if(lowering.theModel().findSystem(question.system)->leaves, isPart) < 2)
         return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: it has a single component");
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();

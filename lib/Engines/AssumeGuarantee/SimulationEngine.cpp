@@ -76,6 +76,11 @@ public:
     return data ? whyUnbounded(*data, *task.lowering) : "";
   }
 
+  /// A system with other features than FeaturesOfRules stays in one piece.
+  FeatureSet features(const Task &) const override {
+    return FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+  }
+
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     return SimulationTask(task, options, budget).run();
   }
@@ -102,14 +107,14 @@ bool SimulationTask::isWholeCheaper() {
 }
 
 std::string SimulationTask::whyUndivided() {
-  if (std::string why = whyAboutWhole(question, model); !why.empty())
+  if (std::string why = whyDeclined(featuresOf(question.system, question.property, model), FeaturesOfRules);
+      !why.empty())
     return why;
   if (const CompositeModel *whole = model.findComposite(question.system); whole && whole->modifiers.deterministic)
     return "a `deterministic` composition has other choices than its parts";
   if (model.findObserver(question.property) && !hasConditions(question, model))
     return "the property has constraints on data";
-  std::string why = data ? whyRejecting(*data) : "";
-  return why.empty() ? whyNoSides(question.system, lowering) : why;
+  return whyNoSides(question.system, lowering);
 }
 
 /// If this sets `undivided`, its result means nothing.

@@ -121,11 +121,4 @@ std::string whyNoSides(StringRef system, Lowering &lowering) {
   return lowering.whyIndivisible(system);
 }
 
-std::string whyAboutWhole(const Question &question, const Model &model) {
-  if (const SystemModel *data = model.findSystem(question.system); data && !data->restrictions.empty())
-    return "`initially` and `bound` are about the whole system";
-  const ObserverModel *observer = model.findObserver(question.property);
-  return observer && observer->isAboutSteps ? "an invariant with `old` is about the steps of the whole system" : "";
-}
-
 } // namespace tenon

@@ -6,6 +6,7 @@
 #include "tenon/Check/Goals/Engine.h"
 #include "tenon/Check/Goals/Question.h"
 #include "tenon/Engines/AssumeGuarantee/Verifier.h"
+#include "tenon/Lower/ModelFeatures.h"
 
 namespace tenon {
 
@@ -27,8 +28,9 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 llvm::Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
                                                        const VerifyOptions &options);
 
-/// Which condition of a question belongs to none of the parts, if any.
-std::string whyAboutWhole(const Question &question, const Model &model);
+/// A rule sees an invariant through probes. `initially`, `bound` and `old` belong to none of its sides.
+constexpr FeatureSet FeaturesOfRules = FeaturesOfParts | FeatureSet{Feature::Invariant};
+
 /// Which use of shared variables keeps a system from being divided, if any. It does not build the whole to find out.
 std::string whyNoSides(llvm::StringRef system, Lowering &lowering);
 

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
 
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Support/Advice.h"
 
 #include "Interference.h"
@@ -267,6 +268,12 @@ public:
                     (model.findDefinition(question.property) || model.findAssertion(question.property));
     return isSafety || question.aim == Goal::Kind::ErrorFree ? ""
                                                              : "it is for properties, safety formulas and errorfree";
+  }
+
+  /// A contract is about its definition alone, to which `initially` and `bound` do not apply.
+  FeatureSet features(const Task &task) const override {
+    bool isAlone = task.question->aim == Goal::Kind::Contract;
+    return isAlone ? FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound} : FeaturesOfParts;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {

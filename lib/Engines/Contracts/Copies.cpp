@@ -5,8 +5,8 @@
 #include "Interference.h"
 
 #include "tenon/Check/Goals/Engine.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/UnboundedData.h"
 
 #include "llvm/ADT/Sequence.h"
 
@@ -167,7 +167,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
                      composite->control != ControlKind::None))
     return createStringError("'" + system + "' is no composition of parts");
   if (const SystemModel *data = model.findSystem(system)) {
-    if (std::string why = whyRejecting(*data); !why.empty())
+    if (std::string why = whyDeclined(featuresOf(*data), FeaturesOfParts); !why.empty())
       return createStringError(why);
     Lowered<Network> parts = lowering.extendedNetwork(*data, [](ProgramSystem &) {});
     if (parts.failure().isIndivisible)
@@ -233,7 +233,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkAlone(StringRef definition, ArrayRef<V
     return LoweringFailure();
   Lowered<Network> network;
   if (any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.component != nullptr; })) {
-    if (std::string why = whyRejecting(*system); !why.empty())
+    if (std::string why = whyDeclined(featuresOf(*system), FeaturesOfParts); !why.empty())
       return createStringError(why);
     std::optional<LabelId> closed;
     network = lowering.extendedNetwork(*system, [&](ProgramSystem &programs) {

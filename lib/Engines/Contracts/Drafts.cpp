@@ -276,7 +276,7 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
                                      Lowering &lowering, function_ref<bool(StringRef)> proves) {
   Task task{.aim = SafetyAim(), .question = &question, .lowering = &lowering};
   const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
-  if (std::string obstacle = engine.obstacle(task); !obstacle.empty())
+  if (std::string obstacle = engine.objection(task); !obstacle.empty())
     return problem(engine.refusal(createStringError(obstacle)));
   Lowered<Argument> argument;
   if (Error obstacle = argumentFor(question, lowering).moveInto(argument))

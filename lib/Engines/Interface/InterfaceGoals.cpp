@@ -12,6 +12,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
@@ -398,13 +399,22 @@ static InterfaceEvidence declinedInterface(std::string reason) {
   return unknown;
 }
 
+/// Listing the states handles all of the first set, and the abstractions with predicates only the second.
+static constexpr FeatureSet FeaturesOfInterfaces =
+    FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+static constexpr FeatureSet FeaturesOfPredicates =
+    FeaturesOfParts | FeatureSet{Feature::Invariant, Feature::Acceptance};
+
+static FeatureSet featuresOf(const InterfaceQuestion &question, const Model &model) {
+  return featuresOf(question.componentName(model), question.observer, model);
+}
+
 /// Whether the question is left to predicates, and not answered by listing states.
 static bool needsPredicates(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
   const ObserverModel *observer = model.findObserver(question.observer);
-  // The abstractions know neither `initially`, `bound` nor `old`.
-  if ((data && !data->restrictions.empty()) || (observer && observer->isAboutSteps))
+  if (!featuresOf(question, model).isSubsetOf(FeaturesOfPredicates))
     return false;
   if (options.method == InterfaceOptions::Method::MayMust)
     return true;
@@ -441,6 +451,8 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
 
 std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options) {
+  if (std::string why = whyDeclined(featuresOf(question, lowering.theModel()), FeaturesOfInterfaces); !why.empty())
+    return declinedInterface(std::move(why));
   if (needsPredicates(lowering, question, options))
     return unlessOthersJoinIn(findDataInterface(lowering, question, options), lowering, question);
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).find(), lowering, question);
@@ -448,6 +460,8 @@ std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const Interfa
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
+  if (std::string why = whyDeclined(featuresOf(question, lowering.theModel()), FeaturesOfInterfaces); !why.empty())
+    return declinedInterface(std::move(why));
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);
 }
 
@@ -460,6 +474,8 @@ public:
   std::string obstacle(const Task &task) const override {
     return task.question && task.question->aim == Goal::Kind::Interface ? "" : "it is for interfaces";
   }
+
+  FeatureSet features(const Task &) const override { return FeaturesOfInterfaces; }
 
   Expected<Finding> run(const Task &task, const Budget &) const override {
     const Model &model = task.lowering->theModel();

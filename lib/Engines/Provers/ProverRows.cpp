@@ -191,6 +191,9 @@ public:
 
   StringRef title() const override { return programEngineName(engine); }
   bool needsProcess() const override { return engine != ProgramEngine::States; }
+  FeatureSet features(const Task &) const override {
+    return FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+  }
   std::string obstacle(const Task &task) const override {
     if (!task.programs)
       return "it is for deadlock and safety of systems with data";

@@ -82,6 +82,9 @@ public:
   explicit StatesEngine(SearchOptions given) : Engine("", "", Input::Programs), options(std::move(given)) {}
 
   StringRef title() const override { return programEngineName(ProgramEngine::States); }
+  FeatureSet features(const Task &) const override {
+    return FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
+  }
 
   std::string obstacle(const Task &task) const override {
     if (std::string why = whyNotFinite(task); !why.empty())

@@ -7,8 +7,14 @@
 #include "Subject.h"
 
 #include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Lower/ModelFeatures.h"
 
 namespace tenon::rely {
+
+/// A bound only takes steps away, so what the premises prove without it also holds with it. A run of a premise is a
+/// violation of a goal only after a search of the whole system, which has the bound.
+constexpr FeatureSet FeaturesOfPremises =
+    FeaturesOfParts | FeatureSet{Feature::Bound, Feature::Initially, Feature::Invariant, Feature::Old};
 
 enum class VariableRole {
   Shared,
@@ -37,7 +43,7 @@ struct Cast {
   /// The monitor of a goal about variables. That of a goal about actions stays with the programs.
   std::optional<Monitor> invariant;
   bool isClosed = false;   ///< It is the system of a goal, so nobody answers for what the environment sends.
-  bool passesInts = false; ///< Some message or call of the model has a number without a range.
+  bool passesInts = false; ///< Some message, call or label of a step has a number without a range.
 };
 
 /// Lowers a subject, whose system gets the variables that the clauses need. The result is of no use if the context has

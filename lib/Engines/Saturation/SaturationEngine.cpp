@@ -68,8 +68,6 @@ static std::string whyNoCommands(const ProgramSystem &system) {
   auto count = static_cast<VariableId>(system.variables.size());
   if (system.components.size() + RowLayout(system.variables).offset(count) >= MaxSaturatedComponents)
     return "the system has " + std::to_string(MaxSaturatedComponents) + " components and numbers or more";
-  if (system.initially)
-    return "`initially` ties the initial values of the variables together";
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 
@@ -142,6 +140,8 @@ public:
   SaturationEngine() : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network) {}
 
   bool alsoReadsPrograms() const override { return true; }
+  /// The first diagram gives each variable its values by itself, and `initially` would tie them together.
+  FeatureSet features(const Task &) const override { return FeaturesOfSteps | FeatureSet{Feature::Acceptance}; }
 
   std::string obstacle(const Task &task) const override {
     if (task.programs && !task.network)

@@ -12,6 +12,7 @@
 #include "tenon/Check/Goals/Evidence.h"
 #include "tenon/Check/Goals/Question.h"
 #include "tenon/Core/Ltl/Buchi.h"
+#include "tenon/Core/Program/Features.h"
 #include "tenon/Lower/Lowered.h"
 
 #include <any>
@@ -167,10 +168,15 @@ public:
   /// Why the schedule is to leave it out. Beside its obstacle, that may be a task on which it would only repeat the
   /// work of others.
   virtual std::string obstacleInSchedule(const Task &task) const { return obstacle(task); }
-  /// Answers a task without an obstacle. It fails with such a clause if one shows only during the run, or with an
+  /// The features that it handles in such a task. It declines all others.
+  virtual FeatureSet features(const Task &) const { return {}; }
+  /// obstacle() or obstacleInSchedule(), and else a clause about the features that it declines. It takes the task only
+  /// if this is empty.
+  std::string objection(const Task &task, bool isInSchedule = false) const;
+  /// Answers a task without an objection. It fails with such a clause if one shows only during the run, or with an
   /// InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
-  /// run(), which also fails if there is an obstacle.
+  /// run(), which also fails if there is an objection.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
@@ -194,6 +200,10 @@ public:
   const llvm::StringRef summary; ///< Its line in the help.
   const Input input;
 };
+
+/// The features of a task, in the form that an engine with this input reads. A network has none, because whoever has
+/// made it has handled or declined them.
+FeatureSet featuresOf(const Task &task, Engine::Input input);
 
 /// Whether a run of programs has replayed, and ends in a violation unless it is to show a deadlock.
 bool replays(const ProgramRun &run, bool isDeadlock);

@@ -56,6 +56,7 @@ public:
       : Engine(engine.name, engine.summary, engine.input), own(engine), lags(isLagging) {}
   std::string obstacle(const Task &task) const override { return own.obstacle(task); }
   std::string obstacleInSchedule(const Task &task) const override { return own.obstacleInSchedule(task); }
+  FeatureSet features(const Task &task) const override { return own.features(task); }
   llvm::Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (lags) {
       budget.progress({2, 1, 1});
