@@ -9,7 +9,6 @@
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/Lower/SystemParts.h"
-#include "tenon/Lower/UnboundedData.h"
 
 #include <set>
 
@@ -23,7 +22,8 @@ static void addActionClauses(Cast &cast, SystemParts &parts, Subject &subject, C
   cast.copyOfLeaf.resize(leaves.size());
   for (auto [number, copy] : enumerate(cast.copies))
     for (uint32_t leaf : copy.leaves) {
-      ActionClauses clauses(leaves[leaf], parts.programs[leaf], copy.contracts, *parts.terms, context);
+      ArrayRef<const Goal *> kept = subject.trustsParts ? ArrayRef(copy.contracts) : ArrayRef<const Goal *>();
+      ActionClauses clauses(leaves[leaf], parts.programs[leaf], kept, *parts.terms, context);
       clauses.addStandIn();
       cast.actionClauses[leaf] = clauses.all();
       cast.copyOfLeaf[leaf] = number;
@@ -119,9 +119,9 @@ static void assignRoles(Cast &cast, const SystemModel &system) {
 
 static void lowerInto(Cast &cast, Subject &subject, Context &context) {
   SystemModel &system = subject.system;
-  if (std::string why = whyRejecting(system); !why.empty())
+  if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return context.decline(why);
-  // A bound only takes steps away, and it may read variables that no premise has together.
+  // A bound may read variables that no premise has together.
   llvm::erase_if(system.restrictions, std::mem_fn(&Restriction::isBound));
   std::vector<const Goal *> inner = contractsWithin(system, context.model);
   for (const Goal *goal : concat<const Goal *>(subject.contracts, inner))
@@ -144,6 +144,21 @@ static void lowerInto(Cast &cast, Subject &subject, Context &context) {
   checkJointSteps(cast, subject, context);
 }
 
+static bool picksValues(const Program &program) {
+  return any_of(program.transitions, [](const ProgramTransition &transition) {
+    return transition.action.kind == ActionKind::Event && transition.action.guardAfter;
+  });
+}
+
+/// Nobody receives the arguments of a step, so they matter only to somebody who picks values.
+static bool passesInts(const Context &context) {
+  auto hasInts = [](const ChannelModel &channel) { return channel.messageCount() == 0; };
+  auto spellsInts = [&](const ChannelModel &step) { return step.message && hasInts(step); };
+  auto hasSuchStep = [&](const ComponentModel &component) { return any_of(component.steps, spellsInts); };
+  return any_of(context.model.channels, hasInts) ||
+         (context.picksValues && any_of(context.model.components, hasSuchStep));
+}
+
 Cast castOf(Subject &subject, Context &context) {
   Cast cast;
   lowerInto(cast, subject, context);
@@ -154,8 +169,9 @@ Cast castOf(Subject &subject, Context &context) {
   for (auto [leaf, variable] : subject.tracked)
     cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
   cast.isClosed = subject.question != nullptr;
-  cast.passesInts =
-      any_of(context.model.channels, [](const ChannelModel &channel) { return channel.messageCount() == 0; });
+  context.picksValues |=
+      any_of(programs.components, picksValues) || (programs.monitor && picksValues(programs.monitor->program));
+  cast.passesInts = passesInts(context);
   linkSpawnedCopies(cast, context);
   if (!subject.system.leaves.empty() && programs.components.front().isSpawned)
     beginAfterStart(cast);

@@ -42,6 +42,7 @@ struct Context {
   BddTable table;
   Cells cells;
   unsigned wantedDigits = 0;
+  bool picksValues = false; ///< The goal or a process in some premise tells the values behind a name apart.
   std::string obstacle;
   std::optional<LoweringFailure> failure;
 };

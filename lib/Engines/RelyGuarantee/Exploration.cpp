@@ -54,6 +54,7 @@ std::optional<Path> Exploration::run(const Situation &first, Bdd states, const E
   later.clear();
   if (mayFail && states.meets(start.faults))
     return Path{{first, start, oneStepOf(states & start.faults, scene.all)}};
+  leftOutBreach = states.meets(start.faults);
   arrive(first, {after(states, start), {}, nullptr, nullptr});
   while (!isComplete() && nodes.size() <= most && !context.hasStopped()) {
     if (queue.empty())
@@ -68,8 +69,11 @@ std::optional<Path> Exploration::run(const Situation &first, Bdd states, const E
       context.table.spend(WorkOfEdge);
       if (edge.move && !sources.meets(edge.relation))
         continue;
-      if (Bdd faults = mayFail ? faultsFrom(sources, edge) : Bdd(); !faults.isFalse())
-        return pathTo(entry, edge, faults, start);
+      if (Bdd faults = faultsFrom(sources, edge); !faults.isFalse()) {
+        if (mayFail)
+          return pathTo(entry, edge, faults, start);
+        leftOutBreach |= !edge.move || !edge.move->fails;
+      }
       if (Bdd next = after(sources, edge); !next.isFalse())
         arrive(edge.move ? situationAfter(situation, *edge.move) : situation, {next, sources, entry, &edge});
     }

@@ -56,6 +56,8 @@ public:
   /// Returns a path whose last step is a fault. It also ends after more than `most` situations.
   std::optional<Path> run(const Situation &first, Bdd states, const Edge &start, size_t most);
   bool isComplete() const { return queue.empty() && later.empty(); }
+  /// Whether it has left out a fault after which the real system goes on. ERROR is no such fault.
+  bool hasLeftOutBreach() const { return leftOutBreach; }
   Bdd after(Bdd states, const Edge &edge) const;
 
   struct Node;
@@ -80,6 +82,7 @@ private:
   const Scene &scene;
   Context &context;
   bool mayFail;
+  bool leftOutBreach = false;
   EdgeList edgesFrom;
   Bdd bitsBefore;
   std::map<Situation, Node> nodes;

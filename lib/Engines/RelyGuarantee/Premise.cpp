@@ -120,9 +120,13 @@ Edge Premise::edgeOf(const Move &move, const Situation &situation, Bdd disturban
   for (uint32_t copy : move.threads.joined)
     if (binary_search(situation.running, copy))
       edge.relation &= ends[copy];
-  edge.forbidden = {Bdd::of(move.fails) | wrongForPrograms, disturbances};
-  for (uint32_t copy : move.threads.started)
-    edge.forbidden.push_back(partOf(copy).wrongStarts.in(After));
+  edge.forbidden = {Bdd::of(move.fails)};
+  if (subject.trustsParts) {
+    edge.forbidden.front() |= wrongForPrograms;
+    edge.forbidden.push_back(disturbances);
+    for (uint32_t copy : move.threads.started)
+      edge.forbidden.push_back(partOf(copy).wrongStarts.in(After));
+  }
   llvm::erase(edge.forbidden, Bdd());
   return edge;
 }
@@ -175,10 +179,18 @@ bool Premise::covers(Bdd start) const {
   return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();
 }
 
+Bdd Premise::startsOf(const Premise &part, Bdd states) const {
+  return states.forget(bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
+}
+
 void Premise::addStarts(uint32_t copy, Bdd states) {
-  const Scene &inner = partOf(copy).premise->scene;
-  partOf(copy).starts |=
-      states.forget(bitsOf(cellsWithout(cellsWithout(scene.all, inner.shared), inner.arguments), Before));
+  partOf(copy).starts |= startsOf(*partOf(copy).premise, states);
+}
+
+void Premise::addStartsOfComposed(Bdd start) {
+  for (const Part &part : parts)
+    if (!cast.copies[part.copies.front()].isSpawned)
+      addStarts(part.copies.front(), start);
 }
 
 /// Says whether a thread can start in a way that its premise does not cover.
@@ -229,9 +241,7 @@ void Premise::check(Bdd start, size_t most) {
   if (context.hasStopped())
     return;
   start &= ownStart & statesOfAll(conditions.assumptions);
-  for (const Part &part : parts)
-    if (!cast.copies[part.copies.front()].isSpawned)
-      addStarts(part.copies.front(), start);
+  addStartsOfComposed(start);
   do {
     fault.reset();
     if (!checkParts())
@@ -241,8 +251,35 @@ void Premise::check(Bdd start, size_t most) {
   verdict = fault ? Verdict::Violated : exploration.isComplete() ? Verdict::Holds : Verdict::Unknown;
 }
 
+/// The shared cells that the code of a part stores to.
+static CellList cellsStoredBy(const Premise &part) {
+  CellList stored;
+  for (const Program &program : part.cast.programs.components)
+    for (const ProgramTransition &transition : program.transitions)
+      for (VariableId id : transition.action.variablesWritten())
+        if (part.cast.roles[id] == VariableRole::Shared)
+          append_range(stored, part.scene.cellsOf(id));
+  return stored;
+}
+
+void Premise::findAllStarts() {
+  assert(!subject.trustsParts && "only then the edges have no faults but ERROR");
+  if (context.hasStopped())
+    return;
+  for (const Part &part : parts) {
+    Bdd steps = allStay(cellsWithout(scene.all, cellsStoredBy(*part.premise))) & scene.wellFormed;
+    for (uint32_t copy : part.copies) {
+      singles[copy] = {steps, {}, {}};
+      ends[copy] = Bdd::of(true);
+    }
+  }
+  Bdd start = declaredStart() & ownStart;
+  addStartsOfComposed(start);
+  exploration.run(firstSituation(), start, {.kind = Edge::Kind::Start, .relation = nothingChanges}, SIZE_MAX);
+  addStartsOfThreads();
+}
+
 void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start) {
-  constexpr size_t FewSituations = 4096;
   premise->check(start);
   if (premise->verdict == Verdict::Holds || premise->parts.empty() || premise->context.hasStopped())
     return;

@@ -21,6 +21,9 @@ namespace tenon::rely {
 
 class Premise;
 
+/// Parts are composed only as long as they have no more situations together.
+constexpr size_t FewSituations = 4096;
+
 /// The equal copies of a definition.
 struct Part {
   std::unique_ptr<Premise> premise;
@@ -46,8 +49,13 @@ public:
   Bdd declaredStart() const;
   /// Decides this premise and those of its parts. The verdict is unknown after more than `most` situations.
   void check(Bdd start, size_t most = SIZE_MAX);
+  /// Takes the place of check() where the parts are not trusted. It finds Part::starts if each copy stores any values
+  /// to the variables that its code writes.
+  void findAllStarts();
   /// Whether check() has reached all states in which the subject begins with these values.
   bool covers(Bdd start) const;
+  /// The values of its shared variables and arguments that a part gets if it begins in these states.
+  Bdd startsOf(const Premise &part, Bdd states) const;
   Part &partOf(uint32_t copy) { return parts[partNumbers[copy]]; }
   const Part &partOf(uint32_t copy) const { return parts[partNumbers[copy]]; }
   /// The states in which an invariant may be false, by what is known of the variables of the copies.
@@ -76,6 +84,7 @@ private:
   bool checkParts();
   bool addStartsOfThreads();
   void addStarts(uint32_t copy, Bdd states);
+  void addStartsOfComposed(Bdd start);
   Situation firstSituation() const;
   Crowd crowdOf(llvm::ArrayRef<uint32_t> running);
   Edge edgeOf(Edge::Kind kind, Bdd steps, Bdd faults) const;

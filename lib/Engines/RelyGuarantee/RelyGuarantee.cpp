@@ -3,6 +3,7 @@
 #include "tenon/Engines/RelyGuarantee/RelyGuarantee.h"
 
 #include "GoalMonitor.h"
+#include "Hosts.h"
 #include "PartViews.h"
 #include "Verdicts.h"
 #include "WholeSearch.h"
@@ -14,53 +15,6 @@ using namespace llvm;
 namespace tenon {
 
 namespace rely {
-
-/// The first system that starts the definition of a contract as a thread, or gives it the arguments that the contract
-/// leaves open. By itself, the definition would start with other values than it ever does.
-static const SystemModel *hostOf(const Goal &contract, const Model &model) {
-  const ComponentModel *own = model.findComponent(contract.subject.text, ownArgumentsOf(*contract.contract));
-  if (!own)
-    return nullptr;
-  bool needsArguments = hasOpenArgument(own->arguments, model) || !own->needsArguments.empty();
-  auto isUse = [&](const SystemLeaf &leaf) {
-    return leaf.definition == contract.subject.text && (leaf.parent || (needsArguments && leaf.component != own));
-  };
-  for (const Goal &goal : model.goals)
-    if (const SystemModel *system = model.findSystem(systemOf(goal)); system && any_of(system->leaves, isUse))
-      return system;
-  auto host = find_if(model.systems, [&](const SystemModel &system) { return any_of(system.leaves, isUse); });
-  return host == model.systems.end() ? nullptr : &*host;
-}
-
-/// The premise of a copy that fails, or else of one that has checked something. It is null if no copy starts.
-static std::unique_ptr<Premise> checkInHost(const Goal &contract, const SystemModel &system, Context &context) {
-  Premise host({.system = system, .focus = &contract}, context);
-  if (context.hasStopped() || none_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); }))
-    return nullptr;
-  host.check(host.declaredStart());
-  std::unique_ptr<Premise> chosen;
-  for (Part &part : host.parts) {
-    if (&part == host.failedPart)
-      return std::move(part.premise);
-    if (part.premise->subject.mayFail() && part.premise->verdict && (!chosen || !whyVacuous(*chosen).empty()))
-      chosen = std::move(part.premise);
-  }
-  return chosen;
-}
-
-static std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
-  if (const SystemModel *host = hostOf(contract, context.model))
-    if (std::unique_ptr<Premise> premise = checkInHost(contract, *host, context))
-      return premise;
-  std::optional<Subject> subject = context.hasStopped() ? std::nullopt : subjectOf(contract, context.lowering);
-  if (!subject) {
-    context.fail();
-    return nullptr;
-  }
-  auto premise = std::make_unique<Premise>(std::move(*subject), context);
-  checkOrCompose(premise, premise->declaredStart());
-  return premise;
-}
 
 namespace {
 
@@ -77,6 +31,11 @@ public:
     return contractOf(task) || canProve(*task.question, task.lowering->theModel())
                ? ""
                : "it is for invariants, errorfree, and properties and safety formulas over actions";
+  }
+
+  /// Acceptance is for the search of a system in which no part has a contract. A premise declines it.
+  FeatureSet features(const Task &task) const override {
+    return isAboutThreads(task) ? FeaturesOfPremises | FeatureSet{Feature::Acceptance} : ofActions->features(task);
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
@@ -105,7 +64,7 @@ private:
                : nullptr;
   }
 
-  static bool isAboutThreads(const Task &task) {
+  bool isAboutThreads(const Task &task) const {
     if (!task.question)
       return false;
     const Question &question = *task.question;
@@ -116,7 +75,7 @@ private:
       return hasConditions(contract) || (hasSuchParts && !speaksOfActions(contract));
     // The engine for actions divides only compositions.
     bool isParent = system && model.findComponent(question.system) && countActiveLeaves(*system) > 1;
-    return system && (hasSuchParts || isParent || !system->restrictions.empty() ||
+    return system && (hasSuchParts || isParent || !featuresOf(task, input).isSubsetOf(ofActions->features(task)) ||
                       model.findObserver(question.property) || isAboutVariables(question, model));
   }
 

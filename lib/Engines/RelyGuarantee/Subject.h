@@ -22,6 +22,8 @@ struct Subject {
   bool usesParts = true; ///< Its parts are replaced by their contracts.
   /// If this is set, the system only says how the copies of that contract's definition start. Nothing else can fail.
   const Goal *focus = nullptr;
+  /// Without this, the copies are not held to their contracts. See Premise::findAllStarts().
+  bool trustsParts = true;
   /// These variables of copies, by leaf and number within it, are a part of the state. Only guarantees change them.
   std::set<std::pair<uint32_t, VariableId>> tracked = {};
 

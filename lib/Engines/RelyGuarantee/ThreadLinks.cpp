@@ -14,10 +14,14 @@ struct Links {
 };
 } // namespace
 
+VariableId startFlagOf(const Program &thread) {
+  return variablesOf(thread.from(thread.initial).front().action.guard).front();
+}
+
 /// The thread must not start any others.
 static Links linksOf(const Program &thread, const ProgramSystem &programs) {
   Links links;
-  links.runs = variablesOf(thread.from(thread.initial).front().action.guard).front();
+  links.runs = startFlagOf(thread);
   for (const ProgramTransition &transition : thread.transitions)
     for (VariableId id : transition.action.variablesWritten())
       if (transition.from != thread.initial && programs.variables[id].linksThreads && programs.variables[id].isShared &&

@@ -7,6 +7,9 @@
 
 namespace tenon::rely {
 
+/// The variable that the `spawn` of a thread sets.
+VariableId startFlagOf(const Program &thread);
+
 /// Fills Cast::threadChanges, and lets no step wait for the end of a spawned copy. The copies must still have their
 /// programs.
 void linkSpawnedCopies(Cast &cast, Context &context);

@@ -1,0 +1,183 @@
+//===- Hosts.cpp - A contract by itself, and the system that starts its thread -===//
+//
+// The starts of a thread come from the contracts of the others. These may allow starts that are not real, and they miss
+// those that come after a contract is broken. Where either could decide the verdict, a small host is composed to find
+// the real starts. In a large one, a contract holds after a breach only if it does for all starts that the code could
+// allow.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Hosts.h"
+
+#include "Overflows.h"
+#include "ThreadLinks.h"
+#include "Verdicts.h"
+
+#include "tenon/Engines/Contracts/ContractEngine.h"
+#include "tenon/Lower/SystemParts.h"
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+/// The first system that starts the definition of a contract as a thread, or gives it the arguments that the contract
+/// leaves open. By itself, the definition would start with other values than it ever does.
+static const SystemModel *hostOf(const Goal &contract, const Model &model) {
+  const ComponentModel *own = model.findComponent(contract.subject.text, ownArgumentsOf(*contract.contract));
+  if (!own)
+    return nullptr;
+  bool needsArguments = hasOpenArgument(own->arguments, model) || !own->needsArguments.empty();
+  auto isUse = [&](const SystemLeaf &leaf) {
+    return leaf.definition == contract.subject.text && (leaf.parent || (needsArguments && leaf.component != own));
+  };
+  for (const Goal &goal : model.goals)
+    if (const SystemModel *system = model.findSystem(systemOf(goal)); system && any_of(system->leaves, isUse))
+      return system;
+  auto host = find_if(model.systems, [&](const SystemModel &system) { return any_of(system.leaves, isUse); });
+  return host == model.systems.end() ? nullptr : &*host;
+}
+
+/// Whether a premise that has not failed yet also holds from these starts.
+static bool holdsFrom(std::unique_ptr<Premise> &premise, Bdd starts) {
+  if (premise->context.hasStopped() || premise->covers(starts))
+    return true;
+  checkOrCompose(premise, starts);
+  return premise->verdict == Verdict::Holds;
+}
+
+static void declineForStarts(const Goal &contract, const SystemModel &host, Context &context) {
+  context.decline("the contracts in '" + host.name + "' do not settle with which values it starts '" +
+                  contract.subject.text + "', and this one is broken for some");
+}
+
+/// Whether the host, or a copy within it, has left out a step that breaks a contract.
+static bool mayHaveLostStarts(const Premise &host) {
+  return host.exploration.hasLeftOutBreach() ||
+         any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasLeftOutBreach(); });
+}
+
+/// Whether the guarantees of a copy have had a share in the starts so far.
+static bool mayHaveFalseStarts(const Premise &host) {
+  return any_of(host.singles, [](const Crowd &copy) { return !copy.steps.isFalse(); });
+}
+
+static bool holdsFromAllStarts(Premise &host) {
+  Subject subject = host.original;
+  subject.trustsParts = false;
+  Premise distrustful(std::move(subject), host.context);
+  distrustful.findAllStarts();
+  for (auto [part, wider] : zip(host.parts, distrustful.parts))
+    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, part.starts | wider.starts))
+      return false;
+  return true;
+}
+
+/// The states of a composed host right after it has spawned the thread of a leaf.
+static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
+  VariableId flag = startFlagOf(whole.cast.programs.components[leaf]);
+  Term set = whole.cast.programs.terms->boolean(true);
+  auto spawns = [&](const SystemStep::Update &update) { return update.variable == flag && update.value == set; };
+  Bdd states;
+  for (const Exploration::Node &node : make_second_range(whole.exploration.situations()))
+    for (const Edge &edge : node.edges)
+      if (edge.move && any_of(edge.move->step.updates, spawns))
+        states |= whole.exploration.after(node.reached, edge);
+  return states;
+}
+
+/// Decides the copies of the contract anew, unless the host is too large to compose. Returns whether it has.
+static bool checkFromRealStarts(Premise &host) {
+  Subject subject = host.original;
+  subject.usesParts = subject.trustsParts = false;
+  Premise whole(std::move(subject), host.context);
+  whole.check(whole.declaredStart(), FewSituations);
+  if (host.context.hasStopped() || whole.verdict != Verdict::Holds || !overflowIn(whole).empty())
+    return false;
+  host.failedPart = nullptr;
+  for (Part &part : host.parts) {
+    if (!part.premise->subject.mayFail() || host.failedPart)
+      continue;
+    if (host.cast.copies[part.copies.front()].isSpawned) {
+      part.starts = {};
+      for (uint32_t copy : part.copies)
+        part.starts |= whole.startsOf(*part.premise, statesAfterSpawn(whole, host.cast.copies[copy].leaves.front()));
+    }
+    part.premise->verdict.reset();
+    if (part.starts.isFalse())
+      continue;
+    checkOrCompose(part.premise, part.starts);
+    if (part.premise->verdict != Verdict::Holds)
+      host.failedPart = &part;
+  }
+  return true;
+}
+
+/// The premise of a copy that fails, or else of one that has checked something. It is null if no copy starts.
+static std::unique_ptr<Premise> checkInHost(Premise &host) {
+  host.check(host.declaredStart());
+  if (host.context.hasStopped())
+    return nullptr;
+  if (host.failedPart && mayHaveFalseStarts(host))
+    checkFromRealStarts(host);
+  else if (!host.failedPart && mayHaveLostStarts(host) && !holdsFromAllStarts(host) && !checkFromRealStarts(host))
+    declineForStarts(*host.subject.focus, host.subject.system, host.context);
+  std::unique_ptr<Premise> chosen;
+  for (Part &part : host.parts) {
+    if (&part == host.failedPart)
+      return std::move(part.premise);
+    if (part.premise->subject.mayFail() && part.premise->verdict && (!chosen || !whyVacuous(*chosen).empty()))
+      chosen = std::move(part.premise);
+  }
+  return chosen;
+}
+
+/// The declared start of a thread that starts others, with any values in what the rest of its host stores to.
+static Bdd startsOfGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
+  Bdd declared = group.declaredStart();
+  auto own = find_if(host.leaves,
+                     [&](const SystemLeaf &leaf) { return leaf.definition == contract.subject.text && leaf.parent; });
+  if (own == host.leaves.end())
+    return declared;
+  Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
+  if (!parts) {
+    group.context.fail(parts.failure());
+    return declared;
+  }
+  auto first = parts->programs.begin() + (own - host.leaves.begin());
+  parts->programs.erase(first, first + 1 + own->component->descendants);
+  StringSet<> stored;
+  for (const Program &program : parts->programs)
+    for (const ProgramTransition &transition : program.transitions)
+      for (VariableId id : transition.action.variablesWritten())
+        if (program.variables[id].isShared)
+          stored.insert(program.variables[id].name);
+  CellList open;
+  for (auto [id, variable, role] : enumerate(group.cast.programs.variables, group.cast.roles))
+    if (role == VariableRole::Shared && stored.contains(variable.name))
+      append_range(open, group.scene.cellsOf(id));
+  return declared.forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
+}
+
+std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
+  const SystemModel *system = hostOf(contract, context.model);
+  bool isReplaced = false; // No contract replaces a thread that starts others, so its host does not list its starts.
+  if (system) {
+    Premise host({.system = *system, .focus = &contract}, context);
+    isReplaced = any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); });
+    if (std::unique_ptr<Premise> premise = isReplaced && !context.hasStopped() ? checkInHost(host) : nullptr)
+      return premise;
+  }
+  std::optional<Subject> subject = context.hasStopped() ? std::nullopt : subjectOf(contract, context.lowering);
+  if (!subject) {
+    context.fail();
+    return nullptr;
+  }
+  auto premise = std::make_unique<Premise>(std::move(*subject), context);
+  checkOrCompose(premise, premise->declaredStart());
+  if (system && !isReplaced && premise->verdict == Verdict::Holds &&
+      !holdsFrom(premise, startsOfGroup(*premise, contract, *system)))
+    declineForStarts(contract, *system, context);
+  return premise;
+}
+
+} // namespace tenon::rely
