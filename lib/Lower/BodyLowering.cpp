@@ -1,12 +1,14 @@
 //===- BodyLowering.cpp - Statements to a graph of control ----------------===//
 
-#include "ControlGraph.h"
+#include "tenon/Lower/ControlGraph.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/Support/ExpensiveChecks.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/SaveAndRestore.h"
+#include "llvm/Support/raw_ostream.h"
 
 using namespace tenon;
 
@@ -125,10 +127,6 @@ private:
   //===--------------------------------------------------------------------===//
   // Statements
   //===--------------------------------------------------------------------===//
-
-  static bool isWork(const ir::Stmt &s) {
-    return onlyStores(s) || s.meetsPartner() || s.isAtomic() || s.kind == Kind::Assume;
-  }
 
   Point lower(const ir::StmtRef &given, Point at) {
     const ir::Stmt &statement = *given;
@@ -271,7 +269,7 @@ private:
 
   void addCondition(const ir::Stmt &statement, llvm::StringRef name, Point at, Point yes, std::optional<Point> no) {
     suggestName(at, name, statement.range);
-    branch(statement.child(0), at, Outcome{yes, !isInPrelude},
+    branch(statement.test(), at, Outcome{yes, !isInPrelude},
            no ? std::optional(Outcome{*no, !isInPrelude}) : std::nullopt);
     useMark();
   }
@@ -295,7 +293,7 @@ private:
     Point next = restPoint(), pause = restPoint();
     for (Point point : {at, pause})
       suggestName(point, "Assume", statement.range);
-    branch(statement.child(0), lower(statement.children[1], follow(at, Edge::Gate)), Outcome{next, true},
+    branch(statement.test(), lower(statement.children[1], follow(at, Edge::Gate)), Outcome{next, true},
            Outcome{pause, true, at});
     link(lower(statement.children[2], pause), Edge::Pass, at);
     useMark();
@@ -320,8 +318,8 @@ private:
   Point lowerIf(const ir::Stmt &statement, Point at) {
     Point then = pointAfterWork(), otherwise = pointAfterWork();
     addCondition(statement, "If", at, then, otherwise);
-    then = lower(statement.children[1], then);
-    otherwise = lower(statement.children[2], otherwise);
+    then = lower(statement.thenBranch(), then);
+    otherwise = lower(statement.elseBranch(), otherwise);
     return link(then, Edge::Pass, follow(otherwise, Edge::Pass));
   }
 
@@ -340,19 +338,19 @@ private:
 
   Point lowerLoop(const ir::Stmt &statement, Point head) {
     Point after = restPoint(), next = newPoint(), body = head;
-    bool testsFirst = statement.kind == Kind::While, isEndless = statement.child(0).isDecided(true);
+    bool testsFirst = statement.kind == Kind::While, isEndless = statement.test().isDecided(true);
     if (testsFirst && !isEndless) {
       body = restPoint();
       addCondition(statement, "While", head, body, after);
     }
     {
       llvm::SaveAndRestore outerBreak(breakTo, after), outerContinue(continueTo, next);
-      link(lower(statement.children[1], body), Edge::Pass, next);
+      link(lower(statement.loopBody(), body), Edge::Pass, next);
     }
-    next = lower(statement.children[2], next);
+    next = lower(statement.loopStep(), next);
     if (testsFirst || isEndless)
       link(next, Edge::Pass, head);
-    else if (statement.child(0).isDecided(false))
+    else if (statement.test().isDecided(false))
       link(next, Edge::Pass, after);
     else
       addCondition(statement, "While", next, head, after);
@@ -375,9 +373,9 @@ private:
 
   /// The point at which a jump to `target` has to go on, so that it releases the lock on its way.
   Point detour(const ir::Stmt &locked, Kind jump, Point target) {
-    if (!isLeftBy(*locked.children[0], jump))
+    if (!isLeftBy(*locked.lockedBody(), jump))
       return target;
-    Point start = restPoint(), released = lower(locked.children[1], start);
+    Point start = restPoint(), released = lower(locked.release(), start);
     if (jump == Kind::Return && locked.children.size() > 2)
       lower(locked.children[2], released);
     else
@@ -390,7 +388,7 @@ private:
     llvm::SaveAndRestore outerContinue(continueTo, detour(locked, Kind::Continue, continueTo));
     llvm::SaveAndRestore outerReturn(returnTo, detour(locked, Kind::Return, returnTo));
     llvm::SaveAndRestore outerUse(returnsIntoExpression, false);
-    return lower(locked.children[1], lower(locked.children[0], at));
+    return lower(locked.release(), lower(locked.lockedBody(), at));
   }
 
   //===--------------------------------------------------------------------===//
@@ -451,6 +449,16 @@ private:
 
 } // namespace
 
+/// Prints a fault with the graph on standard error.
+[[maybe_unused]] static bool isValid(const ControlGraph &graph) {
+  std::string fault = findFault(graph);
+  if (!fault.empty())
+    llvm::errs() << fault << '\n' << print(graph);
+  return fault.empty();
+}
+
 ControlGraph tenon::controlGraphOf(const ComponentModel &component) {
-  return BodyLowering(component).run();
+  ControlGraph graph = BodyLowering(component).run();
+  assert(!hasExpensiveChecks() || isValid(graph));
+  return graph;
 }

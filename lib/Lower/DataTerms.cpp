@@ -97,7 +97,7 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::Fail:
     return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
   case ir::Op::Touch: {
-    PlaceAccess access{e.site, e.field != 0, terms.boolean(true), lower(e.operand(0)).value};
+    PlaceAccess access{e.site, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
     touched[&e] = {access};
     return {terms.boolean(true), terms.boolean(true)};
   }
@@ -159,9 +159,9 @@ Term DataTerms::termOf(const ir::Variable &variable) {
 }
 
 DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
-  const ir::Expr &span = e.operand(0);
-  DefinedTerm low = lower(span.operand(0)), high = lower(span.operand(1)), counts = lower(span.operand(2)),
-              body = lower(e.operand(1));
+  const ir::Expr &span = e.domain();
+  DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
+              body = lower(e.instance());
   Term index = termOf(*e.variable), always = terms.boolean(true);
   auto over = [&](TermOp op, Term filter, Term value, Term otherwise = nullptr) {
     return terms.bind(op, index, low.value, high.value, filter, value, otherwise);

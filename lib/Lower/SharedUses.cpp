@@ -2,9 +2,8 @@
 
 #include "SharedUses.h"
 
-#include "ControlGraph.h"
-
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/Lower/ControlGraph.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"

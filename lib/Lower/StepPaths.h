@@ -9,7 +9,7 @@
 #ifndef TENON_LIB_LOWER_STEPPATHS_H
 #define TENON_LIB_LOWER_STEPPATHS_H
 
-#include "ControlGraph.h"
+#include "tenon/Lower/ControlGraph.h"
 
 #include "llvm/ADT/DenseSet.h"
 

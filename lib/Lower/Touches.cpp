@@ -46,16 +46,16 @@ std::vector<PlaceAccess> DataTerms::accessesOf(const ir::Expr &e) {
 
 /// A binder goes through its values up to the first that fails or decides.
 std::vector<PlaceAccess> DataTerms::accessesOfBinder(const ir::Expr &e) {
-  const ir::Expr &span = e.operand(0);
-  DefinedTerm low = lower(span.operand(0)), high = lower(span.operand(1)), counts = lower(span.operand(2)),
-              body = lower(e.operand(1));
-  std::vector<PlaceAccess> all = accessesOf(span.operand(0)), inner;
-  addAccesses(all, accessesOf(span.operand(1)), low.defined, terms);
+  const ir::Expr &span = e.domain();
+  DefinedTerm low = lower(span.low()), high = lower(span.high()), counts = lower(span.filter()),
+              body = lower(e.instance());
+  std::vector<PlaceAccess> all = accessesOf(span.low()), inner;
+  addAccesses(all, accessesOf(span.high()), low.defined, terms);
   if (e.op > ir::Op::Sum) // Only the filter of a minimum or maximum is evaluated in the source.
-    inner = accessesOf(span.operand(2));
+    inner = accessesOf(span.filter());
   else
     counts.defined = terms.boolean(true);
-  addAccesses(inner, accessesOf(e.operand(1)), terms.andOf({counts.defined, counts.value}), terms);
+  addAccesses(inner, accessesOf(e.instance()), terms.andOf({counts.defined, counts.value}), terms);
   Term decides = e.op >= ir::Op::Sum      ? terms.boolean(false)
                  : e.op == ir::Op::Exists ? body.value
                                           : terms.notOf(body.value);

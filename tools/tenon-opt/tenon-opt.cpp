@@ -2,7 +2,8 @@
 //
 // Lowers the definitions of a model to LTSs, runs named passes over each, and prints the
 // results as FSP; or its components to programs, and prints these; or a system with data, and prints the plan of its
-// search; or it prints the IR of its components, or of a C program, after one of their passes. For tests.
+// search; or it prints the IR of its components, or of a C program, after one of their passes; or their control
+// graphs. For tests.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,6 +15,7 @@
 #include "tenon/Core/Lts/Passes.h"
 #include "tenon/Core/Program/Passes.h"
 #include "tenon/Front/Sema/Frontend.h"
+#include "tenon/Lower/ControlGraph.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SystemParts.h"
@@ -44,6 +46,8 @@ static cl::list<std::string> passNames("passes", cl::CommaSeparated, cl::desc("P
 static cl::opt<std::string>
     printAfter("ir-after", cl::desc("Print the IR of components after this pass, after 'sema', or after 'all'"),
                cl::value_desc("pass"), cl::cat(category));
+static cl::opt<bool> printControl("control-graph", cl::desc("Verify and print the control graphs of components"),
+                                  cl::cat(category));
 static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there are"), cl::cat(category));
 static cl::opt<std::string> only("definition", cl::desc("Only this definition (default: all)"), cl::value_desc("name"),
                                  cl::cat(category));
@@ -320,11 +324,39 @@ static ExitCode printIr(StringRef wanted) {
   return isGood ? written : ExitCode::BadInput;
 }
 
+static ExitCode printControlGraphs() {
+  Frontend frontend;
+  const Model *model = frontend.parse(input) ? frontend.analyze({}) : nullptr;
+  frontend.diagnosticEngine().print(errs());
+  if (!model)
+    return ExitCode::BadInput;
+  auto channelName = [&](uint32_t channel) { return model->channels[channel].name; };
+  std::string text;
+  for (const ComponentModel &component : model->components) {
+    if (!only.empty() && component.declaredName != only)
+      continue;
+    ControlGraph graph = controlGraphOf(component);
+    if (std::string fault = findFault(graph); !fault.empty())
+      return fail("the control graph of '" + component.name + "' is broken: " + fault);
+    text += "component " + component.name + " {\n" + tenon::print(graph, {model->labels.get(), channelName}) + "}\n";
+  }
+  if (text.empty())
+    return fail(only.empty() ? "the file has no component" : "no component named '" + only + "'");
+  return print([&](raw_ostream &os) {
+    os << text;
+    return Error::success();
+  });
+}
+
 static ExitCode run() {
   if (listPasses)
     return printPasses();
   if (input.empty())
     return fail("a file is needed ('-' is standard input)");
+  if (printControl)
+    return printAfter.empty() && passNames.empty()
+               ? printControlGraphs()
+               : fail("--control-graph goes with no pass; all over the IR run before it");
   if (!printAfter.empty() || any_of(passNames, findIrPass))
     return printAfter.getNumOccurrences() + passNames.size() == 1
                ? printIr(printAfter.empty() ? passNames.front() : printAfter)

@@ -45,6 +45,8 @@ public:
     return all + code + "}\n";
   }
 
+  std::string run(const Stmt &statement) { return lines(statement); }
+
 private:
   using Kind = Stmt::Kind;
 
@@ -287,6 +289,14 @@ StringRef spellingOf(Op op) {
 
 std::string print(const Unit &unit, const PrintNames &names) {
   return UnitPrinter(names).run(unit);
+}
+
+std::vector<std::string> print(ArrayRef<const Stmt *> statements, const PrintNames &names) {
+  UnitPrinter printer(names);
+  std::vector<std::string> texts;
+  for (const Stmt *statement : statements)
+    texts.push_back(printer.run(*statement));
+  return texts;
 }
 
 } // namespace tenon::ir

@@ -153,7 +153,7 @@ enum class Op : uint8_t {
   Inlined, ///< The same, with a `body` of its own.
   Invoke,  ///< A call of the operation `name`.
   Do,      ///< a, after `body` has run. That changes only temporaries of its own, and neither waits nor chooses.
-  Touch,   ///< It is true, and says that the `site` is read from its scalar a on, or written if `field` is 1.
+  Touch,   ///< It is true, and says that the `site` is read or written, from its scalar at an offset on.
   Tuple,   ///< Several values or places side by side. Its type means nothing.
 };
 
@@ -209,9 +209,28 @@ struct Expr {
   bool mayFail = false;
 
   const Expr &operand(size_t i) const { return *operands[i]; }
+  /// The parts of a binder.
+  const Expr &domain() const { return part(isBinder(op), 0); }
+  const Expr &instance() const { return part(isBinder(op), 1); }
+  /// The parts of a Span. It has a filter only after the layout.
+  const Expr &low() const { return part(op == Op::Span, 0); }
+  const Expr &high() const { return part(op == Op::Span, 1); }
+  const Expr &filter() const { return part(op == Op::Span, 2); }
+  /// The parts of a Touch.
+  const Expr &offset() const { return part(op == Op::Touch, 0); }
+  bool isWrite() const {
+    assert(op == Op::Touch && "only a Touch reads or writes");
+    return field != 0;
+  }
   /// The value of a constant scalar that is no real.
   const llvm::DynamicAPInt &number() const { return constant->front().numerator; }
   bool isSurely(bool outcome) const { return constant && (number() != 0) == outcome; }
+
+private:
+  const Expr &part([[maybe_unused]] bool hasPart, size_t i) const {
+    assert(hasPart && i < operands.size() && "this operator has no such part");
+    return *operands[i];
+  }
 };
 
 /// The variable of which a path of elements and members names a part. It is null if the expression is no such *place*.

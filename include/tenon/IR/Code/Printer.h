@@ -22,6 +22,9 @@ llvm::StringRef spellingOf(Op op);
 /// expression that is used twice is printed twice.
 std::string print(const Unit &unit, const PrintNames &names = {});
 
+/// The lines of each statement, as they would stand in one unit.
+std::vector<std::string> print(llvm::ArrayRef<const Stmt *> statements, const PrintNames &names = {});
+
 } // namespace tenon::ir
 
 #endif // TENON_IR_CODE_PRINTER_H

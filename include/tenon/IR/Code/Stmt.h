@@ -107,6 +107,17 @@ struct Stmt {
 
   const Stmt &child(size_t i) const { return *children[i]; }
   const ExprRef &value() const { return operands.front(); }
+  /// The condition of an If, a loop, an Await or Rounds.
+  const Stmt &test() const {
+    return *part(kind == Kind::If || isLoop() || kind == Kind::Await || kind == Kind::Rounds, 0);
+  }
+  const StmtRef &thenBranch() const { return part(kind == Kind::If, 1); }
+  const StmtRef &elseBranch() const { return part(kind == Kind::If, 2); }
+  const StmtRef &loopBody() const { return part(isLoop(), 1); }
+  /// What follows the body of a loop, also after `continue`.
+  const StmtRef &loopStep() const { return part(isLoop(), 2); }
+  const StmtRef &lockedBody() const { return part(kind == Kind::Locked, 0); }
+  const StmtRef &release() const { return part(kind == Kind::Locked, 1); }
   bool isAtomic() const { return kind == Kind::Atomic || kind == Kind::Retest; }
   bool isLoop() const { return kind == Kind::While || kind == Kind::DoWhile; }
   bool meetsPartner() const { return kind >= Kind::Action && kind <= Kind::Invoke; }
@@ -114,6 +125,12 @@ struct Stmt {
   bool usesQueue() const { return kind >= Kind::Enqueue && kind <= Kind::Clear; }
   /// Whether it is a test that has this outcome without a step.
   bool isDecided(bool outcome) const { return kind == Kind::Test && !takesStep && value()->isSurely(outcome); }
+
+private:
+  const StmtRef &part([[maybe_unused]] bool hasPart, size_t i) const {
+    assert(hasPart && i < children.size() && "this kind of statement has no such part");
+    return children[i];
+  }
 };
 
 struct Function {

@@ -1,15 +1,15 @@
-//===- ControlGraph.h - The flow of control in a component ----------------===//
+//===- tenon/Lower/ControlGraph.h - The flow of control in a component ----===//
 //
 // Both forms of components become this graph first. An edge is less than a step: it is one action or test, or only says
-// where control goes. StepPaths.h finds the paths that are steps.
+// where control goes. lib/Lower/StepPaths.h finds the paths that are steps.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_LIB_LOWER_CONTROLGRAPH_H
-#define TENON_LIB_LOWER_CONTROLGRAPH_H
+#ifndef TENON_LOWER_CONTROLGRAPH_H
+#define TENON_LOWER_CONTROLGRAPH_H
 
 #include "tenon/Front/Sema/ComponentModel.h"
-#include "tenon/IR/Code/Unit.h"
+#include "tenon/IR/Code/Printer.h"
 
 #include <deque>
 
@@ -22,6 +22,11 @@ constexpr Point ErrorPoint = ~Point(0);
 /// Whether a statement only keeps or checks a value.
 inline bool onlyStores(const ir::Stmt &s) {
   return s.kind == ir::Stmt::Kind::Assign || s.kind == ir::Stmt::Kind::Store || s.kind == ir::Stmt::Kind::Evaluate;
+}
+
+/// Whether a statement is the action of one edge.
+inline bool isWork(const ir::Stmt &s) {
+  return onlyStores(s) || s.meetsPartner() || s.isAtomic() || s.kind == ir::Stmt::Kind::Assume;
 }
 
 struct ControlEdge {
@@ -89,6 +94,20 @@ struct ControlGraph {
 /// The graph of a component in either form, which refers to it. The time is linear in its statements.
 ControlGraph controlGraphOf(const ComponentModel &component);
 
+/// The points of a graph with their edges, as docs/ir.md shows them.
+std::string print(const ControlGraph &graph, const ir::PrintNames &names = {});
+
+/// The first invariant that a graph breaks, as a sentence. It is empty if there is none.
+///
+/// - Each point that the graph or an edge names exists. Only an edge that ends a step leads to ErrorPoint.
+/// - A Work edge has either an action for which isWork() holds, or a Test or an Assert. No other edge has one of them.
+/// - Only Choice and Work edges share their point with other edges, and the end has no edges.
+/// - A test that is a branch has its other outcome beside it.
+/// - A point lies within its own confinement.
+///
+/// It takes linear time. With hasExpensiveChecks(), controlGraphOf() asserts that there is no fault.
+std::string findFault(const ControlGraph &graph);
+
 } // namespace tenon
 
-#endif // TENON_LIB_LOWER_CONTROLGRAPH_H
+#endif // TENON_LOWER_CONTROLGRAPH_H
