@@ -24,7 +24,16 @@ bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
   return false;
 }
 
-/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself."
+/// A text that no other place has.
+static std::string identityOf(const Cell &cell) {
+  std::string text = std::to_string(reinterpret_cast<uintptr_t>(cell.name));
+  for (uint32_t position : cell.path)
+    text += "." + std::to_string(position);
+  return text;
+}
+
+/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself." So is each
+/// place that a reference stands for.
 void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   if (frame.count == 1) {
     endOpenStep();
@@ -38,8 +47,7 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
     const auto *function = outer.as<ast::FunctionStatement>();
     if (function || outer.asStatement<ast::ChooseStatement>())
       for (const Variable &variable : ArrayRef(outer.locals).take_front(function ? function->formals.size() : SIZE_MAX))
-        if (!variable.referent)
-          duty.values.push_back(variable.value.text());
+        duty.values.push_back(variable.referent ? identityOf(variable.referent->cell) : variable.value.text());
     if (function)
       break;
   }

@@ -5,6 +5,7 @@
 #include "tenon/IR/Code/Build.h"
 
 #include "llvm/Support/SaveAndRestore.h"
+#include "llvm/Support/SourceMgr.h"
 
 using namespace llvm;
 
@@ -36,6 +37,19 @@ ir::StmtRef StatementChecker::nameOfStep(const ast::AtomicStatement &written) {
   return ir::make(ir::Stmt{.kind = Kind::Action, .range = written.name->range, .operands = arguments, .name = name});
 }
 
+/// Appends numbers that tell a place from all others: where its variable is declared, and then its members and indices.
+static void appendIdentity(const ir::Expr &place, const SourceMgr &sources, std::vector<ir::ExprRef> &numbers) {
+  if (place.op != ir::Op::Variable) {
+    appendIdentity(place.operand(0), sources, numbers);
+    return numbers.push_back(place.op == ir::Op::Member ? ir::number(place.field) : place.operands.back());
+  }
+  SMLoc declaration = place.variable->range.Start;
+  unsigned file = sources.FindBufferContainingLoc(declaration);
+  numbers.push_back(ir::number(file));
+  if (file != 0)
+    numbers.push_back(ir::number(declaration.getPointer() - sources.getMemoryBuffer(file)->getBufferStart()));
+}
+
 StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written) {
   SMRange word(written.range.Start, SMLoc::getFromPointer(written.range.Start.getPointer() + written.word().size()));
   if (values.situation.isInOperation) {
@@ -51,6 +65,8 @@ StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written)
         });
     if (symbol.variable && (isParameter || symbol.kind == DataSymbol::Kind::Chosen))
       duty.operands.push_back(symbol.value ? symbol.value : ir::use(symbol.variable));
+    else if (symbol.kind == DataSymbol::Kind::Reference && symbol.value && rootOf(*symbol.value))
+      appendIdentity(*symbol.value, diagnostics.sourceManager(), duty.operands);
   }
   Flow body = nested(*written.body);
   if (body.statement)
