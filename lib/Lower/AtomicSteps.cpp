@@ -7,7 +7,6 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Walk.h"
 
-#include "llvm/ADT/BitVector.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 #include <map>
@@ -25,14 +24,17 @@ public:
     VariableId firstShared, firstTemporary;
     VariableIds idOf;
     ArrayRef<ChannelModel> channels = {};
-    /// If it is set, ranges are tested late, and these variables may leave theirs as long as they come back.
-    const BitVector *elastic = nullptr;
+    RangeRules rules = {};
+    bool rangesEndLoops = false; ///< They do so even on a way on which a value may have left its range.
   };
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
-      : channels(frame.channels), elastic(frame.elastic), ownVariables(frame.firstShared),
-        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-        expressions(terms, variables, frame.idOf) {}
+      : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
+        rangesEndLoops(frame.rangesEndLoops), ownVariables(frame.firstShared), stateVariables(frame.firstTemporary),
+        variables(frame.variables), terms(terms), problem(problem), expressions(terms, variables, frame.idOf),
+        unranged(terms, variables, frame.idOf) {
+    unranged.trustsRanges = false;
+  }
 
   DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
     Way start;
@@ -75,6 +77,7 @@ private:
     std::vector<Term> guard;
     Term failure = nullptr;
   };
+
   /// A variable, or one of its elements, that may be outside of its range.
   struct Stretched {
     VariableId variable;
@@ -90,7 +93,7 @@ private:
     std::map<VariableId, Term> values; ///< Of what has been assigned.
     unsigned choice = 0;
     bool surelyFails = false;
-    /// Where ranges are tested late: some value has left its range; the step fails unless the bound leaves it out.
+    /// Under a bound, these say that some value has left its range, and that the step fails unless the bound cuts it.
     Term overflow = nullptr, lateFailure = nullptr;
     std::vector<Stretched> stretched;
   };
@@ -146,7 +149,7 @@ private:
 
   void noteAccess(PlaceAccess access, Way &way) {
     Term isReached = terms.andOf(way.now.guard);
-    bool isEarly = !access.isWrite && (!way.step.communication || isNamed(*way.step.communication));
+    bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
     // A partner may store before this way begins, and a step may go on beyond a range.
     if (!isEarly || needsPartner || way.overflow)
       addAccesses(way.step.action.accesses, access, isReached, terms);
@@ -174,6 +177,8 @@ private:
       noteAccess(std::move(access), way);
     }
     check(way, substituted(withinRanges(lowered.defined), way, done));
+    if (!way.stretched.empty())
+      checkDespiteTypes(way, substituted(unranged.lower(expression).defined, way, done));
     return substituted(withinRanges(lowered.value), way, done);
   }
 
@@ -223,9 +228,11 @@ private:
       way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
     if (rangeTest != RangeTest::Late)
       way.now.failure =
-          terms.orOf({way.now.failure,
-                      way.overflow ? terms.andOf({cause.condition, terms.notOf(way.overflow)}) : cause.condition});
+          terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
   }
+
+  /// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
+  void checkDespiteTypes(Way &way, Term condition) { check(way, terms.implies(way.overflow, condition)); }
 
   Term orNever(Term condition) const { return condition ? condition : never; }
 
@@ -254,7 +261,7 @@ private:
   }
 
   void checkRange(Way &way, const ProgramVariable &type, Term scalar) {
-    if (!type.low)
+    if (!type.low || rangeTests == RangeTests::Never)
       return;
     // The other side of a call has seen to the signature.
     if (const ProgramAction &action = way.step.action;
@@ -268,6 +275,9 @@ private:
                                                              : "the set has no room: its size ";
     check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
   }
+
+  /// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
+  void await(Way &way, Term condition) { assume(way, terms.orOf({condition, orNever(way.lateFailure)})); }
 
   void assume(Way &way, Term condition) {
     condition = simplified(condition);
@@ -295,7 +305,7 @@ private:
     Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
     Term outcome = isNegated ? terms.notOf(value) : value;
     keepFailure(way, earlierFailure, outcome);
-    assume(way, outcome);
+    isBranch ? assume(way, outcome) : await(way, outcome);
   }
 
   /// The value that a whole array gets. A short one is made of its elements, and a long one is checked by a loop.
@@ -334,15 +344,17 @@ private:
       Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
       if (index && checks && part->mayFail)
         check(way, expressions.isInside(index, variables[id].sort));
+      else if (index && !way.stretched.empty())
+        checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
       places.emplace_back(id, index);
     }
     for (auto [place, given] : zip_equal(places, values)) {
       auto [id, index] = place;
       Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
       Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
-      SaveAndRestore test(rangeTest, !elastic                                ? RangeTest::Now
-                                     : id < stateVariables && (*elastic)[id] ? RangeTest::AtEnd
-                                                                             : RangeTest::Late);
+      SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound ? RangeTest::Now
+                                     : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
+                                                                          : RangeTest::Late);
       storing = {id, index, running};
       if (sort.kind == SortKind::Array)
         value = storedArray(way, variables[id], value, checks);
@@ -356,8 +368,6 @@ private:
   //===--------------------------------------------------------------------===//
   // Actions
   //===--------------------------------------------------------------------===//
-
-  static bool isNamed(const ir::Stmt &action) { return action.kind == Kind::Action && action.signature; }
 
   bool isBuffered(const ir::Stmt &action) const {
     return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
@@ -384,13 +394,13 @@ private:
   }
 
   void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
-    if (const ir::Stmt *first = way.step.communication; first && (isNamed(*first) || isNamed(source))) {
+    if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
       refuse(source.range,
-             isNamed(*first) && isNamed(source)
+             isNameOfStep(*first) && isNameOfStep(source)
                  ? "a step can have only one name"
                  : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
-          .note(first->range, isNamed(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
-                                              : "it does that here; `atomic { … }` makes one step without a name");
+          .note(first->range, isNameOfStep(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
+                                                   : "it does that here; `atomic { … }` makes one step without a name");
       suggestSharing(isBuffered(source) ? source : *first);
     } else if (first) {
       refuse(source.range,
@@ -404,7 +414,7 @@ private:
     way.step.action.kind = kind;
     way.step.action.label = label;
     way.choice = ++choices;
-    if (makesHalves && !isNamed(source) && !(kind == ActionKind::Read && way.step.action.isOperation()))
+    if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation()))
       pause(way);
     if (kind != ActionKind::Event)
       way.before = std::exchange(way.now, {{}, never});
@@ -444,7 +454,7 @@ private:
   /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
   Ways pick(const ir::Stmt &source, Way way) {
     const ir::Expr &span = *source.value();
-    Term low = valueOf(span.operand(0), way), high = valueOf(span.operand(1), way);
+    Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
     StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
     auto isEarly = [&](Term bound) {
       return all_of(variablesOf(bound), [&](VariableId id) { return id < stateVariables; });
@@ -465,8 +475,8 @@ private:
       one.choice = ++choices;
       one.step.action.choices.push_back(choice);
       store(one, source.target, value, /*checks=*/false);
-      assume(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
-      assume(one, valueOf(span.operand(2), one));
+      await(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
+      await(one, valueOf(span.filter(), one));
     };
     if (!picksConstants || !least || !most)
       take(choice.index);
@@ -477,7 +487,7 @@ private:
   }
 
   void addDuty(const ir::Stmt &s, Way &way) {
-    if (way.step.communication && !isNamed(*way.step.communication))
+    if (way.step.communication && !isNameOfStep(*way.step.communication))
       refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
           .note(way.step.communication->range, "write the word in front of this");
     StepDuty duty{s.range.Start, s.kind == Kind::Strong};
@@ -607,16 +617,26 @@ private:
       known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
     }
     DenseMap<Term, Term> done;
-    return simplified(substituted(value, known, done)) == never;
+    return declaredRanges.simplified(substituted(value, known, done)) == never;
+  }
+
+  /// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
+  /// range, nobody can tell then whether the bound would cut the step, so it fails.
+  bool endsByRanges(const ir::Expr &test, Term goesOn, Way &way) {
+    if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
+      return false;
+    way.now.failure =
+        terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orNever(way.overflow), goesOn})});
+    return true;
   }
 
   /// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
   Ways branch(const ir::Stmt &statement, Ways ways, Ways &others) {
     Ways taken;
-    const ir::Stmt &test = statement.child(0);
+    const ir::Stmt &test = statement.test();
     for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
       Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
-      if (statement.isLoop() && !isConstant(condition) && isRuledOut(*test.value(), way))
+      if (statement.isLoop() && endsByRanges(*test.value(), condition, way))
         condition = never;
       if (!isConstant(condition)) {
         others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
@@ -647,18 +667,48 @@ private:
       if (isEndless)
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
-      for (Way &way : joined(advance(loop.child(1), std::exchange(ways, {})), Kind::Continue))
+      for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
         (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
       // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
-      for (Way &way : advance(loop.child(2), std::exchange(ways, {})))
+      for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
         (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
       ways = branch(loop, std::move(ways), left);
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);
   }
 
+  /// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
+  /// condition that an index has none of these, because a value has left its range earlier in the step.
+  Term hasNoBranch(const ir::Stmt &select, const Way &way) {
+    const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
+    while (first && first->kind == Kind::Block && !first->children.empty())
+      first = &first->child(0);
+    std::vector<Term> outside;
+    DenseMap<Term, Term> done;
+    auto add = [&](const ir::Expr &test) {
+      if (test.op != ir::Op::Equal || test.operand(0).type != DataType() || !test.operand(0).bounds)
+        return;
+      const ir::Interval &all = *test.operand(0).bounds;
+      Term index = substituted(expressions.lower(test.operand(0)).value, way, done);
+      outside.push_back(terms.less(index, terms.number(Sort::integer(), all.low)));
+      outside.push_back(terms.less(terms.number(Sort::integer(), all.high), index));
+    };
+    if (first && first->kind == Kind::Branch && !way.step.communication)
+      walk(*first->value(), {.expression = add});
+    Term hasLeftRange =
+        rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orNever(way.overflow)});
+    return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
+  }
+
   Ways runSelect(const ir::Stmt &select, Way way) {
     Ways ways;
+    if (Term isLost = hasNoBranch(select, way); isLost != never) {
+      Way &alone = ways.emplace_back(way);
+      alone.choice = ++choices;
+      alone.now.failure = terms.andOf({alone.now.failure, isLost});
+      alone.now.guard.push_back(isLost);
+      alone.lateFailure = alone.overflow;
+    }
     for (const ir::StmtRef &child : select.children) {
       way.choice = ++choices;
       llvm::move(run(*child, way), std::back_inserter(ways));
@@ -685,9 +735,9 @@ private:
 
   Ways runLocked(const ir::Stmt &locked, Way way) {
     Ways ways;
-    for (Way &one : run(locked.child(0), std::move(way))) {
+    for (Way &one : run(*locked.lockedBody(), std::move(way))) {
       Kind exit = std::exchange(one.step.exit, Kind::Block);
-      for (Way &released : run(locked.child(1), std::move(one)))
+      for (Way &released : run(*locked.release(), std::move(one)))
         ways.emplace_back(std::move(released)).step.exit = exit;
     }
     return ways;
@@ -721,8 +771,8 @@ private:
                                                                          : Kind::Block);
     }
     case Kind::If: {
-      Ways others, ways = advance(statement.child(1), branch(statement, only(std::move(way)), others));
-      llvm::move(advance(statement.child(2), std::move(others)), std::back_inserter(ways));
+      Ways others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
+      llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
       return joined(std::move(ways));
     }
     case Kind::While:
@@ -815,16 +865,19 @@ private:
   static constexpr uint32_t FirstOwnIndex = 1 << 30;
 
   ArrayRef<ChannelModel> channels;
-  const BitVector *elastic;
+  RangeTests rangeTests;
+  BitVector elastic;
+  bool rangesEndLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
   TermContext &terms;
-  mutable RangeSimplifier ranges{variables, terms};
+  mutable RangeSimplifier ranges{rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables, terms};
+  RangeSimplifier declaredRanges{variables, terms};
   Term never = terms.boolean(false);
   Term withheldFailure = never; ///< What evaluateBranch() has taken from the way at work.
   std::optional<Diagnostic> &problem;
-  DataTerms expressions;
+  DataTerms expressions, unranged;
   DenseMap<std::pair<Term, Term>, Term> elements;
   SMRange running; ///< The innermost statement that is being run.
   unsigned choices = 0, statements = 0;
@@ -866,25 +919,10 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
   return result;
 }
 
-/// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
-static bool isElastic(DataType type) {
-  type = type.innermost();
-  return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
-}
-
-static BitVector elasticVariablesOf(const ComponentModel &component) {
-  BitVector elastic;
-  for (const VariableModel &column : concat<const VariableModel>(component.variables, component.shared))
-    elastic.push_back(!column.isLocal &&
-                      (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
-  return elastic;
-}
-
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const RangeRules &rules,
                                     std::vector<PlaceAccess> *reads) {
-  BitVector elastic = defersRanges ? elasticVariablesOf(component) : BitVector();
   auto own = static_cast<VariableId>(component.variables.size()),
        state = own + static_cast<VariableId>(component.shared.size());
   auto idOf = [=](const ir::Variable &variable) {
@@ -900,21 +938,23 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
   // A step may have bounded loops and one label only for each single value of a choice, which is then written out. Or
   // it has them only because of what it has stored in shared variables. It then gets no halves, and is still good in a
   // system whose partners leave these alone.
+  // Under a bound, the ranges end a loop only if nothing else does.
   std::optional<Diagnostic> obstacle = problem;
-  for (bool withHalves : {true, false})
-    for (bool withConstants : {false, true}) {
-      if (problem || (withHalves && own == state) || (withConstants && !picks))
-        continue;
-      obstacle.reset();
-      AtomicRunner runner({variables, own, state, idOf, model.channels, defersRanges ? &elastic : nullptr}, terms,
-                          obstacle);
-      std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
-      if (obstacle)
-        continue;
-      if (reads)
-        addAccesses(*reads, runner.earlyReads, terms.boolean(true), terms);
-      return all;
-    }
+  for (bool rangesEndLoops : {false, true})
+    for (bool withHalves : {true, false})
+      for (bool withConstants : {false, true}) {
+        if (problem || (withHalves && own == state) || (withConstants && !picks) ||
+            (rangesEndLoops && rules.tests != RangeTests::AfterBound))
+          continue;
+        obstacle.reset();
+        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops}, terms, obstacle);
+        std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
+        if (obstacle)
+          continue;
+        if (reads)
+          addAccesses(*reads, runner.earlyReads, terms.boolean(true), terms);
+        return all;
+      }
   problem = obstacle;
   return {};
 }

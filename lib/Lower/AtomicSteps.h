@@ -3,6 +3,10 @@
 // Statements are run on terms instead of values. Ways that a condition has parted are joined again by conditional
 // terms, so there is one step for each communication, branch of a `select` and exit, however many `if`s there are.
 //
+// Under a bound, a value that leaves its range does not end the step, because the bound may still cut it. The step
+// then waits for no condition, and is either cut or an ERROR. Only a variable that the bound reads may also come
+// back into its range.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_LOWER_ATOMICSTEPS_H
@@ -12,8 +16,18 @@
 #include "StepPaths.h"
 
 #include "tenon/Front/Sema/Model.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+#include "llvm/ADT/BitVector.h"
 
 namespace tenon {
+
+/// When the steps of a component test ranges.
+struct RangeRules {
+  RangeTests tests = RangeTests::AtOnce;
+  /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
+  llvm::BitVector elastic = {};
+};
 
 /// One transition of those that an `atomic` block stands for.
 struct AtomicStep {
@@ -34,7 +48,7 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 /// variable, or if a loop has no bound. It adds to `reads` what belongs into ProgramLocation::reads.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, bool defersRanges,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const RangeRules &rules,
                                     std::vector<PlaceAccess> *reads = nullptr);
 
 } // namespace tenon

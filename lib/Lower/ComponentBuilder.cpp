@@ -4,6 +4,8 @@
 
 #include "StepTransitions.h"
 
+#include "tenon/Core/Program/StepConditions.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -51,7 +53,7 @@ public:
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
         finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
-  Program build(bool defersRanges);
+  Program build(const RangeRules &ranges);
 
 private:
   /// A location whose transitions still lead to points.
@@ -115,9 +117,12 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
     draft.firstWork = std::min(draft.firstWork, orderOf(path));
     for (const StepPath::Piece &piece : path.pieces)
       draft.isAsleep |= piece.edge->action && piece.edge->action->endsSleep;
+    bool isSpurious = llvm::any_of(
+        path.pieces, [](const StepPath::Piece &piece) { return piece.edge->action && piece.edge->action->isSpurious; });
     for (ProgramTransition &transition : transitions.of(path)) {
       transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
       transition.isUnfair = path.isUnfair;
+      transition.isSpurious = isSpurious;
       transition.hasOwnFairness = component.fairness.isValid();
       if (path.pieces.empty())
         transition.range = place->range;
@@ -147,8 +152,8 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
   return all;
 }
 
-Program ComponentBuilder::build(bool defersRanges) {
-  transitions.defersRanges = defersRanges;
+Program ComponentBuilder::build(const RangeRules &ranges) {
+  transitions.ranges = ranges;
   std::vector<Draft> all = drafts();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))
@@ -165,9 +170,14 @@ Program ComponentBuilder::build(bool defersRanges) {
   program.initial = locate(finder.restAfter(graph.initial));
   if (component.crash || !component.operations.empty())
     addEverywhere(all);
+  // The location after a crash has no point of its own.
+  for (auto [at, location] : llvm::enumerate(program.locations))
+    location.point = at < all.size() ? all[at].point : graph.points.size();
   if (component.code->start)
     addStartAndFinish();
   nameLocations();
+  if (ranges.tests == RangeTests::Never)
+    program.variables = withoutRanges(std::move(program.variables));
   return std::move(program);
 }
 
@@ -182,7 +192,9 @@ void ComponentBuilder::addStep(Location from, const ir::Stmt &step, Location to)
 
 /// A thread does nothing before its start, and takes no call either. A crash is an end like any other.
 void ComponentBuilder::addStartAndFinish() {
+  auto points = static_cast<Point>(graph.points.size() + 1);
   auto add = [&](ProgramLocation location) {
+    location.point = location.end ? points + location.point : 2 * points;
     program.locations.push_back(std::move(location));
     return static_cast<Location>(program.locations.size() - 1);
   };
@@ -296,6 +308,6 @@ void ComponentBuilder::nameLocations() {
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                          std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
-                         bool defersRanges) {
-  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(defersRanges);
+                         const RangeRules &ranges) {
+  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(ranges);
 }

@@ -3,8 +3,7 @@
 #ifndef TENON_LIB_LOWER_COMPONENTBUILDER_H
 #define TENON_LIB_LOWER_COMPONENTBUILDER_H
 
-#include "tenon/Core/Program/Program.h"
-#include "tenon/Front/Sema/Model.h"
+#include "AtomicSteps.h"
 
 namespace tenon {
 
@@ -13,7 +12,7 @@ namespace tenon {
 /// and the program is incomplete if it says no.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
-                  bool defersRanges = false);
+                  const RangeRules &ranges = {});
 
 } // namespace tenon
 

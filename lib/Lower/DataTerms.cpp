@@ -72,7 +72,7 @@ DefinedTerm DataTerms::lower(const ir::Expr &e) {
   if (auto known = done.find(&e); known != done.end())
     return known->second;
   DefinedTerm result = compute(e);
-  if (!e.mayFail)
+  if (trustsRanges ? !e.mayFail : e.op == ir::Op::Sure || !result.defined)
     result.defined = terms.boolean(true);
   done[&e] = result;
   return result;

@@ -43,6 +43,7 @@ public:
   const VariableIds idOf;
   /// It is set if a loop in a function has no bound. The call is undefined then.
   std::optional<Diagnostic> problem;
+  bool trustsRanges = true; ///< An index that the types keep inside of its array is not tested.
 
 private:
   DefinedTerm compute(const ir::Expr &e);

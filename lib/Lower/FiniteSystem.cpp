@@ -2,6 +2,8 @@
 
 #include "tenon/Lower/SystemGraph.h"
 
+#include "BeyondBound.h"
+
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ViewedSteps.h"
@@ -30,13 +32,16 @@ struct ExploredSystem {
   Lts withEnd(const Lts &whole) const;
   const uint64_t *vector(StateId s) const { return graph.vector(s + skipped); }
   bool isStart(StateId s) const { return s + skipped == 0; }
+  /// Whether a state is one of the system, and has a vector.
+  bool isReal(StateId s) const { return !isStart(s) && s + skipped != beyond; }
   StateMeaning meaningOf(StateId s) const;
 
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
-  DenseSet<StateId> atBound; ///< The states of the graph that have lost a step by dropCutSteps().
-  StateId skipped = 0;       ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
+  DenseSet<StateId> atBound;     ///< The states of the graph that have lost a step by dropCutSteps().
+  std::optional<StateId> beyond; ///< The state of the graph that stands for all that lies beyond the bound.
+  StateId skipped = 0; ///< It is 1 if the LTS begins with the only initial state, and not with the zero vector.
 };
 
 } // namespace
@@ -70,16 +75,16 @@ Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> label
     t = {actions[t.action], t.target == ErrorState ? ErrorState : t.target - skipped};
   std::vector<bool> idle(graph.size());
   for (StateId s = 0; s < idle.size(); ++s)
-    idle[s] = !isStart(s) && steps->mayRest(vector(s));
+    idle[s] = isReal(s) && steps->mayRest(vector(s));
   return LtsBuilder::fromRows("system", alphabet, std::move(graph.rowStart), std::move(graph.transitions), std::nullopt,
                               LtsBuilder::Keep::All, Lts::initial(), std::move(idle));
 }
 
 StateMeaning ExploredSystem::meaningOf(StateId s) const {
   StateMeaning meaning{{}, {}, /*isChoosing=*/isStart(s)};
-  for (uint32_t component = 0; !isStart(s) && component < system.components.size(); ++component)
+  for (uint32_t component = 0; isReal(s) && component < system.components.size(); ++component)
     meaning.locations.push_back(steps->locationIn(vector(s), component));
-  for (VariableId id = 0; !isStart(s) && id < system.variables.size(); ++id)
+  for (VariableId id = 0; isReal(s) && id < system.variables.size(); ++id)
     meaning.values.push_back(steps->valueIn(vector(s), id));
   return meaning;
 }
@@ -146,20 +151,23 @@ namespace {
 
 class GraphBuilder {
 public:
-  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted)
-      : programs(std::move(given)), system(*programs), viewed(steps), view(wanted) {}
+  GraphBuilder(std::shared_ptr<const ProgramSystem> given, ViewedSteps &steps, const GraphView &wanted,
+               std::shared_ptr<BeyondBound> analysis)
+      : programs(std::move(given)), system(*programs), viewed(steps), view(wanted), beyondBound(std::move(analysis)) {}
   SystemGraph run(StateGraph found, const std::string &name);
 
 private:
   void numberRules();
   Action ruleOf(const NamedStep &named, uint32_t from, uint32_t to);
   void addRests();
+  void addStateBeyond();
   void addAbsentLabels();
 
   std::shared_ptr<const ProgramSystem> programs;
   const ProgramSystem &system;
   ViewedSteps &viewed;
   const GraphView &view;
+  std::shared_ptr<BeyondBound> beyondBound;
   DenseSet<LabelId> usedChannels; ///< Some step passes a value on each of these.
   ArrayRef<ir::ExprRef> conditions = view.conditions;
   std::shared_ptr<ExploredSystem> explored;
@@ -179,6 +187,8 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   if (step.label != step.channel)
     usedChannels.insert(step.channel);
   LabelId own = ruleWithValues(system, named), seen = plainLabels.emplace_back(step.label);
+  if (named.step->isCut)
+    seen = result.threads.beyond.emplace(system.labels->variant(LabelTable::Tau, 0, "beyond"));
   if (from != to) {
     SystemGraph::Change change{seen, seen, valuations[to], valuations[from]};
     change.started.reset(valuations[from]);
@@ -193,7 +203,8 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
   }
   ThreadRoles::Role role = viewed.roleOf(named);
   SmallVector<uint32_t, 2> movers(make_first_range(named.step->movers));
-  std::vector<uint32_t> key{own, seen, role.isCrash, named.isEager, static_cast<uint32_t>(role.acts.count())};
+  std::vector<uint32_t> key{
+      own, seen, role.isCrash, role.isSpurious, named.isEager, static_cast<uint32_t>(role.acts.count())};
   append_range(key, movers);
   for (auto mover : named.step->movers)
     key.push_back(role.isUnfair && transitionAt(system, mover).isUnfair);
@@ -231,6 +242,27 @@ void GraphBuilder::addRests() {
       graph.transitions.push_back({isOptional.size(), static_cast<StateId>(s)});
     begin = std::exchange(graph.rowStart[s + 1], graph.transitions.size());
   }
+}
+
+/// The compiled steps stay where they are if they are cut. In the graph, they lead to a state of their own.
+void GraphBuilder::addStateBeyond() {
+  StateGraph &graph = explored->graph;
+  StateId beyond = explored->beyond.emplace(graph.size());
+  BitVector isCut;
+  for (LabelId rule : rules)
+    isCut.push_back(result.threads.byRule.lookup(rule).isCut);
+  for (Transition &t : graph.transitions)
+    if (isCut[t.action])
+      t.target = beyond;
+  graph.transitions.push_back({isCut.size(), beyond});
+  graph.rowStart.push_back(graph.transitions.size());
+  LabelId loop = rules.emplace_back(system.labels->variant(LabelTable::Tau, rules.size() + 1));
+  result.network.seenAs[loop] = *result.threads.beyond;
+  result.threads.byRule[loop].isCut = true;
+  result.threads.freedBeyond = [all = explored, analysis = beyondBound](StateId s, const BitVector &waiting,
+                                                                        const Budget &budget) {
+    return analysis->freed(all->meaningOf(s), waiting, budget);
+  };
 }
 
 /// A formula takes what is outside of the alphabet for a constant, and would then hold of runs that end without it. So
@@ -279,13 +311,11 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   explored = std::make_shared<ExploredSystem>(system, viewed.compiled, std::move(found));
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
-  result.threads.failsOnlyAtBound =
-      system.bound && !result.isPart && all_of(explored->graph.transitions, [&](const Transition &t) {
-        return t.target != ErrorState || viewed.compiled->namedSteps()[t.action].step->isCut;
-      });
   numberRules();
   if (view.threads == GraphView::Threads::Fair)
     addRests();
+  if (result.threads.beyond)
+    addStateBeyond();
   addAbsentLabels();
   append_range(plainLabels, visibleEvents(system));
   auto lts = std::make_shared<const Lts>(explored->takeLts(plainLabels, rules, /*keepsStart=*/!conditions.empty()));
@@ -301,7 +331,7 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   result.threads.mayRest = [all = explored, owner = programs, exempt = viewed.passive](uint32_t thread,
                                                                                        ArrayRef<StateId> states) {
     const Program &program = owner->components[thread];
-    if (exempt[thread] || all->isStart(states.front()))
+    if (exempt[thread] || !all->isReal(states.front()))
       return true;
     const ProgramLocation &at = program.locations[all->steps->locationIn(all->vector(states.front()), thread)];
     return at.end || at.idle;
@@ -309,12 +339,14 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   return std::move(result);
 }
 
-SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
-                         const GraphView &view, const Budget &budget) {
-  assert(FiniteStates::canEnumerate(*programs) && !programs->monitor);
-  ViewedSteps steps(*programs, system, model, view);
+SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
+                         const GraphView &view, Lowering &lowering) {
+  assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
+  const Budget &budget = lowering.theBudget();
+  ViewedSteps steps(*programs, system, lowering.theModel(), view);
+  auto beyondBound = std::make_shared<BeyondBound>(programs, system, steps.passive, lowering);
   auto build = [&](StateGraph states) {
-    return GraphBuilder(programs, steps, view).run(std::move(states), system.name);
+    return GraphBuilder(programs, steps, view, beyondBound).run(std::move(states), system.name);
   };
   if (view.choosePart)
     return build(view.choosePart(steps));

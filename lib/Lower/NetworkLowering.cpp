@@ -326,12 +326,11 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
   Lowered<ProgramSystem> programs = lowerSystem(system, *this);
   if (!programs)
     return programs.failure();
-  programs->cuts = CutSteps::Fail;
   GraphView limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
   auto result = std::make_shared<const SystemGraph>(
-      lowerToGraph(std::make_shared<const ProgramSystem>(std::move(*programs)), system, model, limited, budget));
+      lowerToGraph(std::make_shared<const ProgramSystem>(std::move(*programs)), system, limited, *this));
   if (result->limit == Budget::Limit::None)
     return result;
   std::string progress = std::to_string(result->expanded) + " states of the graph";

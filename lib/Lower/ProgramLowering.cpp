@@ -46,18 +46,17 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
 }
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                            const ProgramOptions &options) {
+                                            const ProgramOptions &options, const llvm::BitVector &elastic = {}) {
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
   ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
-  Program lowered = lowerBody(
-      component, lowering.theModel(), terms, problem,
-      [&](llvm::SMRange statement) {
-        stop.range = statement;
-        stop.limit = budget.exceeded();
-        return stop.limit == Budget::Limit::None;
-      },
-      options.defersRanges);
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem,
+                              [&](llvm::SMRange statement) {
+                                stop.range = statement;
+                                stop.limit = budget.exceeded();
+                                return stop.limit == Budget::Limit::None;
+                              },
+                              {options.ranges, elastic});
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;
@@ -79,6 +78,7 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     ProgramLocation location;
     location.name = "Q" + std::to_string(s);
+    location.point = s;
     location.end = lts.end() == s;
     location.idle = lts.isIdle(s);
     program.locations.push_back(std::move(location));
@@ -99,13 +99,15 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 //===----------------------------------------------------------------------===//
 
 static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options) {
-  options.defersRanges = system.hasBound();
+  if (options.ranges == RangeTests::AtOnce && system.hasBound())
+    options.ranges = RangeTests::AfterBound;
   SystemParts result{std::make_shared<TermContext>(), {}};
   ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     Lowered<Program> program = std::nullopt;
     if (leaf.component)
-      program = programWithinBudget(*leaf.component, lowering, *result.terms, options);
+      program =
+          programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system));
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
@@ -131,7 +133,7 @@ struct LatestParts {
 
 Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
   // The program of a process can be too large to keep twice.
-  if (!options.clean || lowering.theModel().findSystem(system.name) != &system ||
+  if (!options.clean || options.ranges == RangeTests::Never || lowering.theModel().findSystem(system.name) != &system ||
       llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return !leaf.component; }))
     return lowerEachPart(system, lowering, options);
   LatestParts &latest = lowering.memo<LatestParts>();
@@ -226,8 +228,9 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
-  if (LoweredInPlace restricted = addRestrictions(*result, system, lowering); !restricted)
-    return restricted.failure();
+  if (options.ranges != RangeTests::Never)
+    if (LoweredInPlace restricted = addRestrictions(*result, system, lowering); !restricted)
+      return restricted.failure();
   if (!options.keepsChoices && hasChoices(*result))
     if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
       return copied.failure();

@@ -10,8 +10,11 @@
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Solver/Smt.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/MappedTerms.h"
+
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -28,6 +31,33 @@ static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, T
     return condition;
   Term plain = condition;
   return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
+}
+
+/// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
+static bool isElastic(DataType type) {
+  type = type.innermost();
+  return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
+}
+
+BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+  StringSet<> own, shared;
+  auto note = [&](const ir::Expr &e) {
+    if (!e.variable || e.variable->storage != ir::Storage::Observed)
+      return;
+    const SystemLeaf &owner = system.leaves[e.variable->leaf];
+    if (owner.component->isShared || &owner == &leaf)
+      (owner.component->isShared ? shared : own).insert(owner.component->variables[e.variable->number].written.root);
+  };
+  for (const Restriction &restriction : system.restrictions)
+    if (restriction.isBound)
+      walk(*restriction.condition, {.expression = note});
+  BitVector elastic;
+  for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared)) {
+    bool isRead = (elastic.size() < leaf.component->variables.size() ? own : shared).contains(column.written.root);
+    elastic.push_back(isRead && !column.isLocal &&
+                      (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
+  }
+  return elastic;
 }
 
 Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
@@ -151,6 +181,7 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   TermContext &terms = *programs.terms;
   DataTerms expressions(terms, programs.variables, variablesOfLeaves(system));
   std::vector<Term> atFirst, bounds;
+  std::vector<ProgramVariable> unranged = withoutRanges(programs.variables);
   SmallVector<SMRange> places;
   for (const Restriction &restriction : system.restrictions) {
     if (!checkLoopsOf(*restriction.condition, lowering.theDiagnostics()))
@@ -158,7 +189,7 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
     DefinedTerm lowered = expressions.lower(*restriction.condition);
     Term holds = withInstances(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
                                                    : terms.andOf({lowered.defined, lowered.value}),
-                               programs.variables, terms);
+                               restriction.isBound ? unranged : programs.variables, terms);
     if (restriction.isBound)
       bounds.push_back(holds);
     holds = simplifiedByRanges(terms.substitute(holds, [&](VariableId id) { return programs.variables[id].initial; }),

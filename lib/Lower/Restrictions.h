@@ -5,11 +5,16 @@
 
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "llvm/ADT/BitVector.h"
+
 namespace tenon {
 
 /// Gives programs whose variables have been gathered the restrictions of their system. It is an error if these leave no
 /// initial state.
 LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering);
+
+/// The RangeRules::elastic of a leaf that is a component: those of its variables that a bound of the system reads.
+llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
 /// The ProgramTransition::breach for the negation of an invariant with `old`. It also holds where that is undefined.
 Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);

@@ -2,6 +2,8 @@
 
 #include "StepPaths.h"
 
+#include "tenon/IR/Code/Walk.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -46,7 +48,7 @@ std::optional<RestPlace> StepFinder::stepsFrom(Point point) {
 
 void StepFinder::add(std::optional<Point> to, bool onlyFails) {
   totalPieces += pieces.size();
-  place.paths.push_back({pieces, to, onlyFails, isUnfair});
+  place.paths.push_back({pieces, to, onlyFails, /*awaitsPartner=*/false, isUnfair});
 }
 
 bool StepFinder::addsMark(const ControlEdge &entry) const {
@@ -118,7 +120,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
       return add(from);
     // A bad argument is an ERROR even if the first step of the function has to wait.
     if (!pieces.empty())
-      add(from, /*onlyFails=*/true);
+      return enterWithArguments(from, edge, progress);
     break;
   case ControlEdge::Kind::Exit:
     progress.hasAccessed = true;
@@ -129,6 +131,18 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     return takeWork(edge, progress);
   }
   walk(edge.to, progress);
+}
+
+void StepFinder::enterWithArguments(Point from, const ControlEdge &entry, Progress progress) {
+  size_t failing = place.paths.size();
+  add(from, /*onlyFails=*/true);
+  walk(entry.to, progress);
+  auto needsPartner = [](const ir::Stmt &s) { return s.meetsPartner() && !isNameOfStep(s); };
+  place.paths[failing].awaitsPartner = any_of(drop_begin(place.paths, failing + 1), [&](const StepPath &path) {
+    return any_of(path.pieces, [&](const StepPath::Piece &piece) {
+      return piece.edge->action && contains(*piece.edge->action, needsPartner);
+    });
+  });
 }
 
 void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {

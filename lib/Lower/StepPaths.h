@@ -15,6 +15,11 @@
 
 namespace tenon {
 
+/// Whether an action is only the name that `step` gives, for which nobody waits.
+inline bool isNameOfStep(const ir::Stmt &action) {
+  return action.kind == ir::Stmt::Kind::Action && action.signature;
+}
+
 struct StepPath {
   /// A Work edge, and the ways out of its action that the path takes.
   struct Piece {
@@ -23,8 +28,9 @@ struct StepPath {
     Ways ways = Ways::All;
   };
   llvm::SmallVector<Piece, 2> pieces;
-  std::optional<Point> to; ///< Without one, the last piece ends the step, and says where it goes.
-  bool onlyFails = false;  ///< The path is a step only where it fails, as when an argument does not fit.
+  std::optional<Point> to;    ///< Without one, the last piece ends the step, and says where it goes.
+  bool onlyFails = false;     ///< The path is a step only where it fails, as when an argument does not fit.
+  bool awaitsPartner = false; ///< It only fails, and a path that goes on from its end may have to wait for a partner.
   bool isUnfair = false;
 };
 
@@ -62,6 +68,7 @@ private:
   bool addsMark(const ControlEdge &entry) const;
   void walk(Point at, Progress progress);
   void take(Point from, const ControlEdge &edge, Progress progress);
+  void enterWithArguments(Point from, const ControlEdge &entry, Progress progress);
   void takeWork(const ControlEdge &edge, Progress progress);
   void add(std::optional<Point> to, bool onlyFails = false);
 

@@ -182,7 +182,8 @@ bool StepTransitions::isPlain(const ControlEdge &edge) const {
   if (edge.test)
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
   const ir::Stmt &source = *edge.action;
-  if (defersRanges && source.target)
+  // A plain action tests its ranges at once.
+  if (ranges.tests == RangeTests::AfterBound ? source.target != nullptr : ranges.tests == RangeTests::Never)
     return false;
   bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
   return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
@@ -225,9 +226,20 @@ std::pair<bool, bool> StepTransitions::waysOut(const ir::Stmt &action) {
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
     for (const AtomicStep &step :
-         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, defersRanges))
+         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, ranges))
       (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) = true;
   return known->second;
+}
+
+/// Makes an action wait unless it fails, and returns whether it can fail. A value that has left its range under a bound
+/// goes on into the function, where the step may be cut, unless it would have to wait for a partner there.
+static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermContext &terms) {
+  if (Term fits = std::exchange(action.fits, nullptr); fits && awaitsPartner) {
+    Term isSpared = action.guard ? terms.implies(action.guard, fits) : fits;
+    action.defined = action.defined ? terms.andOf({action.defined, isSpared}) : isSpared;
+  }
+  action.guard = terms.boolean(false);
+  return action.defined != nullptr;
 }
 
 std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
@@ -235,12 +247,9 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  for (AtomicStep &step :
-       atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, defersRanges, &reads)) {
-    if (path.onlyFails && !step.action.defined)
+  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, ranges, &reads)) {
+    if (path.onlyFails && !keepOnlyFailure(step.action, path.awaitsPartner, terms))
       continue;
-    if (path.onlyFails)
-      step.action.guard = terms.boolean(false);
     noteAssertion(step.action, last, terms);
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});

@@ -68,11 +68,6 @@ uint32_t ViewedSteps::valuationOf(const uint64_t *state) {
   return position;
 }
 
-bool ViewedSteps::isCrash(uint32_t component, const ProgramTransition &transition) const {
-  const ComponentModel *source = leaves[component].component;
-  return source && source->crash && transition.range.Start == source->crash->range.Start;
-}
-
 /// Whether it can depend on the location or the variables of this component that another thread is able to move.
 bool ViewedSteps::isAwaited(uint32_t component) const {
   return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
@@ -188,39 +183,56 @@ void ViewedSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) con
   role.isUnfair = role.due.none();
 }
 
-ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
+ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const ProgramSystem &system,
+                              ArrayRef<SystemLeaf> leaves, const BitVector &passive) {
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
-  ArrayRef<std::pair<uint32_t, uint32_t>> movers = named.step->movers;
-  role.isCrash = any_of(movers, [&](auto mover) { return isCrash(mover.first, transitionAt(system, mover)); });
+  ArrayRef<std::pair<uint32_t, uint32_t>> movers = step.movers;
+  role.isCut = step.isCut;
+  role.isCrash = any_of(movers, [&](auto mover) {
+    const ComponentModel *source = leaves[mover.first].component;
+    return source && source->crash && transitionAt(system, mover).range.Start == source->crash->range.Start;
+  });
   if (movers.empty() || role.isCrash)
     return role;
+  role.isSpurious = transitionAt(system, movers.front()).isSpurious;
   const ProgramAction &first = transitionAt(system, movers.front()).action;
-  bool writes = writesMemory(first, named.changesReader, system.variables);
-  bool acts = first.label != LabelTable::Tau || writes, onlyReads = false;
+  bool writes = writesMemory(first, changesReader, system.variables), onlyReads = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     if (action.kind == ActionKind::Read && action.isOperation())
-      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
+      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !changesReader));
     else if (!transition.isBystander && !passive[mover.first])
       role.moves.set(mover.first);
   }
   // The environment is as fair as a thread.
   if (role.moves.none())
     role.moves.set(movers.front().first);
-  role.due = named.isEager ? BitVector(leaves.size(), true) : role.moves;
-  for (auto mover : movers)
-    if (isFair && transitionAt(system, mover).isUnfair) {
-      role.isUnfair = true;
-      role.due = nobody;
-      role.moves.reset(mover.first);
-    }
-  role.acts = acts ? role.moves : nobody;
+  role.due = role.moves;
+  if (first.label != LabelTable::Tau || writes)
+    role.acts = role.moves;
   if (onlyReads && !writes)
     role.acts.reset(movers.front().first);
-  if (isFair)
-    addDuties(named, role);
+  return role;
+}
+
+ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
+  ThreadRoles::Role role = plainRoleOf(*named.step, named.changesReader, system, leaves, passive);
+  if (named.step->movers.empty() || role.isCrash)
+    return role;
+  if (named.isEager)
+    role.due.set();
+  if (!isFair)
+    return role;
+  for (auto mover : named.step->movers)
+    if (transitionAt(system, mover).isUnfair) {
+      role.isUnfair = true;
+      role.due.reset();
+      role.moves.reset(mover.first);
+      role.acts.reset(mover.first);
+    }
+  addDuties(named, role);
   return role;
 }
 

@@ -15,6 +15,13 @@
 
 namespace tenon {
 
+/// When a step tests that its values fit their ranges.
+enum class RangeTests : uint8_t {
+  AtOnce,
+  AfterBound, ///< Actions get ProgramAction::fits.
+  Never,      ///< The variables have no ranges, and the system has no restrictions. This is what lies beyond a bound.
+};
+
 /// How lowering is done.
 struct ProgramOptions {
   bool clean = true;   ///< Leave out what cannot be reached (Program/Clean.h).
@@ -25,7 +32,7 @@ struct ProgramOptions {
   /// within
   /// terms. A component by itself always has both as loops (WrittenOut.h).
   bool keepsChoices = false;
-  bool defersRanges = false; ///< The system has a bound, so actions get ProgramAction::fits. lowerParts() sets it.
+  RangeTests ranges = RangeTests::AtOnce; ///< In a system with a bound, lowerParts() makes AfterBound of AtOnce.
 };
 
 /// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the

@@ -17,6 +17,7 @@
 
 namespace tenon {
 
+class Lowering;
 struct SystemGraph;
 class ViewedSteps;
 
@@ -63,9 +64,10 @@ struct SystemGraph {
 };
 
 /// Explores the compiled steps of `programs`, which lowerSystem() has made of `system`. It takes about twice the time
-/// of a search for deadlock with as many states, and the memory of exploreAll().
-SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system, const Model &model,
-                         const GraphView &view, const Budget &budget);
+/// of a search for deadlock with as many states, and the memory of exploreAll(). ThreadRoles::freedBeyond refers to
+/// `system` and `lowering`.
+SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
+                         const GraphView &view, Lowering &lowering);
 
 } // namespace tenon
 

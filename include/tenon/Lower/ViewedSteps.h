@@ -18,6 +18,11 @@ struct SeenStep {
 };
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
 
+/// Who moves and who acts in a step, before fairness has a say. `passive` is as in ViewedSteps, and `changesReader` as
+/// in NamedStep.
+ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const ProgramSystem &system,
+                              llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive);
+
 /// The compiled steps of a system after the passes that a view allows, with what they mean for its threads and
 /// conditions. Both the graph and the search on the fly read them. Only the compiled steps may be shared by threads.
 class ViewedSteps {
@@ -37,7 +42,6 @@ public:
   mutable llvm::BitVector strong;
 
 private:
-  bool isCrash(uint32_t component, const ProgramTransition &transition) const;
   bool isAwaited(uint32_t component) const;
   StepPlan plan(const GraphView &view) const;
   void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;

@@ -7,6 +7,8 @@
 
 #include "tenon/Check/Certify/Certify.h"
 
+#include "BenefitOfDoubt.h"
+#include "EndComponents.h"
 #include "FairRuns.h"
 #include "RunProperties.h"
 
@@ -160,12 +162,44 @@ static bool canBeDistinct(const std::vector<std::set<uint32_t>> &claims) {
   return true;
 }
 
+/// Checks a claim about the sets of searchStarvation().
+static std::optional<bool> certifyStarvation(const Network &network, ConfigurationGraph &graph,
+                                             const ProgressClaim &claim) {
+  const ProgressRequirement &requirement = claim.requirement;
+  std::vector<uint32_t> all = graph.reachableFrom(graph.initial());
+  if (graph.isCutOff())
+    return std::nullopt;
+  auto isSpurious = [&](const ConfigurationGraph::Edge &edge) {
+    return claim.threads->byRule.lookup(edge.rule).isSpurious;
+  };
+  auto isAllowed = [&](const ConfigurationGraph::Edge &edge) {
+    return edge.label != claim.threads->beyond &&
+           (requirement.conditional ? !llvm::is_contained(requirement.labels, edge.label) : !isSpurious(edge));
+  };
+  std::vector<std::vector<uint32_t>> sets = endComponentsOf(graph, all.size(), isAllowed, isSpurious);
+  llvm::erase_if(sets, [&](const std::vector<uint32_t> &set) { return !violates(actionsOf(graph, set), requirement); });
+  for (const TerminalSet *claimed : claim.sets)
+    if (llvm::none_of(loopingConfigurations(network, claimed->run), [&](const Configuration &c) {
+          return llvm::any_of(sets, [&](const std::vector<uint32_t> &set) {
+            return set.size() == claimed->states && llvm::is_contained(set, graph.number(c));
+          });
+        }))
+      return false;
+  bool reachesError = llvm::any_of(all, [&](uint32_t c) {
+    return llvm::any_of(graph.edges(c), [](const auto &edge) { return edge.target == ConfigurationGraph::Error; });
+  });
+  return !claim.count ||
+         (*claim.count == sets.size() && claim.sets.empty() == sets.empty() && (!sets.empty() || !reachesError));
+}
+
 std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget) {
   // The runs can be replayed, however large the sets are.
   if (llvm::any_of(claim.sets,
                    [&](const TerminalSet *set) { return loopingConfigurations(network, set->run).empty(); }))
     return false;
   ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
+  if (claim.threads && claim.threads->changesTerminalSets())
+    return certifyStarvation(network, graph, claim);
   std::vector<std::set<uint32_t>> sets;
   for (const TerminalSet *set : claim.sets)
     sets.push_back(candidates(network, graph, *set, claim.requirement));
@@ -181,8 +215,7 @@ std::optional<bool> certifyProgress(const Network &network, const ProgressClaim 
   std::optional<uint64_t> count = countViolations(graph, claim.requirement, reachesError);
   if (!count)
     return sets.empty() ? std::nullopt : std::optional(true);
-  return *count == *claim.count && (*count != 0 || !reachesError || claim.failsOnlyAtBound) &&
-         sets.empty() == (*count == 0);
+  return *count == *claim.count && (*count != 0 || !reachesError) && sets.empty() == (*count == 0);
 }
 
 //===----------------------------------------------------------------------===//
@@ -220,21 +253,24 @@ public:
   std::optional<bool> isViolation(const Lasso &run);
 
 private:
-  std::optional<RunGraph> runs(const std::vector<LabelId> &prefix, uint32_t from) {
+  /// What becomes of the spurious wakeups.
+  enum class Wakeups { GoOn, Cease, HaveCeased };
+
+  std::optional<RunGraph> runs(const std::vector<LabelId> &prefix, uint32_t from, Wakeups wakeups = Wakeups::GoOn) {
     RunGraphOptions options;
     options.rests = question.choice != Choice::Arbitrary;
     options.threads = isWeak() ? question.threads : nullptr;
     options.limit = MaxPositions;
-    options.endsAtError = isBounded();
+    options.ceasing = wakeups == Wakeups::GoOn ? nullptr : question.threads;
+    options.haveCeased = wakeups == Wakeups::HaveCeased;
     return RunGraphBuilder(formula, graph, occurring, options).build(prefix, from);
   }
   /// Every finite run goes on to a fair one, so for prefixes the two kinds of fairness are the same.
   bool isWeak() const { return question.choice == Choice::Weak && !question.byPrefix; }
-  bool isBounded() const {
-    return question.threads && question.threads->failsOnlyAtBound && network.components.front().lts->hasError();
-  }
+  bool hasSpuriousSteps() const { return question.threads && question.threads->hasSpuriousSteps(); }
   bool isFair(llvm::ArrayRef<Step> cycle, Configuration c);
-  std::optional<bool> failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c);
+  std::optional<bool> holdsAlmostSurely(Wakeups wakeups);
+  std::optional<bool> failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c, Wakeups wakeups);
 
   const Network &network;
   const FormulaQuestion &question;
@@ -246,20 +282,20 @@ private:
 
 std::optional<bool> FormulaCertifier::holds() {
   // A formula with too many positions may still have few on the runs of a small system.
-  if (isWeak() && (isPlainGraph(network) || isBounded()))
+  if (isWeak() && isPlainGraph(network))
     if (std::optional<RunGraph> anything = runs({}, RunGraphBuilder::Chaos))
       if (ValuedRuns valued(*anything, formula, MaxPositions); !valued.isCutOff())
         return holdsOnFairRuns(network, *question.threads, formula, *anything, valued, budget);
-  // The checks below know nothing of strong fairness, nor of the probability of a run that must stay within a bound.
-  if (isWeak() ? question.threads->strong.any() : isBounded() && question.choice == Choice::Fair && !question.byPrefix)
+  // The checks below know nothing of strong fairness.
+  if (isWeak() && question.threads->strong.any())
     return std::nullopt;
+  if (question.choice != Choice::Arbitrary && !isWeak()) {
+    std::optional<bool> result = holdsAlmostSurely(Wakeups::GoOn);
+    return result == true && hasSpuriousSteps() ? holdsAlmostSurely(Wakeups::Cease) : result;
+  }
   std::optional<RunGraph> all = runs({}, graph.initial());
   if (!all)
     return std::nullopt;
-  if (question.choice != Choice::Arbitrary && !isWeak() && !isBounded()) {
-    std::optional<Outcomes> outcomes = randomOutcomes(*all, formula, MaxPositions);
-    return outcomes ? std::optional(!outcomes->canFail) : std::nullopt;
-  }
   std::optional<RunGraph> anything = question.byPrefix ? runs({}, RunGraphBuilder::Chaos) : std::nullopt;
   if (question.byPrefix && !anything)
     return std::nullopt;
@@ -282,8 +318,15 @@ std::optional<bool> FormulaCertifier::isBadPrefix(const Trace &trace) {
   return valued.isCutOff() ? std::nullopt : std::optional(!valued.someRun(true));
 }
 
-std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c) {
-  std::optional<RunGraph> continuations = runs(prefix, graph.number(c));
+std::optional<bool> FormulaCertifier::holdsAlmostSurely(Wakeups wakeups) {
+  std::optional<RunGraph> all = runs({}, graph.initial(), wakeups);
+  std::optional<Outcomes> outcomes = all ? randomOutcomes(*all, formula, MaxPositions) : std::nullopt;
+  return outcomes ? std::optional(!outcomes->canFail) : std::nullopt;
+}
+
+std::optional<bool> FormulaCertifier::failsAlmostSurely(const std::vector<LabelId> &prefix, const Configuration &c,
+                                                        Wakeups wakeups) {
+  std::optional<RunGraph> continuations = runs(prefix, graph.number(c), wakeups);
   std::optional<Outcomes> outcomes =
       continuations ? randomOutcomes(*continuations, formula, MaxPositions) : std::nullopt;
   return outcomes ? std::optional(!outcomes->canHold) : std::nullopt;
@@ -317,61 +360,29 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
     return graph.isCutOff() ? std::nullopt : std::optional(hasFairCycle);
   }
   for (const Configuration &c : ends)
-    if (std::optional<bool> fails = failsAlmostSurely(prefix, c); !fails || *fails)
+    if (std::optional<bool> fails = failsAlmostSurely(prefix, c, Wakeups::GoOn); !fails || *fails)
       return fails;
-  return false;
+  if (ends.empty() || !hasSpuriousSteps())
+    return false;
+  auto failsWithout = [&](const Configuration &c) { return failsAlmostSurely(prefix, c, Wakeups::HaveCeased) == true; };
+  return llvm::any_of(ends, failsWithout) ? std::optional(true) : std::nullopt;
 }
 
 } // namespace
 
 std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget) {
-  return FormulaCertifier(network, question, budget).holds();
+  if (!question.threads || !question.threads->beyond)
+    return FormulaCertifier(network, question, budget).holds();
+  TemporalFormulaRef lenient =
+      withBenefitOfDoubt(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
+  FormulaQuestion asked{question.model, *lenient, question.choice, question.byPrefix, question.threads};
+  return FormulaCertifier(network, asked, budget).holds();
 }
 
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget) {
   FormulaCertifier certifier(network, question, budget);
   return run.cycle.empty() ? certifier.isBadPrefix(run.prefix) : certifier.isViolation(run);
-}
-
-//===----------------------------------------------------------------------===//
-// Stuck threads
-//===----------------------------------------------------------------------===//
-
-std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
-                                 const Budget &budget) {
-  if (claim.found && !replay(network, claim.found->prefix))
-    return false;
-  Configuration start(network.components.size(), Lts::initial());
-  for (const Step &step : claim.found ? llvm::ArrayRef(claim.found->prefix.steps) : llvm::ArrayRef<Step>())
-    for (auto [mover, target] : llvm::zip(step.movers, step.targets))
-      start[mover] = target;
-  ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
-  size_t count = graph.reachableFrom(graph.number(start)).size();
-  if (graph.isCutOff())
-    return std::nullopt;
-  Rows previous(count);
-  std::vector<std::vector<uint32_t>> getsOn(threads.names.size());
-  for (uint32_t c = 0; c < count; ++c) {
-    llvm::BitVector served(threads.names.size());
-    for (const ConfigurationGraph::Edge &edge : graph.edges(c))
-      if (ThreadRoles::Role role = threads.byRule.lookup(edge.rule); !role.isCrash) {
-        served |= role.acts;
-        if (edge.target == ConfigurationGraph::Error)
-          served.set();
-        else
-          previous[edge.target].push_back(c);
-      }
-    for (uint32_t thread = 0; thread < served.size(); ++thread)
-      if (served[thread] || threads.mayRest(thread, graph.configuration(c)))
-        getsOn[thread].push_back(c);
-  }
-  for (uint32_t thread = 0; thread < getsOn.size(); ++thread) {
-    std::vector<bool> isFree = reachableNodes(previous, getsOn[thread]);
-    if (claim.found ? isFree.front() == claim.stuck[thread] : llvm::is_contained(isFree, false))
-      return false;
-  }
-  return !claim.found || claim.stuck.any();
 }
 
 } // namespace tenon

@@ -97,8 +97,7 @@ void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles:
   const Rows &next = atoms[from.atom].next;
   for (const Transition &t : lts.successors(from.state))
     for (uint32_t atom : next[letterOf[t.action]])
-      if (t.target != ErrorState) // It stands for what lies beyond a bound.
-        visit(roleOf[t.action], {t.target, atom});
+      visit(roleOf[t.action], {t.target, atom});
   if (lts.successors(from.state).empty())
     for (uint32_t atom : next.front())
       visit({}, {from.state, atom});

@@ -115,12 +115,14 @@ Position RunGraphBuilder::after(const Position &position, LabelId label) const {
   return result;
 }
 
-uint32_t RunGraphBuilder::add(uint32_t configuration, Position position) {
-  auto [entry, isNew] = numbers.try_emplace({configuration, position}, static_cast<uint32_t>(graph.positions.size()));
+uint32_t RunGraphBuilder::add(uint32_t configuration, Position position, bool hasCeased) {
+  auto [entry, isNew] =
+      numbers.try_emplace({configuration, position, hasCeased}, static_cast<uint32_t>(graph.positions.size()));
   if (isNew) {
     graph.positions.push_back(std::move(position));
     graph.next.emplace_back();
     configurationOf.push_back(configuration);
+    hasCeasedAt.push_back(hasCeased);
   }
   return entry->second;
 }
@@ -128,20 +130,23 @@ uint32_t RunGraphBuilder::add(uint32_t configuration, Position position) {
 void RunGraphBuilder::expand(uint32_t node) {
   Position position = graph.positions[node];
   uint32_t configuration = configurationOf[node];
+  bool hasCeased = hasCeasedAt[node];
   std::set<uint32_t> next;
-  auto follow = [&](uint32_t target, LabelId label) { next.insert(add(target, after(position, label))); };
+  auto follow = [&](uint32_t target, LabelId label) { next.insert(add(target, after(position, label), hasCeased)); };
   if (configuration == Chaos) {
     for (LabelId letter : letters)
       follow(Chaos, letter);
   } else {
     const std::vector<ConfigurationGraph::Edge> &edges = configurations.edges(configuration);
     for (const ConfigurationGraph::Edge &edge : edges) {
-      if (options.endsAtError && edge.target == ConfigurationGraph::Error)
+      if (hasCeased && options.ceasing->byRule.lookup(edge.rule).isSpurious)
         continue;
       Position reached = after(position, edge.label);
       if (options.threads)
         reached.waiting = waitingThreads(configurations, configuration, edge.rule, *options.threads);
-      next.insert(add(edge.target, std::move(reached)));
+      if (options.ceasing)
+        next.insert(add(edge.target, reached, /*hasCeased=*/true));
+      next.insert(add(edge.target, std::move(reached), hasCeased));
     }
     if (edges.empty() && options.rests)
       follow(configuration, LabelTable::Tau);
@@ -166,6 +171,7 @@ std::optional<RunGraph> RunGraphBuilder::build(const std::vector<LabelId> &prefi
   graph.positions.push_back(position);
   graph.next.emplace_back();
   configurationOf.push_back(from);
+  hasCeasedAt.assign(configurationOf.size(), options.haveCeased);
   size_t steps = 0;
   for (auto node = static_cast<uint32_t>(prefix.size()); node < graph.next.size(); ++node) {
     expand(node);

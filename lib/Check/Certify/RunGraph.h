@@ -83,11 +83,14 @@ constexpr size_t MaxStepsPerNode = 20;
 
 /// After a step into ERROR, any steps follow.
 struct RunGraphOptions {
-  bool endsAtError = false; ///< No run takes a step to ERROR.
   /// Where nothing is possible, silence follows for ever; otherwise runs end there.
   bool rests = true;
   const ThreadRoles *threads = nullptr; ///< They are given for weak fairness.
-  size_t limit = 0;                     ///< On nodes; on steps, that many times MaxStepsPerNode.
+  /// If this is given, the rules that it calls spurious may be taken only for a while. The runs then also say when that
+  /// is over. With `haveCeased`, it is over from the start.
+  const ThreadRoles *ceasing = nullptr;
+  bool haveCeased = false;
+  size_t limit = 0; ///< On nodes; on steps, that many times MaxStepsPerNode.
 };
 
 class RunGraphBuilder {
@@ -103,9 +106,9 @@ public:
   std::optional<RunGraph> build(const std::vector<LabelId> &prefix, uint32_t from);
 
 private:
-  using Key = std::pair<uint32_t, Position>;
+  using Key = std::tuple<uint32_t, Position, bool>;
   Position after(const Position &position, LabelId label) const;
-  uint32_t add(uint32_t configuration, Position position);
+  uint32_t add(uint32_t configuration, Position position, bool hasCeased);
   void expand(uint32_t node);
 
   const FlatFormula &formula;
@@ -115,6 +118,7 @@ private:
   RunGraph graph;
   std::map<Key, uint32_t> numbers;
   std::vector<uint32_t> configurationOf;
+  std::vector<bool> hasCeasedAt;
 };
 
 } // namespace tenon

@@ -13,28 +13,43 @@ struct BoundVerdicts : StringMap<Verdict> {};
 } // namespace
 
 /// A search of its own finds that out, so that no engine has to. It nearly always ends after a few states.
+static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lowering, const CheckOptions &options) {
+  Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
+  if (known != Verdict::Unknown)
+    return known;
+  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
+  if (!programs)
+    return known;
+  programs->cuts = CutSteps::FailAlone;
+  Budget share;
+  share.inherit(lowering.theBudget());
+  share.limitWork(2 * spent + options.engines->schedule().openingWork);
+  return known = decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs}, *options.engines, share)
+                     .verdict();
+}
+
+/// The system whose steps must all have been seen for this verdict. A comparison fails for lack of a step of the side
+/// that has to follow.
+static const SystemModel *searchedWhole(const Answer &result, const Question &question, const Model &model) {
+  if (result.vacuous || result.verdict == Verdict::Unknown)
+    return nullptr;
+  bool holds = result.verdict == Verdict::Holds;
+  if (result.kind == CheckKind::Refinement || result.kind == CheckKind::Simulation)
+    return model.findSystem(holds == (result.kind == CheckKind::Refinement) ? question.system : question.property);
+  return question.isAboutClosedSystem() && holds != (result.kind == CheckKind::Reachability)
+             ? model.findSystem(question.system)
+             : nullptr;
+}
+
 void Checker::noteBound(const Question &question) {
-  const SystemModel *system = lowering.theModel().findSystem(question.system);
-  if (!system || !system->hasBound())
-    return;
   for (Answer &result : results) {
-    if (result.vacuous ||
-        result.verdict != (result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds))
-      continue;
-    Verdict &isIdle = lowering.memo<BoundVerdicts>().try_emplace(system->name, Verdict::Unknown).first->second;
-    if (isIdle == Verdict::Unknown)
-      if (std::optional<ProgramSystem> programs = lowerSystem(*system, lowering, {.keepsChoices = true})) {
-        programs->cuts = CutSteps::FailAlone;
-        Budget share;
-        share.inherit(lowering.theBudget());
-        share.limitWork(2 * result.work + options.engines->schedule().openingWork);
-        isIdle =
-            tenon::decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs}, *options.engines, share)
-                .verdict();
-      }
+    const SystemModel *system = searchedWhole(result, question, lowering.theModel());
+    Verdict isIdle =
+        system && system->hasBound() ? isNeverMet(*system, result.work, lowering, options) : Verdict::Holds;
     if (isIdle != Verdict::Holds)
-      result.reason += std::string(result.reason.empty() ? "" : "; ") +
-                       (isIdle == Verdict::Violated ? "within the bound, which was met" : "within the bound");
+      result.reason += std::string(result.reason.empty() ? "" : "; ") + "within the bound" +
+                       (system->name == question.system ? "" : " of " + system->name) +
+                       (isIdle == Verdict::Violated ? ", which was met" : "");
   }
 }
 

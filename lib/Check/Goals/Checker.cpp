@@ -438,7 +438,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     certifyInSource(result, question);
   if (options.review)
     review->run(results, question);
-  if (options.review && question.isAboutClosedSystem())
+  if (options.review)
     noteBound(question);
   return std::exchange(results, {});
 }

@@ -14,6 +14,15 @@ void LiveSystem::separate(const Model &model) {
   threads = separateThreads(network, [&](const Component &part) { return isDeclaredProperty(*part.lts, model); });
 }
 
+Alphabet LiveSystem::actions() const {
+  Alphabet visible = network.visibleAlphabet();
+  if (!threads.beyond)
+    return visible;
+  std::vector<LabelId> labels = visible.labels();
+  llvm::erase(labels, *threads.beyond);
+  return {network.table, std::move(labels)};
+}
+
 Run LiveSystem::runAlong(Lasso lasso, const BitVector &stuck) const {
   for (Step &step : concat<Step>(lasso.prefix.steps, lasso.cycle))
     if (graph && step.visibleLabel == graph->rest)
@@ -47,6 +56,10 @@ void LiveSystem::creditReduction(Answer &answer) const {
 void LiveSystem::qualifyCertificate(Answer &answer) const {
   if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.isAfterTranslation)
     answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
+}
+
+std::string passesBound(StringRef system) {
+  return ("every fair run of " + system + " passes the bound").str();
 }
 
 std::vector<std::string> sortedTexts(const LabelTable &table, ArrayRef<LabelId> labels) {

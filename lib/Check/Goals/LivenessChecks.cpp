@@ -104,13 +104,30 @@ static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTe
   return requirements;
 }
 
+/// A method that is named for a search which only the direct one has gets a note.
+static void noteDirectSearch(Finding &finding, const Engine *method, const EngineTable &engines) {
+  if (method && method != &engines.direct())
+    finding.notes.push_back(method->refusal(createStringError("it does not know of bounds and spurious wakeups")));
+}
+
 Finding Checker::decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
-  Finding finding =
-      decide(taskFor(question, std::move(aim), &system.network), methodFor(system, question, *options.engines));
-  if (auto *search = std::get_if<AcceptanceSearch>(&finding.found))
-    search->reachesError &= !system.threads.failsOnlyAtBound;
-  if (auto *search = std::get_if<SafetySearch>(&finding.found); search && system.threads.failsOnlyAtBound)
-    search->error.reset();
+  const Engine *method = methodFor(system, question, *options.engines);
+  const auto *formula = std::get_if<FormulaAim>(&aim);
+  if (!formula || !needsEndComponents(formula->question))
+    return decide(taskFor(question, std::move(aim), &system.network), method);
+  Finding finding = decide(taskFor(question, std::move(aim), &system.network), &options.engines->direct());
+  noteDirectSearch(finding, method, *options.engines);
+  return finding;
+}
+
+Finding Checker::decideProgress(const LiveSystem &system, const Task &task, const Engine *method) const {
+  if (!system.threads.changesTerminalSets())
+    return decide(task, method);
+  ProgressSearch search = searchStarvation(system.network, system.threads, std::get<ProgressAim>(task.aim),
+                                           lowering.theBudget(), {task.maxStates, task.jobs});
+  Budget::Limit limit = search.limit;
+  Finding finding{.found = std::move(search), .limit = limit, .engine = &options.engines->direct()};
+  noteDirectSearch(finding, method, *options.engines);
   return finding;
 }
 
@@ -121,7 +138,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   bool hasDeadlock = faults && faults->deadlock;
   LiveSystem seen = watched(whole, lowering.language());
   const Network &network = seen.network;
-  Alphabet occurring = network.visibleAlphabet();
+  Alphabet occurring = seen.actions();
   std::vector<ProgressRequirement> requirements =
       requirementsOf(tests, occurring, lowering.channelsOf(question.system));
   for (const ProgressTest *test : tests)
@@ -152,9 +169,11 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   Finding finding =
       isDecided ? Finding{.found = violatedBy(std::get<SafetySearch>(known->about(true).found), requirements.size()),
                           .engine = known->about(true).engine}
-                : decide(task, method);
-  auto &search = std::get<ProgressSearch>(finding.found);
-  search.reachesError &= !seen.threads.failsOnlyAtBound;
+                : decideProgress(seen, task, method);
+  const auto &search = std::get<ProgressSearch>(finding.found);
+  bool isVacuous = options.review && search.alwaysPassesBound && !search.reachesError;
+  if (tests.empty() && isVacuous && !requirements.front().labels.empty())
+    return results.back().notes.push_back("progress of every action was not checked: " + passesBound(system));
   if (tests.empty() && !isExplored && search.limit != Budget::Limit::None)
     return results.back().notes.push_back("progress of every action was not checked: the product was not explored");
   std::vector<LabelId> named;
@@ -180,7 +199,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     if (isDecided)
       result.reason = "because of the deadlock";
     if (options.certify && result.verdict != Verdict::Unknown) {
-      ProgressClaim claim{requirements[i], {}, {}, seen.threads.failsOnlyAtBound};
+      ProgressClaim claim{requirements[i], {}, {}, &seen.threads};
       for (uint32_t set : search.violations[i].sets)
         claim.sets.push_back(&search.sets[set]);
       if (claim.sets.empty() || (!isDecided && finding.engine == direct))
@@ -194,6 +213,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
           result,
           SourceCertifier(*data, question, lowering, options).certifyProgress(result, requirements[i], occurring));
     seen.qualifyCertificate(result);
+    if (isVacuous && !tests.empty())
+      result.setVacuous(passesBound(system));
     if (options.review && question.aim)
       review->reviewProgress(result, named, occurring);
     if (options.review && !tests.empty() && result.verdict == Verdict::Holds && !result.vacuous &&
@@ -321,13 +342,23 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
   return false;
 }
 
+/// Only a graph tells which steps are cut by a bound, and which are spurious wakeups.
+static bool needsGraphForFairChoice(const Question &question, const Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  return data && (data->hasBound() || any_of(data->leaves, [](const SystemLeaf &leaf) {
+                    return leaf.component && leaf.component->sleeps;
+                  }));
+}
+
 /// The network of the parts where that can answer the question, and otherwise the graph.
 static Lowered<LiveSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
                                             const std::vector<ir::ExprRef> &conditions,
                                             function_ref<Lowered<Network>()> parts, Lowering &lowering,
                                             const CheckOptions &options) {
   bool hasData = lowering.theModel().hasData(asked.system), isWeak = asked.meaning.fair == Choice::Weak;
-  if (hasData && (isWeak || !conditions.empty() || !takesParts(asked, lowering, options)))
+  bool needsRoles = hasData && asked.meaning.fair == Choice::Fair && needsGraphForFairChoice(asked, lowering) &&
+                    !FormulaOverSteps(lowering.theModel(), formula).isSafety();
+  if (hasData && (isWeak || needsRoles || !conditions.empty() || !takesParts(asked, lowering, options)))
     return graphForFormula(asked, formula, conditions, lowering, options);
   Lowered<Network> network = parts();
   if (!network)
@@ -496,7 +527,9 @@ static bool violatesAll(const LiveSystem &part, ArrayRef<const ProgressTest *> t
     for (LabelId label : concat<const LabelId>(requirement.condition, requirement.labels))
       if (!occurring.contains(label))
         return false;
-  ProgressSearch search = searchProgress(part.network, requirements, lowering.theBudget());
+  ProgressSearch search = part.threads.changesTerminalSets()
+                              ? searchStarvation(part.network, part.threads, requirements, lowering.theBudget())
+                              : searchProgress(part.network, requirements, lowering.theBudget());
   return !tests.empty() && search.limit == Budget::Limit::None &&
          all_of(search.violations, [](const ProgressSearch::Violations &found) { return found.count != 0; });
 }
@@ -518,7 +551,7 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   if (!tests.empty() && refusesUnfair(question, question.property, lowering))
     return;
   auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
-  Lowered<LiveSystem> system = takesParts(question, lowering, options)
+  Lowered<LiveSystem> system = !needsGraphForFairChoice(question, lowering) && takesParts(question, lowering, options)
                                    ? liveSystemOf(parts())
                                    : graphFor(question, {}, lowering, options, isViolated);
   system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
@@ -534,7 +567,8 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   std::string byTypes = whyInfinite(data);
   bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
   std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
-  bool isFinite = obstacle.empty(), hasParts = known || (isFinite && takesParts(question, lowering, options));
+  bool isFinite = obstacle.empty(), needsGraph = needsGraphForFairChoice(question, lowering);
+  bool hasParts = !needsGraph && (known || (isFinite && takesParts(question, lowering, options)));
   bool wantsWarning = byTypes.empty() && options.review && deadlock == Verdict::Holds && !isUnsafe;
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
@@ -546,7 +580,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
         hasParts || model.progressTests.empty())
       view.maxStates = std::max(PatientStates, StatesOfMergedState * visited);
     Question unasked = question;
-    if (hasParts)
+    if (hasParts || known)
       unasked.method = {};
     graph = graphFor(unasked, view, lowering, options);
   }
@@ -558,7 +592,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
 
   Finding explored{SafetySearch()};
   explored.engine = &options.engines->direct();
-  if (known)
+  if (known && hasParts)
     explored = *known;
   else if (isUnsafe)
     std::get<SafetySearch>(explored.found).error.emplace();
@@ -609,7 +643,9 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
     else if (isSettled && !isSafety(model, *assertion.formula))
       addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
     else
-      checkFormula(question, assertion, [&] { return system->network; });
+      checkFormula(question, assertion, [&]() -> Lowered<Network> {
+        return system && !system->graph ? Lowered<Network>(system->network) : lowering.networkNamed(question.system);
+      });
   };
   std::vector<const ProgressTest *> tests;
   for (const ProgressTest &test : model.progressTests)

@@ -2,6 +2,8 @@
 
 #include "tenon/Check/Goals/SearchEngines.h"
 
+#include "TruncatedRuns.h"
+
 #include "tenon/Check/Goals/FormulaTranslator.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
@@ -178,10 +180,17 @@ std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula) {
   return conjuncts;
 }
 
+bool needsEndComponents(const FormulaQuestion &question) {
+  return question.choice == Choice::Fair && !question.byPrefix && question.threads &&
+         question.threads->hasSpuriousSteps();
+}
+
 static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &violations,
                                         const FormulaQuestion &question, const LivenessOptions &options,
                                         const Budget &budget) {
   network.observer = {"", std::make_shared<const Lts>(violations.lts), question.choice != Choice::Arbitrary};
+  if (needsEndComponents(question))
+    return searchEndComponent(network, violations.accepting, *question.threads, budget, options);
   return question.choice == Choice::Weak
              ? searchFairCycle(network, violations.accepting, *question.threads, budget, options)
              : searchAcceptance(network, violations.accepting, question.choice, budget, options);
@@ -244,8 +253,8 @@ std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network
   return false;
 }
 
-Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
-                      function_ref<Finding(FormulaAim)> search) {
+static Finding translateAndSearch(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                                  function_ref<Finding(FormulaAim)> search) {
   FormulaTranslator translator(network, question.model, question.formula, budget);
   FormulaAim aim{question};
   if (question.byPrefix) {
@@ -263,6 +272,20 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
   Finding finding = search(aim);
   if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
     run = withoutRests(*run);
+  return finding;
+}
+
+Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
+                      function_ref<Finding(FormulaAim)> search) {
+  if (!question.threads || !question.threads->beyond)
+    return translateAndSearch(network, question, budget, search);
+  Alphabet occurring = network.visibleAlphabet();
+  TruncatedFormula truncated(question.model, question.formula, *question.threads->beyond, occurring);
+  bool byPrefix = question.byPrefix && isSafety(question.model, truncated.formula(), &occurring);
+  Finding finding = translateAndSearch(
+      network, {question.model, truncated.formula(), question.choice, byPrefix, question.threads}, budget, search);
+  if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
+    run = truncated.withinBound(std::move(*run));
   return finding;
 }
 

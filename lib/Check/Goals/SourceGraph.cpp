@@ -4,6 +4,7 @@
 #include "SourceCertificate.h"
 #include "SourceInput.h"
 
+#include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Reference/Progress.h"
 #include "tenon/Lower/FormulaLabels.h"
 #include "tenon/Lower/SystemGraph.h"
@@ -33,6 +34,8 @@ public:
   /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With `restsAtCrashes`, a
   /// run may stay where nothing but crashes and unfair steps can happen.
   SystemGraph build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes);
+
+  std::vector<StateId> order; ///< After build(), this has the interpreter's number for each state of the graph.
 
 private:
   /// A state that only chooses a value stands for those that it leads to.
@@ -77,9 +80,12 @@ LabelId SourceGraphBuilder::changeOf(LabelId plain, const BitVector &started, co
 
 LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector &before, const BitVector &after) {
   LabelId seen = step.isHidden || step.label.empty() ? LabelTable::Tau : labelOfWords(step.label, labels);
+  if (step.isCut)
+    seen = graph.threads.beyond.emplace(labels.variant(LabelTable::Tau, 0, "sourceBeyond"));
   if (before != after)
     seen = changeOf(seen, BitVector(after).reset(before), BitVector(before).reset(after));
-  std::vector<uint32_t> key{seen, uint32_t{step.isCrash}, static_cast<uint32_t>(step.movers.size())};
+  std::vector<uint32_t> key{seen, uint32_t{step.isCrash}, uint32_t{step.isSpurious},
+                            static_cast<uint32_t>(step.movers.size())};
   append_range(key, concat<const uint32_t>(step.movers, step.actors));
   append_range(key, step.unfair);
   key.push_back(step.unfair.size());
@@ -101,6 +107,8 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   };
   graph.network.seenAs[rule] = seen;
   graph.threads.byRule[rule] = {setOf(step.movers), setOf(step.movers), setOf(step.actors), step.isCrash};
+  graph.threads.byRule[rule].isSpurious = step.isSpurious;
+  graph.threads.byRule[rule].isCut = step.isCut;
   if (isWeak && !step.unfair.empty()) {
     graph.threads.byRule[rule].due.reset();
     graph.threads.byRule[rule].moves.reset(setOf(step.unfair));
@@ -122,13 +130,8 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
     return step.isCrash || !step.unfair.empty() ||
            (!step.selfRuled.empty() && (step.duties.empty() || !step.changesState));
   };
-  graph.threads.failsOnlyAtBound = none_of(states, [](const reference::Expansion &state) {
-    return any_of(state.steps, [](const reference::Step &step) { return step.target == ErrorState; });
-  });
-  for (reference::Expansion &state : states)
-    append_range(state.steps, state.cutSteps);
   builder.reserveStates(states.size());
-  StateId start = builder.addState(), harmless = builder.addState();
+  StateId start = builder.addState(), harmless = builder.addState(), beyond = builder.addState();
   // A formula takes what is outside of the alphabet for a constant.
   for (LabelId label : occurring.labels())
     if (!labels.isTagged(label))
@@ -146,14 +149,21 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
       for (StateId to : chosenFrom(step.target))
         builder.add(from, ruleOf(step, state.conditions, to == ErrorState ? state.conditions : states[to].conditions),
                     to == ErrorState && errorIsHarmless ? harmless : to);
-    if (state.steps.empty() && !state.mayBeDeadlock)
+    for (const reference::Step &step : state.cutSteps)
+      builder.add(from, ruleOf(step, nothing, nothing), beyond);
+    bool hasSteps = !state.steps.empty() || !state.cutSteps.empty();
+    if (!hasSteps && !state.mayBeDeadlock)
       builder.setIdle(from);
-    if (restsAtCrashes && !state.steps.empty() && all_of(state.steps, isOptional))
+    if (restsAtCrashes && hasSteps && all_of(state.steps, isOptional) && all_of(state.cutSteps, isOptional))
       builder.add(from, ruleOf({}, nothing, nothing), from);
     resting.push_back(state.resting);
   }
+  if (graph.threads.beyond) {
+    reference::Step loop;
+    loop.isCut = true;
+    builder.add(beyond, ruleOf(loop, nothing, nothing), beyond);
+  }
   bool beginsSilently = conditions != 0 || !states.front().choices.empty();
-  std::vector<StateId> order;
   Lts whole = builder.build("source", LtsBuilder::Keep::All).reachableFrom(beginsSilently ? start : 0, order);
   graph.network.table = occurring.table();
   graph.network.components.push_back({"source", std::make_shared<const Lts>(std::move(whole))});
@@ -161,8 +171,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
   graph.threads.strong.resize(leaves + duties.size());
   for (const auto &[duty, number] : duties)
     graph.threads.strong[number] = duty.statement->isStrong;
-  graph.threads.mayRest = [resting = std::move(resting), order = std::move(order)](uint32_t thread,
-                                                                                   ArrayRef<StateId> now) {
+  graph.threads.mayRest = [resting = std::move(resting), order = order](uint32_t thread, ArrayRef<StateId> now) {
     return order[now.front()] >= resting.size() || resting[order[now.front()]][thread];
   };
   return std::move(graph);
@@ -202,9 +211,15 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
   bool beginsWithChoice = conditionCount == 0 && !states.front().choices.empty();
-  SystemGraph graph = SourceGraphBuilder(std::move(states), source->leafCount(), occurring)
-                          .build(conditionCount, errorIsHarmless, restsAtCrashes);
+  SourceGraphBuilder builder(std::move(states), source->leafCount(), occurring);
+  SystemGraph graph = builder.build(conditionCount, errorIsHarmless, restsAtCrashes);
   ChannelValues values = messagesIn(graph, *source);
+  graph.threads.freedBeyond = [interpreter = std::shared_ptr<reference::System>(std::move(source)),
+                               order = std::move(builder.order)](StateId s, const BitVector &waiting,
+                                                                 const Budget &budget) {
+    constexpr size_t FewStates = 1000;
+    return reference::freedBeyondBound(*interpreter, order[s], waiting, std::max(order.size(), FewStates), budget);
+  };
   return Graph{std::move(graph), isExact, std::move(values), beginsWithChoice};
 }
 
@@ -234,8 +249,7 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
     const auto &[condition, labels] = tests.front();
     asked = {condition.has_value(), condition ? labelsOf(*condition) : std::vector<LabelId>(), labelsOf(labels)};
   }
-  return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0, graph->threads.failsOnlyAtBound},
-                                               lowering.theBudget()));
+  return agrees(answer, tenon::certifyProgress(graph->network, {asked, {}, 0, &graph->threads}, lowering.theBudget()));
 }
 
 std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
@@ -243,8 +257,16 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
     return false;
   Alphabet none(lowering.theModel().labels, {});
   std::optional<Graph> graph = graphOf(answer, none);
-  return graph ? agrees(answer, tenon::certifyStuck(graph->network, graph->threads, {}, lowering.theBudget()))
-               : std::nullopt;
+  if (!graph)
+    return std::nullopt;
+  // The interpreter sees only some runs beyond a bound. So it can show that a thread is freed there, but not that it is
+  // not.
+  ThreadRoles threads = graph->threads;
+  threads.freedBeyond = [&](StateId s, const BitVector &waiting, const Budget &budget) {
+    std::optional<BitVector> freed = graph->threads.freedBeyond(s, waiting, budget);
+    return freed == waiting ? freed : std::nullopt;
+  };
+  return agrees(answer, tenon::certifyStuck(graph->network, threads, {}, lowering.theBudget()));
 }
 
 namespace {
@@ -349,7 +371,9 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
   TemporalFormula formula = graph->beginsWithChoice ? afterInitialChoice(*over.formula) : *over.formula;
   FormulaQuestion asked{over.model, formula, question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
-  return isRight == false && !graph->isExact ? std::nullopt : isRight;
+  // The certifier does not try the runs on which only some spurious wakeups go on.
+  bool mayMissRun = answer.verdict == Verdict::Violated && needsEndComponents(asked);
+  return isRight == false && (!graph->isExact || mayMissRun) ? std::nullopt : isRight;
 }
 
 } // namespace tenon

@@ -40,7 +40,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   result.verdict = search.found ? Verdict::Violated : Verdict::Holds;
   if (search.found)
     system->tidy(result.counterexample.emplace(system->runAlong(*search.found, search.stuck)));
-  else if (search.reachesError && !system->threads.failsOnlyAtBound)
+  else if (search.reachesError)
     result.reason = EndsInError;
   if (options.certify)
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));

@@ -330,7 +330,7 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   file().isPartial |= domain.size() > MaxWays;
   for (uint32_t i = std::min<uint32_t>(domain.size(), MaxWays); i-- > 0;) {
     Datum flag = domain.has(i);
-    bool isMember = hasFailed || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
+    bool isMember = hasFailed || failsLate || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
     if (isMember || hasMarks)
       branchOff(index, domain[i], isMember);
   }

@@ -157,6 +157,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     // that reads has had its step.
     if (hasFailed)
       status = Status::Done;
+    hasBadArgument = failsLate;
     isOver |= hasAccessed;
     if (hasAccessed)
       rounds.clear();

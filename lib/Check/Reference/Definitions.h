@@ -164,9 +164,11 @@ public:
   std::shared_ptr<Variables> shared; ///< The shared variables as they start.
   std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
   std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
-  size_t depth = 0;       ///< So many definitions are being written out within each other.
-  bool isPartial = false; ///< A step from the state at hand has too many ways, and some were left out.
-  bool hasBound = false;  ///< The system has a bound, so ranges are tested at the end of a step.
+  size_t depth = 0;                ///< So many definitions are being written out within each other.
+  bool isPartial = false;          ///< A step from the state at hand has too many ways, and some were left out.
+  bool hasBound = false;           ///< The system has a bound, so a step goes on when a value has left its range.
+  llvm::StringSet<> namedByBounds; ///< The names in the bounds of the system, and in the functions that they call.
+  bool isBeyondBound = false;      ///< The bound cuts no step, and numbers may leave their ranges.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< What stands outside of all components sees only this.
   /// The statements that have run for the value of a constant, by their beginnings.

@@ -171,7 +171,8 @@ private:
             failsLate,
             machine.isSelfRuled,
             std::move(machine.duties),
-            std::move(machine.accesses)};
+            std::move(machine.accesses),
+            machine.isSpurious};
   }
 
   Outcomes outcomesOf(Ways ways) {

@@ -38,6 +38,7 @@ struct Outcome {
   bool failsLate = false, isSelfRuled = false; ///< As in Machine.
   std::vector<Duty> duties = {};
   std::vector<Access> accesses = {};
+  bool isSpurious = false;
 };
 
 struct Outcomes {

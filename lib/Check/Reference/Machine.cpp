@@ -227,10 +227,11 @@ bool Machine::holds(const Datum &condition) {
   return choose(2) == 0;
 }
 
-/// The step is impossible unless the condition holds. One that has failed waits for nothing but its partner.
+/// The step is impossible unless the condition holds. One that has failed, or that fails unless it is cut,
+/// waits for nothing but its partner.
 bool Machine::waitsUntil(const Datum &condition) {
   hasGuessed |= condition.kind == Datum::Kind::Undefined;
-  if (hasFailed || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
+  if (hasFailed || failsLate || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
     return true;
   found->isBlocked = true;
   status = Status::Blocked;
@@ -319,7 +320,11 @@ void Machine::useMarks() {
 std::optional<Datum> Machine::communicate(Communication wanted) {
   if (received)
     return std::exchange(received, std::nullopt);
-  if (beginsAccess()) {
+  // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait."
+  if (hasBadArgument && !thread.frames.back().asStatement<ast::AtomicStatement>()) {
+    hasFailed = true;
+    status = Status::Done;
+  } else if (beginsAccess()) {
     communication = std::move(wanted);
     status = Status::Waiting;
   }

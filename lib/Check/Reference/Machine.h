@@ -128,10 +128,12 @@ public:
   std::vector<Duty> duties;
   std::vector<Access> accesses; ///< With `notesAccesses`, those of the step so far.
   /// Under a bound, a step goes on when a value has left its range. One that `failsLate` goes to ERROR unless the bound
-  /// leaves it out.
+  /// cuts it.
   bool hasOverflown = false, failsLate = false;
   /// Whether a variable is still outside of its range.
   bool isOutOfRange() const;
+  bool hasBadArgument = false; ///< A value has left its range in front of a function whose statements are steps.
+  bool isSpurious = false;     ///< The step ends a wait without a signal.
 
 private:
   enum class Status { Running, Done, Waiting, Blocked };

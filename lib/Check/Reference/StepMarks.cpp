@@ -100,7 +100,7 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
   frame.values.empty() ? evaluate(*e.arguments.front(), frame.expected) : yield(Datum(frame.values.front()));
 }
 
-/// "In a system with a bound, ranges are tested at the end of a step." That is not so within an expression.
+/// "A step that the bound cuts is no ERROR, even if a value has left its range." That is not so within an expression.
 bool Machine::defersRanges() const {
   return file().hasBound && instance->component && !outer && !isBlind && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
@@ -110,15 +110,17 @@ static bool isPlainType(const Type &type) {
   return type.shape == Type::Shape::Plain && all_of(make_pointee_range(type.parts), isPlainType);
 }
 
-/// "Within a step, a shared variable or one at the top of a component can leave its range and come back."
+/// "Within a step, a variable that a bound reads can leave its range and come back."
 bool Machine::mayComeBack(const Place &place) const {
-  return isPlainType(*place.cell.type) &&
+  return isPlainType(*place.cell.type) && file().namedByBounds.contains(place.cell.name->name) &&
          (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
 }
 
 /// A value that does not fit, with this type all the same.
 Datum Machine::overflown(const Datum &value, const Type &type) {
-  hasOverflown = failsLate = true;
+  // A container that has no room cannot go on even beyond the bound.
+  if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
+    hasOverflown = failsLate = true;
   if (!type.isCompound())
     return Datum::ofNumber(value.number, type);
   if (type.shape != Type::Shape::Plain || type.setOf)

@@ -73,7 +73,9 @@ private:
     // "If no channel or provider has the index that comes out, the component goes to ERROR."
     if (!offer.label || (offer.kind != Kind::Action && none_of(ports, std::mem_fn(&Port::channel))))
       return failAlone(party, /*isDoubtful=*/!offer.label);
-    assert(!ports.empty() && "the alphabet has every action");
+    // The alphabet has every action, unless an index has left its range under a bound.
+    if (ports.empty())
+      return failLate(party);
     for (const Member *port : ports) {
       if (port->role != roleOf(offer))
         continue;
@@ -102,11 +104,20 @@ private:
     return offer.kind == Kind::Action ? Port::Role::Joins : Port::Role::Reads;
   }
 
+  void failLate(const Party &party) {
+    size_t before = found.all.size();
+    step.complete({}, {party}, {});
+    for (Meeting &meeting : drop_begin(found.all, before))
+      meeting.parts.front().outcome.failsLate = true;
+  }
+
   void failAlone(const Party &party, bool isDoubtful) {
     std::vector<Outcome> outcomes = step.finish(party, nullptr);
     Outcome failed{ErrorState, /*hasFailed=*/true, isDoubtful};
-    if (!outcomes.empty())
+    if (!outcomes.empty()) {
       failed.ran = outcomes.front().ran;
+      failed.isDoubtful |= outcomes.front().failsLate;
+    }
     found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.empty()});
   }
 

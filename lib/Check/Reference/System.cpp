@@ -9,6 +9,8 @@
 #include "Rest.h"
 #include "Steps.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 using namespace llvm;
 
 namespace tenon::reference {
@@ -62,6 +64,10 @@ public:
   size_t leafCount() const override { return system.parts.size(); }
   size_t size() const override { return rows.size(); }
   Expansion expand(State state, std::optional<ArrayRef<Rational>> inputs) override;
+  Expansion expandBeyondBound(State state) override {
+    SaveAndRestore beyond(file.isBeyondBound, true);
+    return expand(state, std::nullopt);
+  }
   void forEachValue(State state, function_ref<void(const Slot &, const Rational &)> visit) override;
   std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal, ArrayRef<Datum> like) override;
 
@@ -192,6 +198,22 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   return threadLeaf(std::move(instance), uses.hasAccept, store);
 }
 
+static void addNamesIn(ast::Node root, Definitions &file) {
+  ast::walk(root, [&](ast::Node node) {
+    if (const auto *name = node.as<ast::NameExpr>())
+      file.namedByBounds.insert(name->name);
+    if (const auto *path = node.as<ast::PathExpr>()) {
+      file.namedByBounds.insert(path->root.name);
+      for (const ast::PathStep &step : path->steps)
+        file.namedByBounds.insert(step.name.name);
+    }
+    if (const auto *call = node.as<ast::CallExpr>(); call && file.namedByBounds.insert(call->callee.name).second)
+      if (const ast::Definition *function = file.find<ast::FunctionDefinition>(call->callee.name))
+        addNamesIn(function, file);
+    return true;
+  });
+}
+
 Error Interpreter::begin() {
   for (uint32_t position = 0; position < watcherPosition && file.goesOn(); ++position)
     leaves.push_back(leafOf(position));
@@ -202,6 +224,9 @@ Error Interpreter::begin() {
   for (const Condition &condition : options.conditions)
     conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
   file.hasBound = any_of(options.restrictions, std::mem_fn(&ast::RestrictionDefinition::isBound));
+  for (const ast::RestrictionDefinition *one : options.restrictions)
+    if (one->isBound)
+      addNamesIn(one->condition, file);
   scene = {file.shared, &present, options.notesStatements, options.findsRaces};
   Row row;
   for (const std::unique_ptr<Leaf> &leaf : leaves) {
@@ -435,6 +460,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.leaves.push_back(leaf);
     step.isDoubtful |= outcome.isDoubtful;
     step.isCrash |= outcome.isCrash;
+    step.isSpurious |= outcome.isSpurious;
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
     if (outcome.isSelfRuled)
@@ -496,9 +522,9 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   step.changesState = next != now;
   bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
   // "A step after which e is false is left out, before ranges are tested."
-  if (!isError && !isAllowed(next, /*isInitial=*/false, missing)) {
+  if (!isError && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
     step.name = step.label = {};
-    step.target = ErrorState;
+    step.isCut = true;
     return expansion.cutSteps.push_back(std::move(step));
   }
   for (const auto &[leaf, offer, outcome] : meeting.parts)

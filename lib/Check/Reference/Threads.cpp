@@ -142,6 +142,7 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   if (!waitsUntil(frame.count == Sleeping ? woken
                                           : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))
     return false;
+  isSpurious = frame.count == Releasing && !sleeps;
   if (frame.count == Sleeping)
     woken = combined(Op::Subtract, woken, one);
   else

@@ -69,14 +69,19 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
 }
 
 bool HeldFormula::isBounded() const {
-  return question.threads && question.threads->failsOnlyAtBound;
+  return question.threads && question.threads->beyond;
 }
 
 bool HeldFormula::hasNoRun() const {
   if ((question.choice != Choice::Arbitrary && !isBounded()) || question.byPrefix)
     return false;
+  // Each run that counts violates this.
   TemporalFormula never;
   never.op = TemporalFormula::Op::False;
+  if (isBounded()) {
+    TemporalFormula passes{TemporalFormula::Op::Action, {*question.threads->beyond}, 0, nullptr, nullptr};
+    never = {TemporalFormula::Op::Eventually, {}, 0, std::make_shared<const TemporalFormula>(passes), nullptr};
+  }
   return isViolated({question.model, never, question.choice, /*byPrefix=*/false, question.threads}) == false;
 }
 

@@ -27,7 +27,7 @@ struct HeldFormula {
   /// The actions that the system lacks, if the formula holds only because of that: it would hold whatever the system
   /// did with its own actions, or it fails with the actions that the system has in their place. Otherwise none.
   std::vector<LabelId> absentCauses(const SystemActions &actions) const;
-  /// Whether the runs that pass a `bound` are left out.
+  /// Whether some runs pass a `bound`.
   bool isBounded() const;
   /// Whether only infinite runs count, or only those within a bound, and the system has none.
   bool hasNoRun() const;

@@ -185,8 +185,8 @@ std::string Review::whyBlind(const CheckedFormula &checked, const Finding &findi
   const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
   if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
     return actions.describeUnseen(checked.assertion.name.text.str(), absent);
-  if (held.isBounded() && formula.choice != Choice::Arbitrary)
-    return finding.engine && held.hasNoRun() ? "every fair run of " + asked.system + " passes the bound" : "";
+  if (held.isBounded())
+    return finding.engine && held.hasNoRun() ? passesBound(asked.system) : "";
   return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
                                                  " has none; `fair weak` also counts the runs that end"
                                            : "";

@@ -23,7 +23,8 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   key.append({isEager ? "e" : "-", changesReader ? "c" : "-"});
   for (PackedCode::Root value : step.message)
     machine.spell(value, key);
-  bool changesState = !step.duties.empty() && (step.fails || !std::equal(state, state + words, after));
+  bool changesState =
+      !step.duties.empty() && (step.fails || step.source.isCut || !std::equal(state, state + words, after));
   std::vector<std::string> dutyValues;
   for (ArrayRef<PackedCode::Root> values : changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
     size_t first = (key += '/').size();

@@ -161,8 +161,9 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
   if (system.monitor)
     for (ProgramTransition &transition : system.monitor->program.transitions)
       transition.breach = overSteps.expanded(transition.breach);
-  system.bound = overSteps.expanded(system.bound);
-  return overSteps.failure;
+  if (overSteps.failure || !system.bound)
+    return overSteps.failure;
+  return expandBinders(system.bound, withoutRanges(system.variables), *system.terms, budget, options);
 }
 
 namespace {

@@ -37,6 +37,12 @@ std::vector<ProgramVariable> twoRowsOf(ArrayRef<ProgramVariable> variables) {
   return all;
 }
 
+std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variables) {
+  for (ProgramVariable &variable : variables)
+    variable.low = variable.high = std::nullopt;
+  return variables;
+}
+
 namespace {
 
 /// Reads the elements of arrays through the stores into them, so that no engine has to build these arrays.

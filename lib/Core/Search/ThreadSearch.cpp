@@ -3,7 +3,7 @@
 #include "tenon/Core/Search/ThreadSearch.h"
 #include "tenon/Support/StrongComponents.h"
 
-#include "ComponentSearch.h"
+#include "ThreadedProduct.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include <map>
@@ -22,6 +22,10 @@ static LtsRef withSilentRule(const Lts &lts, LabelId rule) {
     for (const Transition &t : lts.successors(s))
       builder.add(s, t.action == TauAction ? rule : lts.alphabet().label(t.action), t.target);
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
+}
+
+bool ThreadRoles::hasSpuriousSteps() const {
+  return any_of(make_second_range(byRule), std::mem_fn(&Role::isSpurious));
 }
 
 ThreadRoles separateThreads(Network &network, function_ref<bool(const Component &)> onlyWatches) {
@@ -57,105 +61,6 @@ ThreadRoles separateThreads(Network &network, function_ref<bool(const Component 
 }
 
 namespace {
-
-/// What both searches have: the product with its strongly connected components, and the roles of its actions.
-class ThreadedProduct {
-public:
-  ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)
-      : product(network), threads(roles), budget(limits), options(how), states(product, limits, how),
-        components(states, limits), paths(states, limits), everybody(roles.names.size(), true) {
-    for (Action action = 0; action <= product.alphabet().size(); ++action)
-      byAction.push_back(&roleOf(product.alphabet().label(action)));
-  }
-
-  bool grown(const detail::ComponentView &) const { return false; }
-
-protected:
-  using Entry = detail::PathSearch<0>::Entry;
-
-  const ThreadRoles::Role &roleOf(LabelId rule) const {
-    auto found = threads.byRule.find(rule);
-    return found == threads.byRule.end() ? nobodys : found->second;
-  }
-  template <typename Visitor, typename Result> void visitComponents(Visitor &visitor, Result &result) {
-    Budget::Limit reached = components.run(visitor, options);
-    limit = reached == Budget::Limit::None ? limit : reached;
-    result.reachesError = components.reachesError();
-    result.statistics = components.statistics();
-    components.releaseStacks();
-  }
-  /// Asks the budget now and then.
-  bool mayGoOn() {
-    if (++calls % 4096 == 0 && limit == Budget::Limit::None)
-      limit = budget.exceeded();
-    return limit == Budget::Limit::None;
-  }
-  /// The transitions of a state that the search has expanded before.
-  ArrayRef<Transition> successorsOf(StateId s) {
-    if (states.expand(s))
-      return states.successors();
-    limit = Budget::Limit::Memory;
-    return {};
-  }
-  StateId goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps, bool mayStay = true);
-  Lasso lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt);
-
-  detail::Product product;
-  const ThreadRoles &threads;
-  const Budget &budget;
-  const LivenessOptions &options;
-  detail::NumberedProduct<0> states;
-  detail::ComponentSearch<0> components;
-  detail::PathSearch<0> paths;
-  const BitVector everybody;
-  const ThreadRoles::Role nobodys{};
-  std::vector<const ThreadRoles::Role *> byAction;
-  Budget::Limit limit = Budget::Limit::None;
-  uint64_t calls = 0;
-};
-
-/// Appends a shortest path to a goal, and returns that.
-StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
-                              bool mayStay) {
-  if (limit != Budget::Limit::None || (mayStay && isGoal(from)))
-    return from;
-  StateId last = from;
-  Budget::Limit reached = paths.run(from, [&](StateId s) { return isGoal(last = s) ? Entry::Stop : Entry::Visit; });
-  if (reached != Budget::Limit::None)
-    limit = reached;
-  else
-    append_range(steps, paths.pathTo(paths.last()));
-  return last;
-}
-
-/// A cycle within the component of `start` on which each `open` thread moves or is not due. Its prefix is left empty.
-Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
-  auto isInside = [&](StateId s) {
-    return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);
-  };
-  Lasso run{{}, {}, states.componentStates(start)};
-  StateId at = start;
-  while ((open &= dueAt(at)).any() && limit == Budget::Limit::None) {
-    std::optional<Transition> move;
-    auto serves = [&](StateId s) {
-      if (!isInside(s) || open.test(dueAt(s)))
-        return isInside(s);
-      for (const Transition &t : successorsOf(s))
-        if (!move && isInside(t.target) && byAction[t.action]->moves.anyCommon(open))
-          move = t;
-      return move.has_value();
-    };
-    at = goTo(at, serves, run.cycle);
-    if (move) {
-      run.cycle.push_back(states.step(at, move->action, move->target));
-      open.reset(byAction[move->action]->moves);
-      at = move->target;
-    }
-  }
-  goTo(
-      at, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/!run.cycle.empty());
-  return run;
-}
 
 //===----------------------------------------------------------------------===//
 // Weak fairness
@@ -313,9 +218,33 @@ private:
   struct Found {
     BitVector stuck, spinning;
   };
+  void excuseAtBound(ArrayRef<StateId> members, BitVector &stuck);
+
   std::vector<Found> sets;
   uint64_t completed = 0;
 };
+
+/// Takes out the threads that the steps which are cut in a terminal set could free. All its states lead to each other,
+/// so one of them can be asked for all.
+void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
+  const Lts &lts = *product.network().components.front().lts;
+  std::optional<StateId> first;
+  for (size_t i = 0; i < members.size() && stuck.any() && mayGoOn(); ++i) {
+    StateId own = states.componentStates(members[i]).front();
+    for (const Transition &t : lts.successors(own))
+      if (const ThreadRoles::Role &role = roleOf(lts.alphabet().label(t.action));
+          role.isCut && !role.isCrash && !role.isSpurious) {
+        stuck.reset(role.acts);
+        first = std::min(own, first.value_or(own));
+      }
+  }
+  if (!first || stuck.none() || limit != Budget::Limit::None)
+    return;
+  if (std::optional<BitVector> freed = threads.freedBeyond(*first, stuck, budget))
+    stuck.reset(*freed);
+  else
+    limit = budget.causeOfFailure();
+}
 
 std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &component) {
   constexpr uint64_t StatesForNearest = uint64_t(1) << 17;
@@ -332,6 +261,8 @@ std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &compone
       found.spinning |= byAction[action]->moves;
     });
   }
+  if (threads.beyond)
+    excuseAtBound(component.members, found.stuck);
   if (limit != Budget::Limit::None)
     return std::nullopt;
   if (found.stuck.none())
@@ -367,15 +298,22 @@ AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool>
   return FairCycles(network, accepting, threads, budget, options).run();
 }
 
-/// One more component allows crashes until it silently forbids them for ever. All terminal sets lie behind that step.
+/// One more component allows crashes and spurious wakeups until it silently forbids them for ever. All terminal sets
+/// lie behind that step. It never allows a step that is cut.
 StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
                         const LivenessOptions &options) {
   LtsBuilder calm(network.table);
   calm.reserveStates(2);
-  calm.add(0, LabelTable::Tau, 1);
+  bool hasPhases = false;
   for (const auto &[rule, role] : threads.byRule)
-    if (role.isCrash)
+    if (role.isCut) {
+      calm.addLabel(rule);
+    } else if (role.isCrash || role.isSpurious) {
       calm.add(0, rule, 0);
+      hasPhases = true;
+    }
+  if (hasPhases)
+    calm.add(0, LabelTable::Tau, 1);
   Network phased = network;
   if (auto lts = std::make_shared<const Lts>(calm.build("")); !lts->alphabet().empty())
     phased.components.push_back({"", lts});

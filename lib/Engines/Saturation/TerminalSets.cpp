@@ -172,8 +172,12 @@ ProgressSearch saturateProgress(const Network &network, ArrayRef<ProgressRequire
   }
   meter.settle();
   if (meter.isStopped())
-    return {
-        {}, std::vector<ProgressSearch::Violations>(requirements.size()), false, meter.limit(), statisticsOf(meter)};
+    return {{},
+            std::vector<ProgressSearch::Violations>(requirements.size()),
+            /*reachesError=*/false,
+            /*alwaysPassesBound=*/false,
+            meter.limit(),
+            statisticsOf(meter)};
   return search;
 }
 

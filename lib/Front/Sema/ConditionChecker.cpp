@@ -131,6 +131,7 @@ public:
   }
 
   std::vector<ast::Identifier> sharedUses;
+  bool trustsRanges = true;
 
 private:
   /// ContractScope.h explains the rows of leaves.
@@ -147,7 +148,8 @@ private:
       if (!column.isLocal && column.declared && declaredNameOf(column) == name) {
         std::shared_ptr<ir::Variable> &known = observed[{position, number}];
         if (!known) {
-          known = ir::newVariable(name, *column.declared, ir::Storage::Observed, column.range);
+          known = ir::newVariable(name, trustsRanges ? *column.declared : column.declared->valueType(),
+                                  ir::Storage::Observed, column.range);
           known->number = number;
           known->leaf = position;
         }
@@ -300,6 +302,7 @@ static CheckedCondition checkWithin(const UnboundConstraint &condition, const Sy
   analyzer.scope = condition.scope;
   analyzer.environment = condition.environment;
   ConditionChecker unit(analyzer, diagnostics, &system);
+  unit.trustsRanges = !condition.isBound;
   ExprChecker checker(unit,
                       {.isWithinStep = true, .allowsOld = condition.allowsOld, .allowsHolds = condition.isClause});
   if (condition.hasOwner)

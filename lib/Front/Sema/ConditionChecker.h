@@ -22,6 +22,7 @@ struct UnboundConstraint {
   bool isClause = false; ///< It stands in the brackets of a contract.
   bool hasOwner = false; ///< It sees the variables of the first leaf by their own names.
   std::vector<ast::Identifier> sharedUses = {};
+  bool isBound = false; ///< It is tested before the ranges are, so its variables may be outside of them.
 };
 
 struct CheckedCondition {

@@ -79,6 +79,7 @@ void Analyzer::defineRestrictions(ArrayRef<const ast::Definition *> definitions)
     scope = Scope();
     environment.clear();
     UnboundConstraint condition = unboundConstraint(*written->condition);
+    condition.isBound = written->isBound;
     if (diagnostics.hasErrors())
       continue;
     bool isUsed = false;

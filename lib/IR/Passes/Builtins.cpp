@@ -153,10 +153,10 @@ ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   Stmt wakes = *atomic(range, {assume(negation(isZero(woken))), addTo(woken, number(-1), range)}, "is woken");
   wakes.endsSleep = true;
   StmtRef sleeps = atomic(range, {release, addTo(asleep, number(1), range)}, "releases the lock, and sleeps");
+  Stmt goesOn = *atomic(range, {release}, "releases the lock, and wakes without a signal");
+  goesOn.isSpurious = true;
   return call.finish(
-      {compound(Kind::Select, range,
-                {block(range, {sleeps, make(std::move(wakes))}),
-                 atomic(range, {release}, "releases the lock, and wakes without a signal")}),
+      {compound(Kind::Select, range, {block(range, {sleeps, make(std::move(wakes))}), make(std::move(goesOn))}),
        atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again")});
 }
 

@@ -392,6 +392,10 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
     return checked(e, elementAt(e, 0, number(0)));
   case Op::In: {
     auto [fits, position] = positionOf(a, b->type.element());
+    // To ask whether a number is in its own range makes sense only where it may not be, as under a bound.
+    if (DataType all = b->type.element(); b->constant && all.is(DataType::Kind::Range) && !a->constant)
+      fits = bothOf(binary(Op::LessEqual, number(all.low()), scalar(a)),
+                    binary(Op::LessEqual, scalar(a), number(all.high())));
     return checked(a, checked(b, bothOf(fits, elementAt(b, 0, position))));
   }
   case Op::Size:

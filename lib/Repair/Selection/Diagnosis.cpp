@@ -167,6 +167,9 @@ private:
           view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
     whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view);
+    // Nobody knows what can still succeed beyond a bound.
+    if (whole && whole->threads.beyond)
+      return false;
     graph = whole ? runSpaceOf(*whole) : nullptr;
     return whole != nullptr;
   }

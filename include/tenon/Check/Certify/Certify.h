@@ -32,7 +32,8 @@ struct ProgressClaim {
   std::vector<const TerminalSet *> sets;
   /// How many sets violate the requirement in all; nullopt: not claimed.
   std::optional<uint64_t> count;
-  bool failsOnlyAtBound = false; ///< As in ThreadRoles.
+  /// Where these change the terminal sets, the claim is about the sets that searchStarvation() describes.
+  const ThreadRoles *threads = nullptr;
 };
 
 /// Checks a claim. It is right if the following holds. The trace of each set leads into a closed, strongly connected
@@ -49,22 +50,23 @@ struct FormulaQuestion {
   Choice choice = Choice::Fair;
   /// Only finite prefixes are asked about, whether or not they go on.
   bool byPrefix = false;
-  const ThreadRoles *threads = nullptr; ///< Choice::Weak needs them.
+  const ThreadRoles *threads = nullptr; ///< Choice::Weak needs them, and so do bounds and spurious wakeups.
 };
 
 /// Checks whether the formula holds. With fair choice it must hold with probability 1, where runs that end go on
 /// silently. With weak fairness it must hold for each run that is fair to all threads, where runs that end go on
 /// silently, too. Otherwise it must hold for every infinite run or, with `byPrefix`, every finite run must have a
-/// continuation that satisfies it. A run into ERROR must satisfy the formula whatever comes after. Returns nullopt if
-/// the network is too large or the budget ended.
+/// continuation that satisfies it. A run into ERROR must satisfy the formula whatever comes after, and one that passes
+/// a bound must not have violated it by then. Under fair choice, spurious wakeups are tried in two ways only: they go
+/// on for ever, or they all cease. Returns nullopt if the network is too large or the budget ended.
 std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 
 /// Checks whether a run belongs to the network and shows that the formula does not hold. Without a cycle: no
 /// continuation whatsoever, with labels that the network has after hiding, satisfies the formula. With a cycle: it
 /// leads back to the configuration where it begins, or nothing is possible there (not with arbitrary choice); with weak
 /// fairness no thread waits throughout it; the run does not satisfy the formula; and with fair choice the formula is
-/// satisfied with probability 0 after the prefix. Returns nullopt if too many configurations can follow, or the budget
-/// ended.
+/// satisfied with probability 0 after the prefix, with all spurious wakeups or with none. Returns nullopt if too many
+/// configurations can follow, if only some spurious wakeups may go on, or if the budget ended.
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget);
 

@@ -92,7 +92,7 @@ private:
   void checkMapping(const Question &question);
 
   // BoundNotes.cpp
-  /// Tells in the results that rest on all states whether the bound of the system has left out a step.
+  /// Tells in the results that rest on all states of a system whether its bound has left out a step.
   void noteBound(const Question &question);
 
   // LabelledRuns.cpp
@@ -141,6 +141,7 @@ private:
                     llvm::function_ref<Lowered<Network>()> parts);
   void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, const Lasso &run) const;
   Finding decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
+  Finding decideProgress(const LiveSystem &system, const Task &task, const Engine *method) const;
   Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
                         size_t number) const;
 

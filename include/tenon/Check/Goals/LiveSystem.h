@@ -20,6 +20,8 @@ struct LiveSystem {
   void separate(const Model &model);
   bool isReduced() const { return graph && graph->isReduced; }
   bool isPart() const { return graph && graph->isPart; }
+  /// The visible labels, without the one of the steps that a bound cuts.
+  Alphabet actions() const;
   /// The run along a lasso of `network`, in the terms of the source. It has as many steps, until tidy() is called.
   /// If `stuck` has threads, it says where these are.
   Run runAlong(Lasso lasso, const llvm::BitVector &stuck = {}) const;
@@ -43,6 +45,9 @@ struct LiveSystem {
 private:
   std::optional<Network> written; ///< This is the network before separate().
 };
+
+/// Why a verdict on the fair runs of a system is vacuous, if none of them stays within its bound.
+std::string passesBound(llvm::StringRef system);
 
 /// The texts of labels in their order, with `tau` first.
 std::vector<std::string> sortedTexts(const LabelTable &table, llvm::ArrayRef<LabelId> labels);

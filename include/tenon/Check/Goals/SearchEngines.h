@@ -43,9 +43,12 @@ llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &mon
 /// reaches. It is nullopt when the budget ends.
 std::optional<bool> noticesOthers(const FormulaQuestion &question, const Network &network, const Budget &budget);
 
+/// Whether the question is one for searchEndComponent(), which only the direct engine has.
+bool needsEndComponents(const FormulaQuestion &question);
+
 /// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
 /// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
-/// limit.
+/// limit. A run that passes a bound violates the formula if it has done so by then, and is reported up to that step.
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 

@@ -13,6 +13,7 @@
 #define TENON_CHECK_REFERENCE_SYSTEM_H
 
 #include "tenon/Check/Reference/Formula.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/Support/Error.h"
@@ -73,6 +74,8 @@ struct Step {
   std::vector<Duty> duties;
   bool changesState = true;
   bool breaksInvariant = false; ///< The property is an invariant with `old`, and does not hold for it.
+  bool isSpurious = false;      ///< It ends a wait without a signal.
+  bool isCut = false;           ///< A bound cuts it. It has no label, and its target means nothing.
 };
 
 /// All that is true of one state.
@@ -80,7 +83,7 @@ struct Expansion {
   /// The state lacks an initial value that matters now. These states have one each, and nothing else below counts.
   std::vector<State> choices;
   std::vector<Step> steps;
-  std::vector<Step> cutSteps; ///< A bound leaves these out. They have no label, and their target is ErrorState.
+  std::vector<Step> cutSteps; ///< A bound leaves these out.
   /// Some value has too many possibilities, and only one of them was taken.
   bool isPartial = false;
   /// There is no step, and that is no proper end. It `mayBeDeadlock` if only the doubts of the manual could excuse it.
@@ -113,6 +116,9 @@ public:
   virtual size_t size() const = 0;
   /// If there are `inputs`, the environment sends nothing but these single values.
   virtual Expansion expand(State state, std::optional<llvm::ArrayRef<Rational>> inputs = std::nullopt) = 0;
+  /// The same as if the system had no bound, and its numbers no ranges. Call it only after all states within the bound
+  /// have been found, because it adds others.
+  virtual Expansion expandBeyondBound(State state) = 0;
   /// Visits the values of the shared variables, of the buffers and of the variables at the top of the components, as
   /// far as they have been chosen.
   virtual void forEachValue(State state, llvm::function_ref<void(const Slot &, const Rational &)> visit) = 0;
@@ -121,6 +127,11 @@ public:
   virtual std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal,
                                           llvm::ArrayRef<Datum> like = {}) = 0;
 };
+
+/// Those of the `waiting` leaves that are seen to act or to rest on a run from this state which may pass the bound, and
+/// has no crash and no spurious wakeup. There may be no end to such runs, so it visits only the nearest `maxStates`.
+llvm::BitVector freedBeyondBound(System &system, State state, const llvm::BitVector &waiting, size_t maxStates,
+                                 const Budget &budget);
 
 } // namespace tenon::reference
 

@@ -172,7 +172,8 @@ struct ProgramAction {
   std::shared_ptr<const MessageType> signature = {};
   std::vector<Term> arguments = {};
   std::vector<StepDuty> duties = {};
-  /// In a system with a bound, this has the tests of ranges. They count only for a step that stays within the bound.
+  /// In a system with a bound, this says that no value leaves its range. Where one does, the conditions above let the
+  /// step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
   std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
 
@@ -233,6 +234,7 @@ struct ProgramTransition {
   /// term is over two rows of the system's variables: those after the step, and then those before it.
   Term breach = nullptr;
   std::vector<std::string> namedAsides = {}; ///< The same by namedTextOf(). It is empty unless that says more.
+  bool isSpurious = false;                   ///< It ends a wait without a signal.
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;
@@ -249,6 +251,7 @@ struct ProgramLocation {
   bool idle = false; ///< Waiting here for ever is fine.
   /// What the steps from here read before they wait, fail or meet a partner.
   std::vector<PlaceAccess> reads = {};
+  uint32_t point = 0; ///< The same location has the same number in all programs that are made of one component.
 };
 
 /// An automaton. Transitions are sorted by `from`, and as written within it.

@@ -29,8 +29,7 @@ enum class ConstraintReading {
 enum class CutSteps : uint8_t {
   Stay,      ///< It changes nothing, and the monitor does not see it. So its state is no deadlock.
   Vanish,    ///< It is no step.
-  Fail,      ///< It goes to ERROR.
-  FailAlone, ///< It goes to ERROR, and the steps that fail by themselves vanish.
+  FailAlone, ///< It takes the place of the failures, which vanish. A search for ERROR then finds out if there is one.
 };
 
 /// All values that some variables can start with together. A row has the elements of one variable after the other.

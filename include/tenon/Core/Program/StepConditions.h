@@ -19,6 +19,8 @@ bool watchesSteps(const ProgramSystem &system);
 std::vector<VariableId> observedVariables(const ProgramSystem &system);
 /// The table that a breach speaks of.
 std::vector<ProgramVariable> twoRowsOf(llvm::ArrayRef<ProgramVariable> variables);
+/// The table that a bound speaks of, because it is tested before the ranges are.
+std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variables);
 
 /// A condition over one or two rows of variables, as one over the variables and inputs before the step.
 Term conditionAfter(Term condition, const SystemStep &step, const ProgramSystem &system);

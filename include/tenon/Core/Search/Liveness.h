@@ -71,6 +71,7 @@ struct ProgressSearch {
   std::vector<TerminalSet> sets;      ///< Those listed for some requirement, shortest, then least trace first.
   std::vector<Violations> violations; ///< For each requirement.
   bool reachesError = false;
+  bool alwaysPassesBound = false;            ///< The only terminal set is the state beyond a bound (ThreadSearch.h).
   Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, there is no result.
   SearchStatistics statistics;
 };

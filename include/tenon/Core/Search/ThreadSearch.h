@@ -1,7 +1,8 @@
 //===- tenon/Core/Search/ThreadSearch.h - What single threads can do for ever -===//
 //
-// Weak fairness and stuck threads are about single threads, where the searches of Liveness.h see only labels. Both
-// searches go through the strongly connected components as those do, and cost at most twice as much.
+// Weak fairness, stuck threads, spurious wakeups and bounds are about what steps mean for threads, where the searches
+// of Liveness.h see only labels. These searches go through the strongly connected components as those do, and cost a
+// few times as much.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,17 +22,29 @@ struct ThreadRoles {
     llvm::BitVector due;   ///< Where it is enabled, these are able to move.
     llvm::BitVector acts;  ///< With it, these do more than compute and read.
     bool isCrash = false;
-    bool isUnfair = false; ///< Nobody has to take it, so a run may rest before it.
+    bool isUnfair = false;   ///< Nobody has to take it, so a run may rest before it.
+    bool isSpurious = false; ///< It ends a wait without a signal. That may happen at any time, or never.
+    bool isCut = false;      ///< The bound cuts it. It makes threads able to move, and leads to the state `beyond`.
   };
   std::vector<std::string> names;
   llvm::DenseMap<LabelId, Role> byRule; ///< A rule that is not here is nobody's.
   /// Fairness makes these threads move if they are able to again and again, and not only if they stay able. Each duty
   /// of a `weak` or `strong` statement counts as a thread.
   llvm::BitVector strong;
-  /// ERROR stands only for what lies beyond a bound. Steps to it make threads able to move, but are part of no run.
-  bool failsOnlyAtBound = false;
   /// Whether a thread has ended, is idle or need not get on for another reason, given the state of each component.
   std::function<bool(uint32_t thread, llvm::ArrayRef<StateId> states)> mayRest;
+
+  /// If a bound cuts some step, the network has one component, with a state that stands for all that lies beyond the
+  /// bound. The steps into that state are seen as this label, and so is its only step, which is a loop.
+  std::optional<LabelId> beyond;
+  /// Which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step were cut
+  /// and no range tested. Crashes and spurious wakeups do not count. There is no result if the budget ends.
+  std::function<std::optional<llvm::BitVector>(StateId state, const llvm::BitVector &waiting, const Budget &budget)>
+      freedBeyond;
+
+  bool hasSpuriousSteps() const;
+  /// Whether the terminal sets of the network are not simply those in which fair choice ends.
+  bool changesTerminalSets() const { return beyond || hasSpuriousSteps(); }
 };
 
 /// Makes each component a thread, and gives its silent steps a hidden rule of their own, so that they have a role. A
@@ -46,6 +59,20 @@ ThreadRoles separateThreads(Network &network, llvm::function_ref<bool(const Comp
 AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool> &accepting, const ThreadRoles &threads,
                                  const Budget &budget, const LivenessOptions &options = {});
 
+/// This is searchAcceptance() for Choice::Fair in a network with spurious steps. It looks for an end component with an
+/// accepting state: a strongly connected set that only spurious steps leave (de Alfaro, "Formal Verification of
+/// Probabilistic Systems", 1997).
+AcceptanceSearch searchEndComponent(const Network &network, const std::vector<bool> &accepting,
+                                    const ThreadRoles &threads, const Budget &budget,
+                                    const LivenessOptions &options = {});
+
+/// This is searchProgress() where ThreadRoles::changesTerminalSets(). The state beyond the bound violates nothing. The
+/// sets for a conditional requirement are the largest end components without its labels, and those for any other are
+/// terminal once the spurious steps are left out. It lists the nearest set for each requirement.
+ProgressSearch searchStarvation(const Network &network, const ThreadRoles &threads,
+                                llvm::ArrayRef<ProgressRequirement> requirements, const Budget &budget,
+                                const LivenessOptions &options = {});
+
 struct StuckSearch {
   /// It leads to where the `stuck` threads are. Its cycle has a move of each of them that can still compute or read.
   std::optional<Lasso> found;
@@ -55,9 +82,10 @@ struct StuckSearch {
   SearchStatistics statistics;
 };
 
-/// Looks for a reachable state from which, without crashes, some thread can neither act nor come to rest, and the
-/// system cannot reach ERROR. There is one if a terminal set of the steps without crashes is like that. The run to the
-/// set is a shortest one, unless the system has more than about 100,000 states. Crashes double the states.
+/// Looks for a reachable state from which, without crashes and spurious wakeups, some thread can neither act nor come
+/// to rest, even beyond a bound, and the system cannot reach ERROR. There is one if a terminal set of the other steps
+/// within the bound is like that. The run to the set is a shortest one, unless the system has more than about 100,000
+/// states. Crashes and spurious wakeups double the states.
 StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
                         const LivenessOptions &options = {});
 

@@ -97,6 +97,7 @@ struct Stmt {
 
   bool takesStep = false;      ///< Test: it is a step even if its condition is constant.
   bool endsSleep = false;      ///< Atomic: a thread that waits for this step has to wake before it can crash.
+  bool isSpurious = false;     ///< Atomic: it ends a wait without a signal, which no fairness asks for.
   bool isPlain = false;        ///< Atomic: it has one access, which the source does not ask to be atomic.
   bool notesReads = false;     ///< Rounds: they start over only when something that they have read has changed.
   bool isInExpression = false; ///< Call, Invoke: its last step goes on with the expression around it.

@@ -1,0 +1,111 @@
+//===- CertifyStuck.cpp - The independent check of stuck threads ----------===//
+
+#include "ConfigurationGraph.h"
+
+#include "tenon/Check/Certify/Certify.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+namespace tenon {
+
+namespace {
+
+/// The steps that a thread may count on, among the configurations that can follow the first.
+class WaysOut {
+public:
+  WaysOut(ConfigurationGraph &graph, size_t count, const ThreadRoles &threads);
+
+  /// The configurations from which a thread gets on within the bound.
+  std::vector<bool> freeing(uint32_t thread) const { return reachableNodes(previous, getsOn[thread]); }
+  /// Adds those from which it does so beyond the bound, if `state` is one. It is false if the budget ends.
+  bool addBeyondBound(uint32_t thread, uint32_t state, std::vector<bool> &isFree, const Budget &budget) const;
+  /// The configuration with a cut step that the search has asked about, if the first one lies in a terminal set.
+  std::optional<uint32_t> askedAbout() const;
+
+  std::vector<uint32_t> atBound; ///< These configurations have a step that is cut.
+
+private:
+  ConfigurationGraph &graph;
+  const ThreadRoles &threads;
+  Rows previous, getsOn;
+};
+
+} // namespace
+
+WaysOut::WaysOut(ConfigurationGraph &graph, size_t count, const ThreadRoles &threads)
+    : graph(graph), threads(threads), previous(count), getsOn(threads.names.size()) {
+  for (uint32_t c = 0; c < count; ++c) {
+    llvm::BitVector served(threads.names.size());
+    bool isAtBound = false;
+    for (const ConfigurationGraph::Edge &edge : graph.edges(c))
+      if (ThreadRoles::Role role = threads.byRule.lookup(edge.rule); !role.isCrash && !role.isSpurious) {
+        served |= role.acts;
+        if (role.isCut)
+          isAtBound = true;
+        else if (edge.target == ConfigurationGraph::Error)
+          served.set();
+        else
+          previous[edge.target].push_back(c);
+      }
+    if (isAtBound)
+      atBound.push_back(c);
+    for (uint32_t thread = 0; thread < served.size(); ++thread)
+      if (served[thread] || threads.mayRest(thread, graph.configuration(c)))
+        getsOn[thread].push_back(c);
+  }
+}
+
+bool WaysOut::addBeyondBound(uint32_t thread, uint32_t state, std::vector<bool> &isFree, const Budget &budget) const {
+  if (isFree[state])
+    return true;
+  llvm::BitVector waiting(threads.names.size());
+  std::optional<llvm::BitVector> freed =
+      threads.freedBeyond(graph.configuration(state).front(), waiting.set(thread), budget);
+  for (std::vector<uint32_t> pending(freed && freed->any() ? 1 : 0, state); !pending.empty();) {
+    uint32_t c = pending.back();
+    pending.pop_back();
+    if (!isFree[c])
+      llvm::append_range(pending, previous[c]);
+    isFree[c] = true;
+  }
+  return freed.has_value();
+}
+
+std::optional<uint32_t> WaysOut::askedAbout() const {
+  std::vector<bool> follows = reachableNodes(reversed(previous), {0});
+  std::optional<uint32_t> least;
+  for (uint32_t c : atBound)
+    if (follows[c] && (!least || graph.configuration(c) < graph.configuration(*least)))
+      least = c;
+  return least;
+}
+
+std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &threads, const StuckSearch &claim,
+                                 const Budget &budget) {
+  if (claim.found && !replay(network, claim.found->prefix))
+    return false;
+  Configuration start(network.components.size(), Lts::initial());
+  for (const Step &step : claim.found ? llvm::ArrayRef(claim.found->prefix.steps) : llvm::ArrayRef<Step>())
+    for (auto [mover, target] : llvm::zip(step.movers, step.targets))
+      start[mover] = target;
+  ConfigurationGraph graph(network, MaxCertifiedConfigurations, budget);
+  size_t count = graph.reachableFrom(graph.number(start)).size();
+  if (graph.isCutOff())
+    return std::nullopt;
+  WaysOut ways(graph, count, threads);
+  std::vector<uint32_t> asked(ways.atBound.rbegin(), ways.atBound.rend());
+  if (claim.found) {
+    std::optional<uint32_t> only = ways.askedAbout();
+    asked.assign(only ? 1 : 0, only.value_or(0));
+  }
+  for (uint32_t thread = 0; thread < threads.names.size(); ++thread) {
+    std::vector<bool> isFree = ways.freeing(thread);
+    if (!llvm::all_of(asked, [&](uint32_t c) { return ways.addBeyondBound(thread, c, isFree, budget); }))
+      return std::nullopt;
+    if (claim.found ? isFree.front() == claim.stuck[thread] : llvm::is_contained(isFree, false))
+      return false;
+  }
+  return !claim.found || claim.stuck.any();
+}
+
+} // namespace tenon

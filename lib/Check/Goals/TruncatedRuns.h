@@ -1,0 +1,43 @@
+//===- TruncatedRuns.h - Formulas on runs that a bound cuts off -----------===//
+//
+// Nobody knows how a run goes on beyond the bound, so it satisfies a formula unless its steps so far violate it. That
+// is the weak view of Eisner, Fisman, Havlicek, Lustig, McIsaac and Van Campenhout, "Reasoning with Temporal Logic on
+// Truncated Paths", 2003: the run goes on with a letter at which each literal is true. In a graph, that letter is
+// ThreadRoles::beyond. So it takes only another formula, and no other search.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_TRUNCATEDRUNS_H
+#define TENON_LIB_CHECK_GOALS_TRUNCATEDRUNS_H
+
+#include "tenon/Core/Search/Liveness.h"
+#include "tenon/Front/Sema/Model.h"
+
+#include <map>
+
+namespace tenon {
+
+class TruncatedFormula {
+public:
+  /// The time is linear in the shared nodes of the formula. The model must outlive this.
+  TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyond, const Alphabet &occurring);
+
+  /// It has the value of the written formula on each run without `beyond`. An action that does not occur stays false
+  /// beyond the bound, and a fluent that cannot change keeps its value.
+  const TemporalFormula &formula() const { return *root; }
+  /// A run that violates formula(). If it passes the bound, the result is its shortest prefix that does so, too.
+  Lasso withinBound(Lasso run) const;
+
+private:
+  TemporalFormulaRef relaxed(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring);
+  TemporalFormulaRef relaxedAtom(const TemporalFormula &atom, bool isWanted, const Alphabet &occurring) const;
+
+  const Model &model;
+  LabelId beyond;
+  std::map<std::pair<const TemporalFormula *, bool>, TemporalFormulaRef> done;
+  TemporalFormulaRef root;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_TRUNCATEDRUNS_H

@@ -1,0 +1,33 @@
+//===- BeyondBound.cpp - Runs that pass the bound -------------------------===//
+
+#include "tenon/Check/Reference/System.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "A waiting thread is stuck unless the steps beyond the bound could free it."
+BitVector freedBeyondBound(System &system, State state, const BitVector &waiting, size_t maxStates,
+                           const Budget &budget) {
+  BitVector left = waiting;
+  SetVector<State> reached;
+  reached.insert(state);
+  for (size_t next = 0;
+       next < std::min(reached.size(), maxStates) && left.any() && budget.exceeded() == Budget::Limit::None; ++next) {
+    Expansion expansion = system.expandBeyondBound(reached[next]);
+    reached.insert(expansion.choices.begin(), expansion.choices.end());
+    left.reset(expansion.resting);
+    for (const Step &step : expansion.steps) {
+      if (step.isCrash || step.isSpurious || step.target == ErrorState)
+        continue;
+      for (uint32_t actor : step.actors)
+        left.reset(actor);
+      reached.insert(step.target);
+    }
+  }
+  return BitVector(waiting).reset(left);
+}
+
+} // namespace tenon::reference

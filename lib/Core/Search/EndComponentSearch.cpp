@@ -1,0 +1,292 @@
+//===- EndComponentSearch.cpp - Fair choice beside spurious wakeups -------===//
+//
+// Fair choice takes each step that is possible again and again, except for the spurious ones. So a run can end in any
+// end component, and not only in a terminal set. The largest ones within a strongly connected component are found by
+// taking out the states that have to leave it, and splitting the rest, until nothing changes.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ThreadedProduct.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/MapVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The steps among some states, which are numbered from 0.
+class StepsAmong {
+public:
+  explicit StepsAmong(size_t count) : next(count), forcedFrom(count), isOut(count) {}
+
+  void add(uint32_t from, uint32_t to, bool isForced) {
+    next[from].push_back(to);
+    if (isForced)
+      forcedFrom[to].push_back(from);
+  }
+  /// Says that a state has to take a step which leads to none of these states.
+  void mustLeave(uint32_t state) {
+    if (!isOut[state])
+      leaving.push_back(state);
+    isOut.set(state);
+  }
+  /// The largest end components.
+  std::vector<std::vector<uint32_t>> split();
+
+private:
+  std::vector<SmallVector<uint32_t, 2>> next, forcedFrom;
+  BitVector isOut;
+  std::vector<uint32_t> leaving;
+};
+
+std::vector<std::vector<uint32_t>> StepsAmong::split() {
+  Components parts;
+  do {
+    while (!leaving.empty()) {
+      uint32_t state = leaving.back();
+      leaving.pop_back();
+      for (uint32_t earlier : forcedFrom[state])
+        mustLeave(earlier);
+    }
+    parts = findComponents(next.size(), [&](uint32_t state, size_t i) {
+      return !isOut[state] && i < next[state].size() ? std::optional(next[state][i]) : std::nullopt;
+    });
+    for (auto [state, earlier] : enumerate(forcedFrom))
+      for (uint32_t from : earlier)
+        if (parts.of[from] != parts.of[state])
+          mustLeave(from);
+  } while (!leaving.empty());
+  MapVector<uint32_t, std::vector<uint32_t>> byPart;
+  for (uint32_t state = 0; state < next.size(); ++state)
+    if (!isOut[state])
+      byPart[parts.of[state]].push_back(state);
+  std::vector<std::vector<uint32_t>> all;
+  llvm::move(make_second_range(byPart), std::back_inserter(all));
+  return all;
+}
+
+class EndComponentSearch : public ThreadedProduct {
+protected:
+  using ThreadedProduct::ThreadedProduct;
+  using StateSet = std::vector<StateId>;
+
+  std::vector<StateSet> endComponentsIn(const detail::ComponentView &component, function_ref<bool(Action)> isAllowed);
+  Lasso lassoInto(function_ref<const StateSet *(StateId)> setAt, const StateSet *&reached);
+};
+
+/// The largest end components whose steps are all allowed.
+auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component, function_ref<bool(Action)> isAllowed)
+    -> std::vector<StateSet> {
+  DenseMap<StateId, uint32_t> positions;
+  for (auto [position, s] : enumerate(component.members))
+    positions[s] = position;
+  StepsAmong steps(positions.size());
+  for (uint32_t from = 0; from < positions.size() && mayGoOn(); ++from)
+    for (const Transition &t : successorsOf(component.members[from])) {
+      bool isForced = !byAction[t.action]->isSpurious;
+      if (t.target != ErrorState && positions.contains(t.target) && isAllowed(t.action))
+        steps.add(from, positions[t.target], isForced);
+      else if (isForced)
+        steps.mustLeave(from);
+    }
+  std::vector<StateSet> sets = limit == Budget::Limit::None ? steps.split() : std::vector<StateSet>();
+  for (StateSet &set : sets)
+    for (StateId &s : set)
+      s = component.members[s];
+  return sets;
+}
+
+/// A shortest run to a state for which `setAt` gives a set, and a shortest cycle within that set, if it has one.
+Lasso EndComponentSearch::lassoInto(function_ref<const StateSet *(StateId)> setAt, const StateSet *&reached) {
+  Lasso run;
+  StateId start = goTo(
+      Lts::initial(), [&](StateId s) { return setAt(s) != nullptr; }, run.prefix.steps);
+  run.entry = states.componentStates(start);
+  reached = setAt(start);
+  if (limit != Budget::Limit::None || successorsOf(start).empty())
+    return run;
+  paths.allowed.assign(states.bound(), false);
+  for (StateId s : *reached)
+    paths.allowed[s] = true;
+  goTo(
+      start, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/false);
+  paths.allowed.clear();
+  return run;
+}
+
+//===----------------------------------------------------------------------===//
+// Formulas
+//===----------------------------------------------------------------------===//
+
+class AcceptingEndComponents : public EndComponentSearch {
+public:
+  AcceptingEndComponents(const Network &network, const std::vector<bool> &acceptingStates, const ThreadRoles &roles,
+                         const Budget &limits, const LivenessOptions &how)
+      : EndComponentSearch(network, roles, limits, how), accepting(acceptingStates) {}
+
+  AcceptanceSearch run();
+
+  static constexpr bool StopsEarly = true;
+  bool isAccepting(StateId s) const { return accepting[states.observerState(s)]; }
+  bool prove(detail::RowSweeps &sweeps) const {
+    return sweeps.excludeAcceptingCycles([&](StateId s) { return isAccepting(s); });
+  }
+  std::optional<uint32_t> complete(const detail::ComponentView &component);
+
+private:
+  const std::vector<bool> &accepting;
+  std::vector<StateSet> found;
+};
+
+std::optional<uint32_t> AcceptingEndComponents::complete(const detail::ComponentView &component) {
+  if (!component.hasCycle || !component.isAccepting)
+    return 0;
+  found = endComponentsIn(component, [](Action) { return true; });
+  erase_if(found, [&](const StateSet &set) { return none_of(set, [&](StateId s) { return isAccepting(s); }); });
+  return !found.empty() || limit != Budget::Limit::None ? std::nullopt : std::optional<uint32_t>(0);
+}
+
+AcceptanceSearch AcceptingEndComponents::run() {
+  AcceptanceSearch result;
+  visitComponents(*this, result);
+  if (!found.empty() && limit == Budget::Limit::None) {
+    DenseMap<StateId, const StateSet *> goals;
+    for (const StateSet &set : found)
+      for (StateId s : set)
+        goals[s] = isAccepting(s) ? &set : nullptr;
+    const StateSet *reached = nullptr;
+    result.found = lassoInto([&](StateId s) { return goals.lookup(s); }, reached);
+  }
+  if ((result.limit = limit) != Budget::Limit::None)
+    result.found.reset();
+  return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Progress
+//===----------------------------------------------------------------------===//
+
+class StarvingSets : public EndComponentSearch {
+public:
+  StarvingSets(const Network &network, const ThreadRoles &roles, ArrayRef<ProgressRequirement> asked,
+               const Budget &limits, const LivenessOptions &how)
+      : EndComponentSearch(network, roles, limits, how), requirements(asked), violating(asked.size()) {}
+
+  ProgressSearch run();
+
+  static constexpr bool StopsEarly = false;
+  bool isAccepting(StateId) const { return false; }
+  bool prove(detail::RowSweeps &) const { return false; }
+  std::optional<uint32_t> complete(const detail::ComponentView &component);
+
+private:
+  DenseSet<LabelId> labelsIn(const StateSet &set);
+  void judge(StateSet set, function_ref<bool(size_t)> isAsked);
+  TerminalSet nearestOf(ArrayRef<uint32_t> numbers);
+
+  ArrayRef<ProgressRequirement> requirements;
+  const bool hasSpuriousSteps = threads.hasSpuriousSteps();
+  bool staysWithinBound = false;
+  std::vector<StateSet> sets;
+  std::vector<std::vector<uint32_t>> violating; ///< For each requirement, positions in `sets`.
+};
+
+/// A spurious step is silent, like the step that sleeps beside it. So it does not matter here whether it is taken.
+DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set) {
+  BitVector actions(byAction.size());
+  for (size_t i = 0; i < set.size() && mayGoOn(); ++i)
+    states.forEachAction(set[i], [&](Action action) { actions.set(action); });
+  DenseSet<LabelId> labels;
+  for (unsigned action : actions.set_bits())
+    labels.insert(product.visible(action));
+  return labels;
+}
+
+void StarvingSets::judge(StateSet set, function_ref<bool(size_t)> isAsked) {
+  DenseSet<LabelId> labels = labelsIn(set);
+  if (threads.beyond && labels.contains(*threads.beyond))
+    return;
+  staysWithinBound = true;
+  auto occurs = [&](LabelId label) { return labels.contains(label); };
+  bool isKept = false;
+  for (auto [number, requirement] : enumerate(requirements))
+    if (isAsked(number) && !(requirement.mayStop && labels.empty()) &&
+        !(requirement.every ? all_of(requirement.labels, occurs) : any_of(requirement.labels, occurs)) &&
+        (!requirement.conditional || any_of(requirement.condition, occurs))) {
+      violating[number].push_back(sets.size());
+      isKept = true;
+    }
+  if (isKept)
+    sets.push_back(std::move(set));
+}
+
+std::optional<uint32_t> StarvingSets::complete(const detail::ComponentView &component) {
+  if (!hasSpuriousSteps || !component.hasCycle) {
+    if (component.isTerminal)
+      judge(component.members.vec(), [](size_t) { return true; });
+    return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
+  }
+  for (StateSet &set : endComponentsIn(component, [&](Action action) { return !byAction[action]->isSpurious; }))
+    judge(std::move(set), [&](size_t number) { return !requirements[number].conditional; });
+  // The condition of a requirement may recur only thanks to spurious steps.
+  for (size_t own = 0; own < requirements.size(); ++own) {
+    auto isAllowed = [&](Action action) { return !is_contained(requirements[own].labels, product.visible(action)); };
+    if (requirements[own].conditional)
+      for (StateSet &set : endComponentsIn(component, isAllowed))
+        judge(std::move(set), [&](size_t number) { return number == own; });
+  }
+  return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
+}
+
+TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers) {
+  DenseMap<StateId, const StateSet *> goals;
+  for (uint32_t number : numbers)
+    for (StateId s : sets[number])
+      goals[s] = &sets[number];
+  const StateSet *reached = nullptr;
+  TerminalSet set{lassoInto([&](StateId s) { return goals.lookup(s); }, reached), {}};
+  if (limit != Budget::Limit::None)
+    return set;
+  set.states = reached->size();
+  DenseSet<LabelId> labels = labelsIn(*reached);
+  set.actions = Alphabet(product.network().table, {labels.begin(), labels.end()}).labels();
+  if (labels.contains(LabelTable::Tau))
+    set.actions.insert(set.actions.begin(), LabelTable::Tau);
+  return set;
+}
+
+ProgressSearch StarvingSets::run() {
+  ProgressSearch result;
+  visitComponents(*this, result);
+  result.violations.resize(requirements.size());
+  for (auto [violations, numbers] : zip(result.violations, violating))
+    if (!numbers.empty() && limit == Budget::Limit::None) {
+      violations = {{static_cast<uint32_t>(result.sets.size())}, numbers.size()};
+      result.sets.push_back(nearestOf(numbers));
+    }
+  result.limit = limit;
+  result.alwaysPassesBound = threads.beyond && !staysWithinBound && limit == Budget::Limit::None;
+  return result;
+}
+
+} // namespace
+
+AcceptanceSearch searchEndComponent(const Network &network, const std::vector<bool> &accepting,
+                                    const ThreadRoles &threads, const Budget &budget, const LivenessOptions &options) {
+  assert(network.observer && !options.partialOrder && "an observer decides, and every step is looked at");
+  return AcceptingEndComponents(network, accepting, threads, budget, options).run();
+}
+
+ProgressSearch searchStarvation(const Network &network, const ThreadRoles &threads,
+                                ArrayRef<ProgressRequirement> requirements, const Budget &budget,
+                                const LivenessOptions &options) {
+  assert(!options.partialOrder && "every step is looked at");
+  return StarvingSets(network, threads, requirements, budget, options).run();
+}
+
+} // namespace tenon

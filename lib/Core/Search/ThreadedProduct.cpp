@@ -1,0 +1,52 @@
+//===- ThreadedProduct.cpp - A product whose actions have roles -----------===//
+
+#include "ThreadedProduct.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Appends a shortest path to a goal, and returns that.
+StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
+                              bool mayStay) {
+  if (limit != Budget::Limit::None || (mayStay && isGoal(from)))
+    return from;
+  StateId last = from;
+  Budget::Limit reached = paths.run(from, [&](StateId s) { return isGoal(last = s) ? Entry::Stop : Entry::Visit; });
+  if (reached != Budget::Limit::None)
+    limit = reached;
+  else
+    append_range(steps, paths.pathTo(paths.last()));
+  return last;
+}
+
+/// A cycle within the component of `start` on which each `open` thread moves or is not due. Its prefix is left empty.
+Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
+  auto isInside = [&](StateId s) {
+    return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);
+  };
+  Lasso run{{}, {}, states.componentStates(start)};
+  StateId at = start;
+  while ((open &= dueAt(at)).any() && limit == Budget::Limit::None) {
+    std::optional<Transition> move;
+    auto serves = [&](StateId s) {
+      if (!isInside(s) || open.test(dueAt(s)))
+        return isInside(s);
+      for (const Transition &t : successorsOf(s))
+        if (!move && isInside(t.target) && byAction[t.action]->moves.anyCommon(open))
+          move = t;
+      return move.has_value();
+    };
+    at = goTo(at, serves, run.cycle);
+    if (move) {
+      run.cycle.push_back(states.step(at, move->action, move->target));
+      open.reset(byAction[move->action]->moves);
+      at = move->target;
+    }
+  }
+  goTo(
+      at, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/!run.cycle.empty());
+  return run;
+}
+
+} // namespace tenon

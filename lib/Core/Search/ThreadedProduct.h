@@ -1,0 +1,71 @@
+//===- ThreadedProduct.h - A product whose actions have roles ---*- C++ -*-===//
+
+#ifndef TENON_LIB_CORE_SEARCH_THREADEDPRODUCT_H
+#define TENON_LIB_CORE_SEARCH_THREADEDPRODUCT_H
+
+#include "ComponentSearch.h"
+
+#include "tenon/Core/Search/ThreadSearch.h"
+
+namespace tenon {
+
+/// What all searches of ThreadSearch.h have: the product with its strongly connected components, and the roles of its
+/// actions.
+class ThreadedProduct {
+public:
+  ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)
+      : product(network), threads(roles), budget(limits), options(how), states(product, limits, how),
+        components(states, limits), paths(states, limits), everybody(roles.names.size(), true) {
+    for (Action action = 0; action <= product.alphabet().size(); ++action)
+      byAction.push_back(&roleOf(product.alphabet().label(action)));
+  }
+
+  bool grown(const detail::ComponentView &) const { return false; }
+
+protected:
+  using Entry = detail::PathSearch<0>::Entry;
+
+  const ThreadRoles::Role &roleOf(LabelId rule) const {
+    auto found = threads.byRule.find(rule);
+    return found == threads.byRule.end() ? nobodys : found->second;
+  }
+  template <typename Visitor, typename Result> void visitComponents(Visitor &visitor, Result &result) {
+    Budget::Limit reached = components.run(visitor, options);
+    limit = reached == Budget::Limit::None ? limit : reached;
+    result.reachesError = components.reachesError();
+    result.statistics = components.statistics();
+    components.releaseStacks();
+  }
+  /// Asks the budget now and then.
+  bool mayGoOn() {
+    if (++calls % 4096 == 0 && limit == Budget::Limit::None)
+      limit = budget.exceeded();
+    return limit == Budget::Limit::None;
+  }
+  /// The transitions of a state that the search has expanded before.
+  llvm::ArrayRef<Transition> successorsOf(StateId s) {
+    if (states.expand(s))
+      return states.successors();
+    limit = Budget::Limit::Memory;
+    return {};
+  }
+  StateId goTo(StateId from, llvm::function_ref<bool(StateId)> isGoal, std::vector<Step> &steps, bool mayStay = true);
+  Lasso lassoThrough(StateId start, llvm::BitVector open, llvm::function_ref<llvm::BitVector(StateId)> dueAt);
+
+  detail::Product product;
+  const ThreadRoles &threads;
+  const Budget &budget;
+  const LivenessOptions &options;
+  detail::NumberedProduct<0> states;
+  detail::ComponentSearch<0> components;
+  detail::PathSearch<0> paths;
+  const llvm::BitVector everybody;
+  const ThreadRoles::Role nobodys{};
+  std::vector<const ThreadRoles::Role *> byAction;
+  Budget::Limit limit = Budget::Limit::None;
+  uint64_t calls = 0;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_SEARCH_THREADEDPRODUCT_H
