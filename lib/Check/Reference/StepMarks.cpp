@@ -24,7 +24,16 @@ bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
   return false;
 }
 
-/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself."
+/// A text that no other place has.
+static std::string identityOf(const Cell &cell) {
+  std::string text = std::to_string(reinterpret_cast<uintptr_t>(cell.name));
+  for (uint32_t position : cell.path)
+    text += "." + std::to_string(position);
+  return text;
+}
+
+/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself." So is each
+/// place that a reference stands for.
 void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   if (frame.count == 1) {
     endOpenStep();
@@ -38,8 +47,7 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
     const auto *function = outer.as<ast::FunctionStatement>();
     if (function || outer.asStatement<ast::ChooseStatement>())
       for (const Variable &variable : ArrayRef(outer.locals).take_front(function ? function->formals.size() : SIZE_MAX))
-        if (!variable.referent)
-          duty.values.push_back(variable.value.text());
+        duty.values.push_back(variable.referent ? identityOf(variable.referent->cell) : variable.value.text());
     if (function)
       break;
   }
@@ -92,7 +100,7 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
   frame.values.empty() ? evaluate(*e.arguments.front(), frame.expected) : yield(Datum(frame.values.front()));
 }
 
-/// "In a system with a bound, ranges are tested at the end of a step." That is not so within an expression.
+/// "A step that the bound cuts is no ERROR, even if a value has left its range." That is not so within an expression.
 bool Machine::defersRanges() const {
   return file().hasBound && instance->component && !outer && !isBlind && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
@@ -102,15 +110,17 @@ static bool isPlainType(const Type &type) {
   return type.shape == Type::Shape::Plain && all_of(make_pointee_range(type.parts), isPlainType);
 }
 
-/// "Within a step, a shared variable or one at the top of a component can leave its range and come back."
+/// "Within a step, a variable that a bound reads can leave its range and come back."
 bool Machine::mayComeBack(const Place &place) const {
-  return isPlainType(*place.cell.type) &&
+  return isPlainType(*place.cell.type) && file().namedByBounds.contains(place.cell.name->name) &&
          (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
 }
 
 /// A value that does not fit, with this type all the same.
 Datum Machine::overflown(const Datum &value, const Type &type) {
-  hasOverflown = failsLate = true;
+  // A container that has no room cannot go on even beyond the bound.
+  if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
+    hasOverflown = failsLate = true;
   if (!type.isCompound())
     return Datum::ofNumber(value.number, type);
   if (type.shape != Type::Shape::Plain || type.setOf)
