@@ -77,38 +77,52 @@ static bool isOnlyNamed(const OpenEnd &end, const SystemActions &actions, Loweri
          });
 }
 
-static void warnOfOpenChannels(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
+/// Whether the system is taken for a whole program, which has no environment. Whoever writes `spawn` or `check S;` does
+/// so, and whoever asks whether a single component can wait for ever.
+static bool isMeantAsProgram(const SystemActions &actions, bool isSingle, const Model &model) {
+  return any_of(actions.participants, [](const Participant &who) { return who.leaf.parent.has_value(); }) ||
+         any_of(model.goalsAbout(actions.system), [&](const Goal *goal) {
+           return goal->isPart ||
+                  (isSingle && (goal->kind == Goal::Kind::DeadlockFree || goal->kind == Goal::Kind::StuckFree));
+         });
+}
+
+static void warnOfOpenChannels(const SystemActions &actions, bool isSingle, const StringSet<> &lone,
+                               Lowering &lowering) {
   const Model &model = lowering.theModel();
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  bool isProgram = isMeantAsProgram(actions, isSingle, model);
+  if (isSingle && !isProgram)
+    return;
   std::vector<OpenEnd> ends = openEndsOf(actions, model);
   bool looksOpen = any_of(ends, [&](const OpenEnd &end) { return drivesSystem(end, actions, model); });
-  // Whoever writes `spawn` thinks of a whole program, which has no environment.
   bool hasThreads = any_of(actions.participants, [](const Participant &who) { return who.leaf.parent.has_value(); });
   for (const OpenEnd &end : ends) {
     StringRef name = actions.nameOf(end.use.part->label);
     auto isSame = [&](const Diagnostic &other) {
       return other.range.Start == end.channel->range.Start && other.name == warningName(Warning::OpenChannel);
     };
-    bool isExcused = (looksOpen && !end.channel->buffer) || lone.contains(name);
-    if ((isExcused && !hasThreads) || any_of(diagnostics.all(), isSame) || isOnlyNamed(end, actions, lowering))
+    bool isRemark = hasThreads || isSingle || (looksOpen && !end.channel->buffer);
+    bool isExcused = !hasThreads && (lone.contains(name) || (isRemark && !isProgram));
+    if (isExcused || any_of(diagnostics.all(), isSame) || isOnlyNamed(end, actions, lowering))
       continue;
     std::string channel = end.channel->buffer ? end.use.who->leaf.name : actions.describe(end.use.part->label);
     std::string text = "in " + actions.system + ", only the environment " + (end.isInput ? "writes to" : "reads from") +
                        " channel '" + channel + "'";
     StringRef effect = end.isInput ? "it sends any value at any time, so no reader waits in vain; is a `!` missing?"
                                    : "it takes every value at any time, so no writer waits in vain; is a `?` missing?";
-    if (hasThreads && end.isInput &&
+    if (isRemark && end.isInput &&
         is_contained(end.use.who->leaf.component->writes, model.findChannel(end.channel->label))) {
       text = "in " + actions.system + ", only " + end.use.who->leaf.name + " uses channel '" + channel +
              "', so the environment takes the other end";
       effect = "it is always ready, so neither `!` nor `?` waits in vain; is a `spawn` missing?";
     }
-    Diagnostic &finding = hasThreads ? diagnostics.remark(Warning::OpenChannel, end.channel->range, text)
-                                     : diagnostics.warning(Warning::OpenChannel, end.channel->range, text);
+    Diagnostic &finding = isRemark ? diagnostics.remark(Warning::OpenChannel, end.channel->range, text)
+                                   : diagnostics.warning(Warning::OpenChannel, end.channel->range, text);
     finding.note(effect);
-    if (hasThreads && end.channel->buffer)
+    if (isRemark && end.channel->buffer)
       finding.note("this can hide a deadlock; to keep the environment out, declare it as a `shared channel`");
-    else if (hasThreads)
+    else if (isRemark)
       finding.note("this can hide a deadlock; to keep the environment out, let another thread name the channel, as in "
                    "`if (false) " +
                    end.channel->name + "!VALUE;`");
@@ -168,8 +182,7 @@ void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowe
       ++processes;
       definitions.insert(who.leaf.definition);
     }
-  if (processes > 1)
-    warnOfOpenChannels(actions, lone, lowering);
+  warnOfOpenChannels(actions, /*isSingle=*/processes < 2, lone, lowering);
   remarkOnAbsentProviders(actions, lowering);
   // Nobody has composed DEFAULT, and it is for a controller to connect the parts of a plant.
   const CompositeModel *composite = lowering.theModel().findComposite(actions.system);

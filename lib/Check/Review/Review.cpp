@@ -7,10 +7,13 @@
 
 #include "tenon/Check/Review/Review.h"
 
+#include "AtomicUpdates.h"
 #include "CopiedArrays.h"
 #include "CoveredChannels.h"
+#include "DroppedConditions.h"
 #include "LoneActions.h"
 #include "LooseEnds.h"
+#include "MacroText.h"
 #include "MissingThreads.h"
 #include "OwnCopies.h"
 #include "PlainActions.h"
@@ -75,9 +78,11 @@ Review::Subject &Review::subjectOf(StringRef system) {
   remarkOnJointActions(actions, lowering);
   remarkOnSingleCopies(actions, lowering);
   remarkOnPlainActions(actions, lowering);
+  remarkOnAtomicUpdates(system, lowering);
   if (subjects.size() == 1) {
     remarkOnSingleBranches(lowering);
     remarkOnCopiedArrays(lowering);
+    remarkOnMacroText(lowering);
   }
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
@@ -109,6 +114,7 @@ void Review::remarkOnGoals(const Question &question, ArrayRef<Answer> results) {
   if (isOfFile && !question.assumption && !std::exchange(hasSoughtUnused, true))
     remarkOnUnusedProperties(question.system, lowering);
   remarkOnTrivialGoals(question, results, lowering);
+  remarkOnDroppedConditions(question, lowering);
 }
 
 void Review::warnOfUnasked(const Question &question, Answer *result) {
