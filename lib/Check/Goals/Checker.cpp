@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
+#include "MessageLabels.h"
 #include "SourceCertificate.h"
 #include "WatchedVariables.h"
 
@@ -428,6 +429,8 @@ std::vector<Answer> Checker::ask(const Question &question) {
 
 std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
   if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
+    return {};
+  if (refuseMisspeltMessages(question, lowering))
     return {};
   // The warnings come first, because the slip that they name may be why the search uses up the budget.
   if (options.review && question.isAboutClosedSystem())

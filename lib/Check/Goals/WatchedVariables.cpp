@@ -2,9 +2,9 @@
 
 #include "WatchedVariables.h"
 
-#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "WatchedLabels.h"
+
 #include "tenon/Front/Sema/Conditions.h"
-#include "tenon/Front/Sema/FormulaExpander.h"
 #include "tenon/Lower/Participants.h"
 
 using namespace llvm;
@@ -24,27 +24,7 @@ public:
 
   bool run(const Question &question) {
     isReached = isTarget(question.property);
-    if (!question.aim) {
-      for (const AssertionModel &assertion : model.assertions)
-        if (!assertion.constraint)
-          checkFormula(assertion);
-    } else if (const AssertionModel *assertion = model.findAssertion(question.property)) {
-      checkFormula(*assertion);
-    }
-    auto checkTest = [&](const ProgressTest &test) {
-      for (LabelId label : concat<const LabelId>(test.condition, test.labels))
-        check(label, [&] { return test.range; });
-    };
-    if (question.aim)
-      for_each(make_pointee_range(model.findProgressTests(question.property)), checkTest);
-    else
-      for_each(model.progressTests, checkTest);
-    if (question.observer())
-      checkObserver(*question.observer());
-    else if (question.aim && model.findDefinition(question.property))
-      checkProperties(question.property);
-    if (any_of(system.leaves, isWatcher))
-      checkProperties(system.name);
+    forEachWatchedLabel(question, system, lowering, std::bind_front(&WatchedVariables::check, this));
     return !reported.empty();
   }
 
@@ -54,7 +34,6 @@ private:
     const VariableModel *variable;
   };
 
-  static bool isWatcher(const SystemLeaf &leaf) { return leaf.isProperty || leaf.kind == DefinitionKind::Constraint; }
   /// A record has a variable for each member, and all of them begin with its name.
   static std::string nameOf(const VariableModel &variable) { return variable.name.substr(0, variable.name.find('.')); }
 
@@ -86,7 +65,7 @@ private:
   }
 
   bool hasAction(const Participant &participant, LabelPath name) const {
-    if (isWatcher(participant.leaf))
+    if (isPropertyOrConstraint(participant.leaf))
       return false;
     return isWrittenIn(participant, name) || any_of(participant.parts, [&](const Participant::Part &part) {
              LabelPath action = model.labels->path(part.label);
@@ -142,35 +121,6 @@ private:
           .note("a formula can use `fluent F = [" + test + "]`, and `invariant I = " + test +
                 ";` says that it always holds")
           .note("a `property` can test it in a constraint: `[" + test + "] -> ERROR`");
-  }
-
-  void checkFormula(const AssertionModel &assertion) {
-    std::vector<LabelId> labels;
-    collectLabels(model, *assertion.formula, labels);
-    for (LabelId label : labels)
-      check(label, [&] {
-        DenseMap<LabelId, SMRange> places;
-        FormulaExpander expander(model, lowering.theEvaluator());
-        expander.recordPlaces(places);
-        expander.expand(*assertion.declaration, {});
-        return places.lookup(label);
-      });
-  }
-
-  void checkObserver(const BoundObserver &observer) {
-    for (const ObserverState &state : observer.states)
-      for (const ObserverTransition &transition : state.transitions)
-        for (LabelId label : transition.labels)
-          check(label, [&] { return transition.range; });
-    for (LabelId label : observer.alphabet)
-      check(label, [&] { return observer.range; });
-  }
-
-  void checkProperties(StringRef definition) {
-    for (const Participant &participant : participantsOf(definition, lowering))
-      if (isWatcher(participant.leaf))
-        for (const Participant::Part &part : participant.parts)
-          check(part.label, [&] { return placeOfAction(participant, part.written, model); });
   }
 
   const SystemModel &system;

@@ -1,0 +1,149 @@
+//===- MessageLabels.cpp - Labels that spell a value as code does ---------===//
+
+#include "MessageLabels.h"
+
+#include "WatchedLabels.h"
+
+#include "tenon/IR/Types/ValueText.h"
+#include "tenon/Lower/Participants.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The types whose values the label of a message has, one after the other.
+static std::vector<DataType> typesInLabel(const ChannelModel &channel) {
+  std::vector<DataType> types = channel.message ? channel.message->parameters : std::vector<DataType>();
+  if (channel.message && channel.message->result)
+    types.push_back(*channel.message->result);
+  return types;
+}
+
+/// Whether its single values are not those that code writes.
+static bool hasOtherSpelling(DataType type) {
+  return any_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isSet(); });
+}
+
+static bool isWordOfValue(StringRef word, DataType type) {
+  if (type.isScalar())
+    return type.isEnum() && type.find(word);
+  if (type.isOption() && word == "none")
+    return true;
+  return type.hasFields() ? any_of(type.parts(), std::bind_front(isWordOfValue, word))
+                          : isWordOfValue(word, type.element());
+}
+
+/// Whether the parts behind the name of a channel are no message, and yet consist of nothing but values.
+static bool isMisspeltMessage(LabelPath parts, const ChannelModel &channel) {
+  std::vector<DataType> types = typesInLabel(channel);
+  return any_of(types, hasOtherSpelling) && !channel.messageNamed(parts) && all_of(parts, [&](const PathPart &part) {
+           return part.isNumber() || part.text() == "true" || part.text() == "false" ||
+                  any_of(types, std::bind_front(isWordOfValue, part.text()));
+         });
+}
+
+/// Explains the labels of a channel by that of its least message, unless that is very long.
+static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
+  constexpr size_t MaxShown = 16;
+  std::string advice = "a label has all single values of a message, even those that are not in use";
+  if (channel.message->scalars.size() > MaxShown)
+    return advice;
+  std::string label = sourceName(name), values;
+  for (DataType type : channel.message->scalars) {
+    std::string text = textOf(type, type.leastValue());
+    label += PathPart(text).isNumber() ? "[" + text + "]" : "." + text;
+  }
+  for (DataType type : typesInLabel(channel))
+    values += (values.empty() ? "" : ", ") + textOf(type, type.leastValue());
+  return advice + ", as `" + label + "` has for `" + values + "`";
+}
+
+namespace {
+
+class MessageLabels {
+public:
+  MessageLabels(const SystemModel &system, Lowering &lowering)
+      : system(system), lowering(lowering), model(lowering.theModel()), channels(lowering.channelsOf(system.name)) {}
+
+  bool run(const Question &question) {
+    auto isConcerned = [](const ChannelModel *channel) { return any_of(typesInLabel(*channel), hasOtherSpelling); };
+    if (none_of(make_second_range(channels.all()), isConcerned))
+      return false;
+    for (const SystemLeaf &leaf : system.leaves)
+      if (leaf.component)
+        checkComponent(leaf);
+    forEachWatchedLabel(question, system, lowering, std::bind_front(&MessageLabels::check, this));
+    checkProcesses(question.system);
+    checkProcesses(question.property);
+    if (const ContractModel *contract = question.goal ? question.goal->contract.get() : nullptr)
+      for (const auto &clause :
+           concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed)) {
+        if (const AssertionModel *assertion = model.findAssertion(clause.name.text))
+          forEachLabelOf(*assertion, lowering, std::bind_front(&MessageLabels::check, this));
+        else if (clause.arguments.empty()) // The defaults of the others may be wrong.
+          checkProcesses(clause.name.text);
+      }
+    return !reported.empty();
+  }
+
+private:
+  /// Notes its plain actions, and checks the relabellings and hidings around it.
+  void checkComponent(const SystemLeaf &leaf) {
+    LabelTable &labels = *model.labels;
+    for (LabelId action : leaf.component->alphabet)
+      for (LabelId label : labelsInSystem(action, leaf, labels))
+        actions.insert(label);
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
+      const ChannelModel &channel = model.channels[number];
+      for (const LongerLabel &longer : longerLabels(channel.label, leaf, labels))
+        if (isMisspeltMessage(longer.parts, channel) &&
+            !model.findChannel(labels.extended(channel.label, longer.parts)))
+          report(labels.path(longer.label), longer.parts.size(), channel, leaf.range);
+    }
+  }
+
+  void checkProcesses(StringRef definition) {
+    if (definition != system.name && !model.findDefinition(definition))
+      return;
+    for (const Participant &participant : participantsOf(definition, lowering))
+      if (!participant.leaf.component)
+        for (const Participant::Part &part : participant.parts)
+          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // These keep the value.
+            check(label, [&] { return placeOfAction(participant, part.written, model); });
+  }
+
+  void check(LabelId label, function_ref<SMRange()> place) {
+    if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+        suffix && !actions.contains(label) && !reported.contains(suffix->channel) &&
+        isMisspeltMessage(suffix->parts, *suffix->channel))
+      report(model.labels->path(label), suffix->parts.size(), *suffix->channel, place());
+  }
+
+  /// The last `values` parts of the label are meant for the message.
+  void report(LabelPath label, size_t values, const ChannelModel &channel, SMRange place) {
+    reported.insert(&channel);
+    std::string name = sourceName(label.drop_back(values));
+    lowering.theDiagnostics()
+        .error(place, "'" + sourceName(label) + "' is not the label of a value of '" + name + "'")
+        .note(channel.range, adviceOnLabels(label.drop_back(values), channel))
+        .note("`" + name + "` stands for every value, and a condition can test the variable that gets it");
+  }
+
+  const SystemModel &system;
+  Lowering &lowering;
+  const Model &model;
+  const ChannelNames &channels;
+  DenseSet<LabelId> actions;
+  DenseSet<const ChannelModel *> reported;
+};
+
+} // namespace
+
+bool refuseMisspeltMessages(const Question &question, Lowering &lowering) {
+  return any_of(ArrayRef<StringRef>({question.system, question.property}), [&](StringRef name) {
+    const SystemModel *system = name.empty() ? nullptr : lowering.theModel().findSystem(name);
+    return system && MessageLabels(*system, lowering).run(question);
+  });
+}
+
+} // namespace tenon

@@ -1,0 +1,18 @@
+//===- MessageLabels.h - Labels that spell a value as code does -----------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_MESSAGELABELS_H
+#define TENON_LIB_CHECK_GOALS_MESSAGELABELS_H
+
+#include "tenon/Check/Goals/Question.h"
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// The label of a message with a container, an option or a union has all its single values. So `reply.none` and
+/// `reply[2]` would match nothing, and a goal that forbids them would hold. This reports an error for each channel of
+/// which the question or its system names a value in such a way, and returns whether there is one. Nothing is composed.
+bool refuseMisspeltMessages(const Question &question, Lowering &lowering);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_MESSAGELABELS_H

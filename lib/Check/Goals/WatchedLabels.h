@@ -1,0 +1,25 @@
+//===- WatchedLabels.h - The labels that a question names -----------------===//
+
+#ifndef TENON_LIB_CHECK_GOALS_WATCHEDLABELS_H
+#define TENON_LIB_CHECK_GOALS_WATCHEDLABELS_H
+
+#include "tenon/Check/Goals/Question.h"
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// It gets a label, and a function that finds where that is written.
+using LabelVisitor = llvm::function_ref<void(LabelId, llvm::function_ref<llvm::SMRange()>)>;
+
+inline bool isPropertyOrConstraint(const SystemLeaf &leaf) {
+  return leaf.isProperty || leaf.kind == DefinitionKind::Constraint;
+}
+
+/// Visits the labels of the formulas, fluents, progress tests and properties that a question asks of a system, and of
+/// the properties within that system. Nothing is composed.
+void forEachWatchedLabel(const Question &question, const SystemModel &system, Lowering &lowering, LabelVisitor visit);
+void forEachLabelOf(const AssertionModel &assertion, Lowering &lowering, LabelVisitor visit);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_GOALS_WATCHEDLABELS_H
