@@ -261,7 +261,9 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
     return check(e, wanted);
   };
   auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
-  bool isReversed = !expected && lacksType(first) && (!lacksType(second) || (isShared(second) && !isShared(first)));
+  bool isNone = isa<ast::NameExpr>(second) && cast<ast::NameExpr>(second).name == "none" && !variableNamed("none");
+  bool isReversed =
+      !expected && lacksType(first) && !isNone && (!lacksType(second) || (isShared(second) && !isShared(first)));
   const ast::Expr &later = isReversed ? first : second;
   ExprRef one = checkArm(isReversed ? second : first, expected);
   ExprRef other = one ? checkArm(later, one->type) : lacksType(later) ? nullptr : check(later);

@@ -142,8 +142,13 @@ private:
 
   /// A tag of another file is known only by its place, where no block can follow a word.
   bool beginsTaggedValue(size_t i) const {
-    if (type(i + 1) != T::LeftBrace || is(closing(i + 1), {T::Arrow, T::Dot, T::LeftBracket}))
+    if (type(i + 1) != T::LeftBrace)
       return false;
+    if (tags.contains(text(i)) && is(i - 1, {T::ColonEqual, T::Bang, T::EqualEqual, T::NotEqual, T::Less, T::LessEqual,
+                                             T::Greater, T::GreaterEqual}))
+      return true;
+    if (is(closing(i + 1), {T::Arrow, T::Dot, T::LeftBracket}))
+      return type(i - 1) == T::ColonEqual;
     if (is(i - 1, {T::Equal, T::EqualEqual, T::NotEqual, T::Comma, T::Bang, T::Question, T::ColonEqual, T::LeftParen,
                    T::AmpAmp, T::BarBar, T::Implies, T::If, T::LeftBracket}) ||
         text(i - 1) == "return")
