@@ -4,6 +4,7 @@
 
 #include "AmongChannels.h"
 #include "DataTerms.h"
+#include "InputGaps.h"
 #include "SharedUses.h"
 
 #include "tenon/Core/Program/Choices.h"
@@ -365,6 +366,13 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
+void SystemChannels::limitEnvironment(Program &program, TermContext &terms) const {
+  for (ProgramTransition &transition : program.transitions)
+    if (ProgramAction &action = transition.action; !action.inputs.empty())
+      if (auto users = channels.find(action.label); users != channels.end() && !users->second.isShared)
+        avoidGapsInInputs(action, *known.find(action.label), terms);
+}
+
 /// A step whose arguments are a part of its labels writes them to a channel that nobody reads. Returns false after an
 /// error.
 static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
@@ -453,6 +461,9 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     return std::nullopt;
   if (system.isFlat)
     settleCalls(result.components, system.isAlone || isOpen, *result.terms);
+  if (!isOpen && !system.isPart)
+    for (Program &program : result.components)
+      limitEnvironment(program, *result.terms);
   for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
     if (leaf.component && usesMemory(*leaf.component, program))
       result.servers[number].needsMark = true;

@@ -62,6 +62,8 @@ private:
   bool addRule(const SyncRule &rule, ProgramSystem &result, DiagnosticEngine &diagnostics);
   ProgramVariable boundsOf(const SyncRule::Part &part) const;
   void admitPassing(ProgramAction &read) const;
+  /// The environment sends and answers only arbitrary values.
+  void limitEnvironment(Program &program, TermContext &terms) const;
   void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
 
   std::vector<LeafAction> connected;

@@ -128,6 +128,7 @@ reference::Source sourceOf(Lowering &lowering) {
   source.definitions = model.source.definitions;
   for (const auto &[name, value] : model.source.constants)
     source.constants[name] = wordsOfValue(value, *model.labels);
+  source.overridden = model.source.overridden;
   addParameterDefaults(model, source);
   addThreadPlans(model, source);
   source.ranges = model.source.ranges;

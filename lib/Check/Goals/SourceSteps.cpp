@@ -17,7 +17,9 @@ Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system
   if (!definition && model.findDefinition(system.name))
     definition = reference::definitionNamed(system.name, model.source.definitions);
   options.isAlone = system.isAlone;
-  append_range(options.restrictions, map_range(system.restrictions, std::mem_fn(&Restriction::written)));
+  for (const Restriction &restriction : system.restrictions)
+    if (restriction.written)
+      options.restrictions.push_back(restriction.written);
   return reference::System::create(sourceOf(lowering), definition, std::move(options));
 }
 

@@ -82,7 +82,7 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
     return Domain(boolType());
   if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low))
     if (isDefinedAt(file().rangeNamed(name->name), name->range.Start) || file().find<ast::StructDefinition>(name->name))
-      return Domain(namedType(name->name));
+      return arbitraryValuesOf(namedType(name->name));
   std::vector<Datum> values;
   for (const Datum &value : valuesOf(index))
     values.push_back(index.set ? asLabel(value) : value);

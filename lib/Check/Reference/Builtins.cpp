@@ -165,8 +165,8 @@ std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &si
 std::optional<Datum> Machine::anyValue(const ast::CallExpr *call, ArrayRef<Datum> bounds) {
   if (!call || isBlind || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
     return Datum();
-  Domain all(bounds.empty() ? typeOf(*call->type)
-                            : file().rangeType(bounds[0].number.numerator, bounds[1].number.numerator));
+  Domain all = arbitraryValuesOf(
+      bounds.empty() ? typeOf(*call->type) : file().rangeType(bounds[0].number.numerator, bounds[1].number.numerator));
   if (all.size() == 0)
     return waitsUntil(Datum::ofBool(false)) ? std::optional(Datum()) : std::nullopt;
   file().isPartial |= all.size() > MaxWays;

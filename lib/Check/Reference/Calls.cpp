@@ -58,7 +58,7 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
   const Type &types = parametersOf(function);
   for (auto [i, argument] : enumerate(arguments)) {
     if (file().isReference(function.formals[i])) {
-      isConstant[i] = all_of(lentBy(*argument).steps,
+      isConstant[i] = all_of(referredBy(*argument).steps,
                              [&](const ast::PathStep &step) { return !step.index || constant(*step.index); });
       continue;
     }
@@ -137,17 +137,14 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     prefix.label.pop_back();
   ArrayRef<Datum> given = ArrayRef(frame.values).drop_front();
   Variables references;
-  for (auto [formal, argument] : zip(function.formals, arguments))
-    if (file().isReference(formal)) {
-      std::optional<Variable> reference = referenceTo(lentBy(*argument), formal.name, given);
-      if (!reference)
-        return;
-      references.push_back(std::move(*reference));
-    }
   Datum values = Datum::filled(parametersOf(function), Datum::Kind::Number);
-  for (auto [formal, value] : zip(function.formals, values.parts))
+  for (auto [formal, argument, value] : zip(function.formals, arguments, values.parts))
     if (!file().isReference(formal))
       value = std::exchange(given, given.drop_front()).front();
+    else if (std::optional<Variable> reference = referenceTo(referredBy(*argument), formal.name, given))
+      references.push_back(std::move(*reference));
+    else
+      return;
   values = fitted(values, parametersOf(function));
   SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
   bool isInExpression = frame.as<ast::Expr>() != nullptr;

@@ -120,7 +120,8 @@ Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) con
   if (!values)
     return label;
   Datum all = Datum::filled(file().setType(*values), Datum::Kind::Number);
-  std::ranges::fill(all.parts, Datum::ofBool(true));
+  for (auto [flag, candidate] : zip(all.parts, file().candidatesOf(*all.type)))
+    flag = Datum::ofBool(hasOnlyMembers(candidate));
   return all;
 }
 
@@ -205,16 +206,16 @@ void Machine::descend(Place &place, const ast::PathStep &step, const Datum &inde
   };
   const Type &type = *place.type;
   if (isOption(&type)) {
-    enter(1, !value || !isNone(*value));
+    enter(1, !value || isReferring || !isNone(*value));
     return descend(place, step, index);
   }
   if (!step.index && !type.isSequence()) {
     for (uint32_t field : value ? ArrayRef(type.fields[variantOf(*value)]) : ArrayRef<uint32_t>())
       if (type.members[field] == step.name.name)
         return enter(field, true);
-    return enter(llvm::find(type.members, step.name.name) - type.members.begin(), !value);
+    return enter(llvm::find(type.members, step.name.name) - type.members.begin(), !value || isReferring);
   }
-  int64_t length = value ? std::ssize(membersIn(*value)) : type.size;
+  int64_t length = value && !isReferring ? std::ssize(membersIn(*value)) : type.size;
   Datum given = step.index ? numbered(index, step.range.Start, Datum{.type = type.index}) : Datum::ofInt(length - 1);
   Integer position = given.number.numerator - (type.index ? type.index->bounds->first : Integer(0));
   bool isKnown = given.kind == Datum::Kind::Number && (value || !type.isSequence()),

@@ -3,6 +3,7 @@
 #include "tenon/Check/Reference/Datum.h"
 
 #include "Containers.h"
+#include "Domain.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -45,6 +46,9 @@ Datum Datum::filled(const Type &type, Kind kind) {
   Datum result{type.isCompound() && !(type.isLoose() && kind == Kind::Undefined) ? Kind::Parts : kind, &type};
   for (size_t i = 0; i < type.partCount(); ++i)
     result.parts.push_back(filled(type.part(i), kind));
+  for (uint32_t flag = 0; kind == Kind::Unset && type.setOf && flag < type.size; ++flag)
+    if (!hasOnlyMembers(Domain(*type.setOf)[flag]))
+      result.parts[flag] = ofBool(false);
   if (kind == Kind::Number && type.bounds)
     result.number = std::clamp(Integer(0), type.bounds->first, type.bounds->second);
   return result;
@@ -218,8 +222,9 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
     return Datum();
-  if ((isOption(left.type) || isOption(right.type)) && op >= Op::Less &&
-      op <= Op::GreaterEqual) // "`none` is less than every T."
+  // "`none` is less than every T", and records and unions compare "in the order in which they ascend in a set".
+  auto hasMembers = [](const Type *type) { return type && type->kind == Type::Kind::Record; };
+  if ((hasMembers(left.type) || hasMembers(right.type)) && op >= Op::Less && op <= Op::GreaterEqual)
     return apply(op, Datum::ofBool(std::is_gt(orderOf(left, right))), Datum::ofBool(std::is_lt(orderOf(left, right))));
   if (left.kind == Datum::Kind::Parts && !is_contained({Op::Equal, Op::NotEqual, Op::In}, op))
     return combineSets(op, left, right);

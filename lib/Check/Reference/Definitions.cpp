@@ -57,6 +57,10 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
         if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->isOperation)
           operations[function->name.name] = function;
   }
+  for (const ast::Definition *definition : source.definitions)
+    if (const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
+        constant && (constant->type || constant->isDirective))
+      addTypedConstant(*constant);
   for (const ast::Definition *definition : source.queues)
     for (const auto *channel = cast<ast::ChannelDefinition>(definition);
          const ast::LabelElement *label : channel->names) {
@@ -71,6 +75,25 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
         {name.str()}, &Machine(outside).parametersOf(*operation), Machine(outside).resultOf(*operation)};
   addSharedVariables();
   noteCallsOfThreads();
+}
+
+/// "A constant with a type, and a `#define`, are computed as within a component." What is no number there, or has other
+/// bits than the constant, has the value that FSP gives it.
+void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
+  StringRef name = definition.name.name;
+  Machine evaluator(outside);
+  const Type *type = definition.type ? &evaluator.typeOf(*definition.type) : nullptr;
+  if (type && type->kind == Type::Kind::Enum)
+    return;
+  Datum value = source.overridden.contains(name) || source.isLikeLtsa ? Datum() : evaluator.compute(*definition.value);
+  bool isNumber = value.kind == Datum::Kind::Number &&
+                  (value.type->kind == Type::Kind::Int || value.type->kind == Type::Kind::Real || value.type == type);
+  if (!isNumber)
+    value = Datum::ofIndex(source.constants.at(name));
+  if (value.kind != Datum::Kind::Number)
+    return;
+  typedConstants[name] =
+      type == &boolType() ? Datum::ofBool(isTrue(value.number)) : wrap(value.number, type ? *type : *value.type);
 }
 
 const ast::Definition *Definitions::rangeNamed(StringRef name) const {
@@ -96,6 +119,20 @@ const ast::Identifier &Definitions::addHidden(const Type &type) {
   hidden.push_back({nameOf({std::to_string(hidden.size())})->front(), {}});
   shared->push_back({&hidden.back(), Datum::filled(type, Datum::Kind::Number)});
   return hidden.back();
+}
+
+const ast::Expr &Definitions::lastPositionOf(const ast::Identifier &root, ArrayRef<ast::PathStep> before,
+                                             SMRange last) {
+  const ast::Expr *&position = lastPositions[last.Start.getPointer()];
+  if (position)
+    return *position;
+  const ast::Expr *list = new (nodes) ast::NameExpr(root);
+  if (!before.empty())
+    list = new (nodes) ast::PathExpr(root.range, root, before.copy(nodes));
+  position = new (nodes) ast::BinaryExpr(last, ast::BinaryOperator::Subtract, last,
+                                         new (nodes) ast::UnaryExpr(last, ast::UnaryOperator::Size, list),
+                                         new (nodes) ast::IntegerExpr(last, "1", 1));
+  return *position;
 }
 
 static const Type &condsLike(const Type &mutexes, Definitions &file) {
@@ -216,12 +253,25 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
 }
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
-  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index) <
-         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields, b.index);
+  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index, a.numbers) <
+         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields, b.index, b.numbers);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
   return intern({Type::Kind::Int, std::pair(low, high)});
+}
+
+/// "An arbitrary value of an `enum` with numbers, and an index over it, is one of its members."
+const Type &Definitions::rangeType(StringRef name) {
+  auto [low, high] = source.ranges.at(name);
+  Type range{Type::Kind::Int, std::pair(Integer(low), Integer(high))};
+  std::set<Integer> numbers;
+  if (const auto *enumeration = dyn_cast<ast::SetDefinition>(rangeNamed(name)))
+    for (const ast::LabelElement *member : enumeration->value->elements)
+      numbers.insert(Datum::ofIndex(source.constants.at(member->parts.front().name)).number.numerator);
+  if (std::ssize(numbers) <= int64_t(high) - low)
+    append_range(range.numbers, numbers);
+  return intern(std::move(range));
 }
 
 const Type &Definitions::bitsType(uint32_t width) {

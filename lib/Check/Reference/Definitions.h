@@ -10,6 +10,7 @@
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/Allocator.h"
 #include "llvm/Support/Error.h"
 
 #include <deque>
@@ -126,6 +127,9 @@ public:
   const Type &condType() { return intern({Type::Kind::Record, std::nullopt, 0, {"", ""}, {&intType(), &intType()}}); }
   /// Adds a shared variable that no text can name, with the value nearest to zero.
   const ast::Identifier &addHidden(const Type &type);
+  /// `#l - 1`, for the list that a path names before its step `last`. It is made once for each such step.
+  const ast::Expr &lastPositionOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> before,
+                                  llvm::SMRange last);
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
   llvm::StringSet<> spawned; ///< The components that the `spawn` of another one names.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
@@ -135,6 +139,7 @@ public:
 
   const Type &intern(Type type) { return *types.insert(std::move(type)).first; }
   const Type &rangeType(const Integer &low, const Integer &high);
+  const Type &rangeType(llvm::StringRef name);
   const Type &bitsType(uint32_t width);
   const Type &arrayType(const Type &element, uint32_t length);
   const Type &enumType(std::vector<llvm::StringRef> names);
@@ -160,8 +165,9 @@ public:
   llvm::Error takeObstacle();
 
   const Source &source;
-  Channels sharedChannels;           ///< Those without buffers.
-  std::shared_ptr<Variables> shared; ///< The shared variables as they start.
+  llvm::StringMap<Datum> typedConstants; ///< Components see these values in the place of Source::constants.
+  Channels sharedChannels;               ///< Those without buffers.
+  std::shared_ptr<Variables> shared;     ///< The shared variables as they start.
   std::map<std::pair<const ast::Definition *, std::vector<Words>>, Process> processes; ///< See processOf().
   std::optional<bool> hasIdle;                                                         ///< See hasIdleStates().
   size_t depth = 0;       ///< So many definitions are being written out within each other.
@@ -174,6 +180,7 @@ public:
 
 private:
   void addChannels(const ast::ChannelDefinition &definition);
+  void addTypedConstant(const ast::ConstDefinition &definition);
   void addSharedVariables();
   void noteCallsOfThreads();
 
@@ -191,6 +198,8 @@ private:
   std::set<Words> labels;
   std::deque<Process> kept;
   std::deque<ast::Identifier> hidden;
+  llvm::BumpPtrAllocator nodes;
+  llvm::DenseMap<const char *, const ast::Expr *> lastPositions;
   std::string obstacle;
   size_t polls = 0;
 };

@@ -87,4 +87,42 @@ Datum Domain::has(uint32_t position) const {
   return type || !listed[position].has(Datum::Kind::Undefined) ? Datum::ofBool(true) : Datum();
 }
 
+static bool hasEnumWithGaps(const Type &type) {
+  return !type.numbers.empty() || (type.setOf && hasEnumWithGaps(*type.setOf)) ||
+         any_of(make_pointee_range(type.parts), hasEnumWithGaps);
+}
+
+bool hasOnlyMembers(const Datum &value) {
+  if (!value.type || !hasEnumWithGaps(*value.type))
+    return true;
+  if (value.kind != Datum::Kind::Parts)
+    return value.kind != Datum::Kind::Number || is_contained(value.type->numbers, value.number.numerator);
+  if (value.type->setOf)
+    return all_of(membersIn(value), hasOnlyMembers);
+  Datum whole = value;
+  return all_of(make_pointee_range(freePartsOf(whole)), hasOnlyMembers);
+}
+
+bool isArbitraryValue(const Datum &row) {
+  std::optional<Datum> value = convert(row, *row.type);
+  return value && (!row.type->isCompound() || row.words() == value->words()) && hasOnlyMembers(row);
+}
+
+static bool hasSortedSet(const Type &type) {
+  return type.shape == Type::Shape::SortedSet || any_of(make_pointee_range(type.parts), hasSortedSet);
+}
+
+Domain arbitraryValuesOf(const Type &type) {
+  Domain all(type);
+  if (!hasEnumWithGaps(type) && !hasSortedSet(type))
+    return all;
+  std::vector<Datum> members;
+  for (const Integer &number : type.numbers)
+    members.push_back(Datum::ofNumber(number, type));
+  for (uint32_t position = 0, count = type.isCompound() ? all.size() : 0; position < count; ++position)
+    if (isArbitraryValue(all[position]))
+      members.push_back(all[position]);
+  return Domain(std::move(members));
+}
+
 } // namespace tenon::reference

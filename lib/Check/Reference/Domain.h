@@ -33,6 +33,13 @@ private:
   std::vector<Datum> listed;
 };
 
+/// Whether each number in a value is a member of its `enum`, if it belongs to one. Unset parts pass.
+bool hasOnlyMembers(const Datum &value);
+/// Whether a row of scalars is a value of its type. The free places of a list, an option or a union have only one.
+bool isArbitraryValue(const Datum &row);
+/// The values that `any` and an index give to a finite type.
+Domain arbitraryValuesOf(const Type &type);
+
 } // namespace tenon::reference
 
 #endif // TENON_LIB_CHECK_REFERENCE_DOMAIN_H

@@ -76,7 +76,7 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   case Kind::SetSize: // "`#S` is the size of a set."
     if (StringRef name = cast<ast::SetSizeExpr>(e).set->name.name;
         !file().source.sets.contains(name) && file().source.ranges.contains(name))
-      return yield(Datum::ofInt(Domain(namedType(name)).size()));
+      return yield(Datum::ofInt(arbitraryValuesOf(namedType(name)).size()));
     return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
   case Kind::SetElement: { // "`@(S, i)` is its element i, counted from 0."
     const auto &element = cast<ast::SetElementExpr>(e);
@@ -93,8 +93,10 @@ Datum Machine::asLabel(const Datum &value) {
 }
 
 /// "A member needs no expected type if only one enumeration has it." This gives a label that type, or the type of the
-/// value that it is compared with.
+/// value that it is compared with. Values in braces get the latter too.
 Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
+  if (value.kind == Datum::Kind::Parts && !value.type && other.type)
+    return convert(value, *unlessOption(other.type)).value_or(value);
   if (value.kind != Datum::Kind::Label)
     return value;
   if (other.type)
@@ -116,6 +118,23 @@ static bool isEnumerator(const Words &value, const Definitions &file) {
   return file.source.constants.lookup(value.front()) == value;
 }
 
+/// "Where its own type does not fit, a constant of the file is its number." The innermost frame reads one of this type.
+bool Machine::wantsNumberFor(const Type &own) const {
+  const Frame &frame = thread.frames.back();
+  const Type *expected = frame.expected ? unlessOption(&frame.expected->innermost()) : nullptr;
+  if (!expected || expected == &own || (own.kind != Type::Kind::Bits && own.kind != Type::Kind::Bool))
+    return false;
+  if (own.kind == Type::Kind::Bool || thread.frames.size() == 1)
+    return true;
+  const Frame &user = thread.frames.end()[-2];
+  const auto *both = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
+  if (!both)
+    return !isa_and_nonnull<ast::UnaryExpr>(user.as<ast::Expr>());
+  // A constant int on the other side becomes bits.
+  return !takesCount(both->op) &&
+         (expected->kind != Type::Kind::Int || !constant(user.values.empty() ? *both->rhs : *both->lhs));
+}
+
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
 /// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
@@ -133,6 +152,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
       return yield(Datum::ofLabel(root.name));
     if (root.name == "true" || root.name == "false")
       return yield(Datum::ofBool(root.name == "true"));
+    if (auto typed = file().typedConstants.find(root.name); typed != file().typedConstants.end())
+      return yield(wantsNumberFor(*typed->second.type) ? wrap(typed->second.number, intType()) : typed->second);
     if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
       return yield(isEnumerator(constant->second, file()) ? numbered(Datum::ofIndex(constant->second), root.range.Start)
                                                           : Datum::ofIndex(constant->second));
@@ -326,7 +347,7 @@ void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
 /// A `def` is "an expression over earlier constants and defs".
 void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
   if (frame.values.size() < e.arguments.size())
-    return evaluate(*e.arguments[frame.values.size()]);
+    return evaluate(*e.arguments[frame.values.size()], &intType());
   if (frame.values.size() > e.arguments.size())
     return yield(Datum(frame.values.back()));
   frame.sight = Frame::Sight::File;

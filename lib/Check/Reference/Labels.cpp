@@ -67,18 +67,19 @@ std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
   const Source &source = file().source;
-  std::pair<Integer, Integer> bounds;
+  const Type *range = nullptr;
   if (index.kind == ast::IndexSpec::Kind::Range) {
-    bounds = {compute(*index.low).number.numerator, compute(*index.high).number.numerator};
+    range = &file().rangeType(compute(*index.low).number.numerator, compute(*index.high).number.numerator);
   } else if (StringRef name = cast<ast::NameExpr>(index.low)->name;
              isDefinedAt(file().setNamed(name), index.range.Start)) {
     return file().membersOf(source.sets.at(name));
   } else {
-    bounds = {Integer(source.ranges.at(name).first), Integer(source.ranges.at(name).second)};
+    range = &file().rangeType(name);
   }
+  Domain all = arbitraryValuesOf(*range);
   std::vector<Datum> values;
-  for (Integer value = bounds.first; value <= bounds.second; ++value)
-    values.push_back(Datum::ofNumber(value, intType()));
+  for (uint32_t position = 0, count = all.size(); position < count; ++position)
+    values.push_back(Datum::ofNumber(all[position].number, intType()));
   return values;
 }
 

@@ -109,15 +109,34 @@ private:
     return instance.component && instance.component->crash.isValid() && !instance.component->restarts;
   }
 
+  /// The value with any numbers in its Unset parts.
+  std::vector<Datum> completionsOf(const Datum &value) const {
+    if (value.kind == Datum::Kind::Unset)
+      return valuesOf(*value.type, *value.type, instance.file->isPartial);
+    std::vector<Datum> all{value};
+    for (auto [position, part] : enumerate(value.parts)) {
+      if (!part.has(Datum::Kind::Unset))
+        continue;
+      std::vector<Datum> choices = completionsOf(part);
+      if (choices.size() > MaxWays / all.size()) {
+        instance.file->isPartial = true;
+        choices.resize(1);
+      }
+      for (const Datum &earlier : std::exchange(all, {}))
+        for (const Datum &choice : choices)
+          all.emplace_back(earlier).parts[position] = choice;
+    }
+    return all;
+  }
+
   /// "The component then begins again. Its variables start anew, except those that are declared `durable`."
   Outcomes restarted(const Thread &old, const Scene &scene) {
     std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
     machines.front().start();
     machines.front().ran = {instance.component->crash};
     for (auto [number, variable] : enumerate(old.variables)) {
-      std::vector<Datum> values{isDurable(variable) ? variable.value : machines.front().thread.variables[number].value};
-      if (!isDurable(variable) && values.front().has(Datum::Kind::Unset))
-        values = valuesOf(*variable.value.type, *variable.value.type, instance.file->isPartial);
+      std::vector<Datum> values = isDurable(variable) ? std::vector{variable.value}
+                                                      : completionsOf(machines.front().thread.variables[number].value);
       if (values.size() > MaxWays / machines.size()) {
         instance.file->isPartial = true;
         values.resize(1);

@@ -228,6 +228,7 @@ private:
   // Expressions.cpp
   void evaluate(const ast::Expr &e, const Type *expected = nullptr);
   void run(Frame &frame, const ast::Expr &e);
+  bool wantsNumberFor(const Type &own) const;
   void read(Frame &frame, const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps);
   void part(Frame &frame, const ast::PartExpr &e);
   Datum asBitsIf(const Type *expected, const Datum &value);
@@ -264,6 +265,7 @@ private:
     Path steps;
   };
   static Written lentBy(const ast::Expr &argument);
+  Written referredBy(const ast::Expr &argument) const;
   static void addIndices(const Written &place, Operands &operands);
   Place locateNext(const Written &place, llvm::ArrayRef<Datum> &indices);
   std::optional<Variable> referenceTo(const Written &place, const ast::Identifier &name,
@@ -423,6 +425,7 @@ private:
   bool isRuledOut = false;      ///< It is no way through the step, and goes on only to find the marks of the step.
   bool isAnswering = false;     ///< It runs an operation.
   bool isUpdating = false;      ///< It runs `cas`, `exchange` or `fetchAdd`.
+  bool isReferring = false;     ///< It makes a reference, whose place need not be in use before the function uses it.
   bool wantsConstant = false;   ///< It gives up at the first variable.
   bool hasCommunicated = false; ///< It is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads it has passed without a step.

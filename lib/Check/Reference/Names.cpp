@@ -171,12 +171,25 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   return {};
 }
 
+/// Whether the lists, options and unions on the way to a part have it now.
+static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
+  if (path.empty() || value.has(Datum::Kind::Undefined))
+    return true;
+  const Type &type = *value.type;
+  bool isThere = type.isSequence()                  ? path[1] < variantOf(value)
+                 : type.shape == Type::Shape::Union ? is_contained(type.fields[variantOf(value)], path.front())
+                                                    : !isNone(value);
+  return isThere && isInUse(value.parts[path.front()], path.drop_front());
+}
+
 /// "A component goes to ERROR when it indexes outside an array."
 Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
   Place place = rootOf(root, steps, indices);
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
+  if (place.exists && !isBlind && !isReferring) // Only a reference has a path so far.
+    place.exists = isInUse(place.variable->value, place.cell.path);
   if (!place.exists)
     fail();
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
@@ -299,8 +312,8 @@ const Type &Machine::namedType(StringRef name) const {
     if (file().isBuiltin(name, word))
       return word == ast::ThreadWord ? file().threadType() : word == ast::CondWord ? file().condType() : boolType();
   const Source &source = file().source;
-  if (auto range = source.ranges.find(name); range != source.ranges.end())
-    return file().rangeType(Integer(range->second.first), Integer(range->second.second));
+  if (source.ranges.contains(name))
+    return file().rangeType(name);
   const auto *definition = file().find<ast::StructDefinition>(name);
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;

@@ -6,6 +6,8 @@
 
 #include "PlainScope.h"
 
+#include "Domain.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -143,19 +145,20 @@ std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const 
 std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
-  std::pair<int64_t, int64_t> bounds;
+  const Type *range = nullptr;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
   if (index.kind == ast::IndexSpec::Kind::Range)
-    bounds = {numberOf(*index.low), numberOf(*index.high)};
+    range = &file->rangeType(Integer(numberOf(*index.low)), Integer(numberOf(*index.high)));
   else if (name && file->isBefore(file->setNamed(name->name), *definition))
     return file->source.sets.at(name->name);
   else if (name && file->isBefore(file->rangeNamed(name->name), *definition))
-    bounds = file->source.ranges.at(name->name);
+    range = &file->rangeType(name->name);
   else
     return {valueOf(*index.low)};
+  Domain all = arbitraryValuesOf(*range);
   std::vector<Words> values;
-  for (int64_t value = bounds.first; value <= bounds.second && file->goesOn(values.size()); ++value)
-    values.push_back(wrapped(value));
+  for (uint32_t position = 0, count = all.size(); position < count && file->goesOn(values.size()); ++position)
+    values.push_back(all[position].words());
   return values;
 }
 

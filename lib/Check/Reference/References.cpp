@@ -18,21 +18,33 @@ Machine::Written Machine::lentBy(const ast::Expr &argument) {
   return lentBy(*subexpressionsOf(argument).front()); // It stands in parentheses, or behind `&`.
 }
 
+/// "A reference keeps the place that was passed", so `l.last` is `l[#l-1]` there.
+Machine::Written Machine::referredBy(const ast::Expr &argument) const {
+  const Written written = lentBy(argument);
+  Written place = written;
+  for (auto [i, step] : enumerate(place.steps)) {
+    ArrayRef<ast::PathStep> before = ArrayRef(written.steps).take_front(i);
+    const Type *whole = step.name.name == "last" ? unlessOption(typeOf(written.root, before)) : nullptr;
+    if (whole && whole->isSequence())
+      step.index = &file().lastPositionOf(written.root, before, step.range);
+  }
+  return place;
+}
+
 void Machine::addIndices(const Written &place, Operands &operands) {
   for (const ast::PathStep &step : place.steps)
     if (step.index)
       operands.emplace_back(step.index, nullptr);
 }
 
-/// "The indices of the references are evaluated once, before the other arguments."
+/// "Accesses happen from left to right", and the indices of a reference "are evaluated once".
 Machine::Operands Machine::operandsOfCall(const ast::FunctionStatement &function,
                                           ArrayRef<const ast::Expr *> arguments) const {
   Operands operands;
-  for (auto [formal, argument] : zip(function.formals, arguments))
-    if (file().isReference(formal))
-      addIndices(lentBy(*argument), operands);
   for (auto [formal, argument, type] : zip(function.formals, arguments, parametersOf(function).parts))
-    if (!file().isReference(formal))
+    if (file().isReference(formal))
+      addIndices(referredBy(*argument), operands);
+    else
       operands.emplace_back(argument, type);
   return operands;
 }
@@ -52,7 +64,7 @@ std::optional<Variable> Machine::referenceTo(const Written &written, const ast::
     std::optional<Datum> value = place.variable ? load(place) : fail();
     return value ? std::optional(Variable{&name, *value}) : std::nullopt;
   }
-  SaveAndRestore unchanged(hasFailed);
+  SaveAndRestore unchanged(hasFailed), referring(isReferring, true);
   Place place = locateNext(written, indices);
   return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Life::Scoped,
                   std::make_shared<const Referent>(Referent{place.cell, place.exists, place.isInContainer})};

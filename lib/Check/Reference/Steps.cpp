@@ -3,6 +3,7 @@
 #include "Steps.h"
 
 #include "CommonStep.h"
+#include "Domain.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -39,9 +40,7 @@ std::vector<Datum> valuesOf(const Type &type, const Type &other, bool &isPartial
     scalars[last]->number = scalars[last]->number.numerator + 1;
     all.push_back(value);
   }
-  // The free places of a list, an option or a union have only one value.
-  if (type.isCompound())
-    llvm::erase_if(all, [&](const Datum &one) { return one.words() != convert(one, type)->words(); });
+  llvm::erase_if(all, std::not_fn(isArbitraryValue));
   return all;
 }
 
@@ -154,14 +153,14 @@ private:
       return {};
     for (auto [scalar, number] : zip(scalars, *inputs))
       scalar->number = number;
-    return convert(value, type) && convert(value, other) ? std::vector{value} : std::vector<Datum>();
+    return convert(value, other) && isArbitraryValue(value) ? std::vector{value} : std::vector<Datum>();
   }
 
   void takeFromEnvironment(const Party &reader) {
     const Member &port = *reader.port;
     const Type &type = *port.channel->type, &takes = *reader.offer->takes;
     if (port.only) {
-      if (Datum value = port.channel->valueOf(*port.only); convert(value, type) && convert(value, takes))
+      if (Datum value = port.channel->valueOf(*port.only); convert(value, takes) && isArbitraryValue(value))
         pass(std::nullopt, reader, value, port.message.value_or(Message()));
       return;
     }

@@ -90,6 +90,7 @@ private:
   std::vector<Row> rowsWith(const Cell &cell, const Row &row, bool &isPartial);
   bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined = false);
   bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing);
+  bool canStartIn(const Row &row, std::optional<Cell> &missing);
   std::optional<Expansion> chooseInitial();
   Name labelFor(const Meeting &meeting);
   std::optional<Cell> testConditions(Expansion &expansion);
@@ -338,16 +339,42 @@ bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> 
   });
 }
 
+/// Whether the lists, options and unions in a value are values of their types. If one of them has an Unset part, that
+/// is `missing`.
+static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, std::optional<Cell> &missing) {
+  if (value.kind == Datum::Kind::Unset && isWithinOne) {
+    missing = cell;
+    return false;
+  }
+  bool hasVariants = value.type && value.type->shape != Type::Shape::Plain;
+  for (uint32_t position = 0; position < value.parts.size(); ++position) {
+    cell.path.push_back(position);
+    if (!hasWholeVariants(value.parts[position], cell, isWithinOne || hasVariants, missing))
+      return false;
+    cell.path.pop_back();
+  }
+  return !hasVariants || value.words() == convert(value, *value.type)->words();
+}
+
+/// Only some rows of scalars are values of an open parameter, so those with variants are chosen before all others.
+bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missing) {
+  for (uint32_t leaf = 0; leaf < watcherPosition; ++leaf)
+    for (const Variable &variable : leaves[leaf]->hasThreads() ? store[row[leaf]].variables : Variables())
+      if (Cell cell{leaf, variable.name, variable.value.type}; !hasWholeVariants(variable.value, cell, false, missing))
+        return false;
+  return isAllowed(row, /*isInitial=*/true, missing);
+}
+
 /// "Only the initial states in which e holds count." There is no result if the first state needs no values for that.
 std::optional<Expansion> Interpreter::chooseInitial() {
-  if (std::optional<Cell> missing; isAllowed(now, /*isInitial=*/true, missing))
+  if (std::optional<Cell> missing; canStartIn(now, missing))
     return std::nullopt;
   Expansion expansion;
   std::vector<Row> pending{now};
   for (size_t tries = 0; !pending.empty() && tries < MaxWays; ++tries) {
     Row row = std::move(pending.back());
     pending.pop_back();
-    if (std::optional<Cell> missing; isAllowed(row, /*isInitial=*/true, missing))
+    if (std::optional<Cell> missing; canStartIn(row, missing))
       expansion.choices.push_back(numberOf(row));
     else if (missing)
       append_range(pending, rowsWith(*missing, row, expansion.isPartial));

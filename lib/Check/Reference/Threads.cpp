@@ -20,6 +20,15 @@ static Datum argumentAs(const Type &type, const Words &argument) {
   return convert(Datum::ofIndex(argument), type).value_or(Datum());
 }
 
+/// Unlike a variable without an initializer, it is also any list, option or union.
+static Datum openValueOf(const Type &type) {
+  Datum value = Datum::filled(type, Datum::Kind::Unset);
+  for (Datum &part : value.parts)
+    if (!type.setOf)
+      part = openValueOf(*part.type);
+  return value;
+}
+
 const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
   Type record{.kind = Type::Kind::Record, .parts = {&intType()}};
   for (const ast::Parameter &parameter : component.parameters)
@@ -40,7 +49,7 @@ void Machine::declareParameters() {
     bool isAssigned = is_contained(file().source.assignedParameters, parameter.name.range.Start.getPointer());
     if (Words argument = given.value.words(); isOpen(argument))
       thread.variables.push_back(
-          {&parameter.name, Datum::filled(type, instance->record ? Datum::Kind::Number : Datum::Kind::Unset)});
+          {&parameter.name, instance->record ? Datum::filled(type, Datum::Kind::Number) : openValueOf(type)});
     else
       thread.variables.push_back({&parameter.name, argumentAs(type, argument),
                                   isAssigned ? Variable::Life::Scoped : Variable::Life::Constant});

@@ -146,10 +146,18 @@ void Machine::UseFinder::visit(const ast::ProcessBody *body) {
         return visit(branch.body);
     return visit(conditional->otherwise);
   }
+  // A guard with such a constant is one over data, and so excludes nothing.
+  auto isBeyondFsp = [&](const ast::Expr &part) {
+    const auto *name = dyn_cast<ast::NameExpr>(&part);
+    Datum value = name && !machine.find(name->name) ? file.typedConstants.lookup(name->name) : Datum();
+    return value.type && value.type != &boolType() &&
+           (value.type != &intType() || value.number.numerator < INT32_MIN || value.number.numerator > INT32_MAX);
+  };
   if (const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body))
     for (const ast::Alternative *alternative : choice->alternatives) {
       const ast::Expr *guard = alternative->guard;
-      if (guard && machine.isPlain(*guard) && !isTrue(machine.compute(*guard).number))
+      if (guard && machine.isPlain(*guard) && !ast::anyPart(*guard, isBeyondFsp) &&
+          !isTrue(machine.compute(*guard).number))
         continue;
       visit(guard);
       visit(alternative->actions, alternative->body);

@@ -72,7 +72,6 @@ public:
   void collect(const ast::Definition &definition);
   void declareUnique(llvm::StringMap<llvm::SMRange> &table, const ast::Identifier &name, llvm::StringRef what);
   void define(const ast::Definition &definition);
-  void defineConst(const ast::ConstDefinition &definition);
   void enterValue(Table &table, const ast::Identifier &name, llvm::StringRef what);
   void defineRange(const ast::RangeDefinition &definition);
   void defineSet(const ast::SetDefinition &definition);
@@ -91,7 +90,7 @@ public:
   const Expression *resolve(const ast::Expr &expr);
   const Expression *refuseData(const ast::Expr &expr, llvm::StringRef what, llvm::SMRange where = {});
   const Expression *resolveName(const ast::NameExpr &expr);
-  const Expression *constantExpression(const Value &value, llvm::SMRange range);
+  Expression *constantExpression(const Value &value, llvm::SMRange range);
   IndexPattern resolve(const ast::IndexSpec &index);
   void resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern);
   llvm::ArrayRef<IndexPattern> resolveIndices(llvm::ArrayRef<ast::IndexSpec> indices);
@@ -104,6 +103,11 @@ public:
   void reportUndefinedUpper(llvm::StringRef name, llvm::SMRange range, UpperUse use);
   bool hasNoVariables() const { return !whyNoVariables.empty(); }
   void reportUndefinedVariable(llvm::StringRef name, llvm::SMRange range);
+
+  // ResolveConstants.cpp
+  void defineConst(const ast::ConstDefinition &definition);
+  /// Whether an expression names a constant of the file that FSP would compute with in another way than components.
+  bool isConstantBeyondFsp(const ast::Expr &e) const;
 
   // ResolveEnums.cpp
   void collectEnum(const ast::SetDefinition &definition);

@@ -341,6 +341,9 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
       if (!isa<ast::ParenExpr>(alternative->guard))
         analyzer.diagnostics.error(alternative->guard->range, "a guard over data needs parentheses: `when (…)`");
       dataGuard = constraint(*alternative->guard);
+    } else if (alternative->guard &&
+               anyPart(*alternative->guard, std::bind_front(&Analyzer::isConstantBeyondFsp, &analyzer))) {
+      dataGuard = constraint(*alternative->guard);
     } else if (alternative->guard) {
       unsigned errors = analyzer.diagnostics.errorCount();
       const Expression *guard = analyzer.resolve(*alternative->guard);

@@ -9,6 +9,24 @@ using namespace llvm;
 
 namespace tenon {
 
+static void collectRowParts(DataType type, std::vector<DataType> &parts) {
+  if (type.isEnumerable() || !type.isPadded())
+    parts.push_back(type);
+  else
+    for (DataType part : type.parts())
+      collectRowParts(part, parts);
+}
+
+/// A record of the largest enumerable parts of a type, from which `anyOf` builds the values of the type.
+static DataType rowOf(DataType type) {
+  std::vector<DataType> parts;
+  collectRowParts(type, parts);
+  std::vector<std::string> names(parts.size());
+  for (auto [number, name] : enumerate(names))
+    name = "part" + std::to_string(number);
+  return DataType::record("any", std::move(names), std::move(parts));
+}
+
 namespace {
 
 class BuiltinChecker {
@@ -112,7 +130,7 @@ private:
       ExprRef span = low && high ? ir::binary(ir::Op::Span, low, high) : nullptr;
       if (span && capacityOf(*span) == DynamicAPInt(0) && !values.situation.defersFailures)
         return reject("this range is empty: it has no values");
-      return span ? anyOf(span, call.range) : nullptr;
+      return span ? anyOf(span, DataType(), call.range) : nullptr;
     }
     if (!call.type || values.variableNamed(call.type->name.name))
       return reject("'any' needs a type", Usage + "; `choose [x:s] …` takes any member of a set");
@@ -120,10 +138,12 @@ private:
     if (!type)
       return nullptr;
     if (type->is(DataType::Kind::Range))
-      return anyOf(ir::binary(ir::Op::Span, ir::number(type->low()), ir::number(type->high())), call.range);
-    if (!type->isEnumerable() || *type == ir::threadType() || *type != type->valueType())
+      return anyOf(ir::binary(ir::Op::Span, ir::number(type->low()), ir::number(type->high())), *type, call.range);
+    // The type of an expression forgets the ranges of an array, and a bounded set does not number its values.
+    DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
+    if (!whole.isEnumerable() || *type == ir::threadType())
       return reject("'any' needs a range, or another type with at most " + Twine(MaxValues) + " values", Usage);
-    return anyOf(ir::make({ir::Op::Every, *type}), call.range);
+    return anyOf(ir::make({ir::Op::Every, whole}), *type, call.range);
   }
 
   std::optional<ExprRef> method() const {

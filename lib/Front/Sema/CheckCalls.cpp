@@ -62,6 +62,21 @@ std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const
   return whole;
 }
 
+/// The last arguments of a call are those by value. This moves them, with their parameters, to where they are written
+/// among the indices of the references, because arguments are evaluated in their order.
+static void moveValuesTo(ArrayRef<size_t> positions, ir::Expr &call) {
+  size_t first = call.operands.size() - positions.size();
+  if (positions.empty() || positions.front() == first)
+    return;
+  ir::Function function = *call.function;
+  for (auto [number, position] : enumerate(positions))
+    for (size_t at = first + number; at > position; --at) {
+      std::swap(call.operands[at], call.operands[at - 1]);
+      std::swap(function.parameters[at], function.parameters[at - 1]);
+    }
+  call.function = ir::make(std::move(function));
+}
+
 ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee,
                                   ArrayRef<const ast::Expr *> arguments, SMRange range) {
   ir::Expr result{Op::Call, {}, {}, range};
@@ -83,19 +98,23 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   }
   std::vector<ExprRef> places;
   std::vector<const ast::Expr *> byValue;
+  std::vector<size_t> positions;
   for (auto [formal, argument] : zip(written.formals, arguments)) {
-    if (!isReference(formal))
+    if (!isReference(formal)) {
+      positions.push_back(prefixes.size() + byValue.size());
       byValue.push_back(argument);
-    else if (ExprRef place = lend(*argument, !formal.isConst))
+    } else if (ExprRef place = withLastAsIndex(lend(*argument, !formal.isConst))) {
       places.push_back(ir::passPlace(place, result.operands, prefixes));
-    else
+    } else {
       return nullptr;
+    }
   }
   result.function = unit.check(written, callee.range, inside, prefixes, places);
   if (!result.function)
     return nullptr;
   for (auto [argument, parameter] : zip(byValue, drop_begin(result.function->parameters, prefixes.size())))
     result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
+  moveValuesTo(positions, result);
   result.type = result.function->result.value_or(DataType());
   return is_contained(result.operands, nullptr) ? nullptr : ir::make(std::move(result));
 }
@@ -198,8 +217,12 @@ ExprRef ExprChecker::call(const ast::CallExpr &e) {
     return call(*e.label, e.arguments, e.range, /*needsValue=*/true, e.type);
   const Expression *body = analyzer.macroOf(e);
   std::vector<ExprRef> values;
-  for (const ast::Expr *argument : e.arguments)
-    values.push_back(checkAs(*argument, DataType(), "a parameter of a def"));
+  for (const ast::Expr *argument : e.arguments) {
+    // A real constant stays one, because `/` would round its number.
+    ExprRef value = check(*argument, DataType());
+    bool isReal = value && value->constant && value->type == DataType::real();
+    values.push_back(isReal ? value : operators().convert(promoted(value), DataType(), "a parameter of a def"));
+  }
   ExprRef value = body ? expandMacro(*body, values, diagnostics) : nullptr;
   return value ? placed(value, e.range) : nullptr;
 }

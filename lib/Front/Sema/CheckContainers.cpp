@@ -169,8 +169,7 @@ std::optional<ExprRef> ExprChecker::builtinValue(const ast::NameExpr &e, Expecte
   std::optional<DataType> values = expected && expected->isScalar() ? std::nullopt : analyzer.valuesNamed(e);
   if (!values || !values->isEnumerable())
     return std::nullopt;
-  DataType set = DataType::set(*values);
-  return ir::literal(set, std::vector(set.size(), Rational(DynamicAPInt(1))), e.range);
+  return placed(ir::arbitraryValuesOf(*values), e.range);
 }
 
 } // namespace tenon

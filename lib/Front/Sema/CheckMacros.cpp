@@ -13,6 +13,8 @@ static ExprRef expandMacroPart(const Expression &e, ArrayRef<ExprRef> arguments,
   auto as = [&](const Expression *operand, DataType type) {
     return operators.convert(part(operand), type, "this operand", /*isNeeded=*/true);
   };
+  if (e.typed)
+    return placed(ir::make(*e.typed), e.range);
   if (e.op == ExprOp::Constant && e.constant.isNumber())
     return ir::number(DynamicAPInt(e.constant.number()), e.range);
   if (e.op == ExprOp::SetSize && e.set->kind == SetPattern::Kind::Constant)

@@ -8,6 +8,7 @@
 #include "ExprChecker.h"
 
 #include "tenon/Front/Sema/Effects.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
 
 using namespace llvm;
@@ -102,6 +103,21 @@ ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
   if (symbol && symbol->variable)
     symbol->variable->isAssigned = symbol->variable->isLent = true;
   return place;
+}
+
+ir::ExprRef ExprChecker::withLastAsIndex(const ir::ExprRef &place) const {
+  if (!place || (place->op != ir::Op::Element && place->op != ir::Op::Member))
+    return place;
+  std::vector<ir::ExprRef> operands = place->operands;
+  ir::ExprRef whole = operands.front() = withLastAsIndex(operands.front());
+  if (!whole || !place->isFromEnd)
+    return whole ? withOperands(place, std::move(operands)) : nullptr;
+  // The position names the list again.
+  if (any_of(indicesOf(*whole), [](const ir::ExprRef &index) { return index->effects.accesses != 0; }))
+    return operators().reject(place->range, "an index that takes a step cannot stand before `last` in a reference",
+                              "keep that index in a variable first");
+  return placed(elementOf(whole, ir::binary(ir::Op::Subtract, memberOf(whole, 0), ir::number(1), place->range)),
+                place->range);
 }
 
 } // namespace tenon

@@ -126,6 +126,8 @@ bool ComponentChecker::declareTypedParameters() {
       hasFixedParameter = true;
     } else if (component.links) {
       symbol.variable->initial = ir::leastOf(*type)->constant;
+    } else {
+      symbol.variable->isOpen = true;
     }
     parameters.back() = symbol.value ? nullptr : symbol.variable;
   }

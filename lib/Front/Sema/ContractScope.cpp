@@ -10,7 +10,8 @@ using namespace llvm;
 namespace tenon {
 
 SystemModel leafAlone(const SystemLeaf &leaf) {
-  SystemModel system{.name = leaf.definition, .range = leaf.range, .leaves = {leaf}, .isAlone = true, .isFlat = true};
+  SystemModel system{
+      .name = leaf.definition, .range = leaf.range, .leaves = {leaf}, .isAlone = true, .isPart = true, .isFlat = true};
   SystemLeaf &only = system.leaves.front();
   only.name = only.shownName = leaf.definition;
   only.prefix.clear();

@@ -22,8 +22,11 @@ struct Declarations {
     bool valid = false; ///< Evaluated without problems.
     Value constant;
     int32_t low = 0, high = 0;
-    llvm::ArrayRef<LabelId> labels;
-    DataType type; ///< Of a record.
+    llvm::ArrayRef<LabelId> labels; ///< Of a set, or of a range with gaps.
+    DataType type;                  ///< Of a record, or of a range that is not empty.
+    /// What components see of a constant, unless that is the same int. Where FSP has no such number, `constant` is a
+    /// label with its text.
+    ir::ExprRef typed;
   };
   struct Macro {
     const Expression *body;

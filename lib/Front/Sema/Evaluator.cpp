@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {
 
@@ -29,10 +30,30 @@ std::optional<bool> Evaluator::evaluateCondition(const Expression &e, const Envi
   return *number != 0;
 }
 
+std::optional<Value> Evaluator::evaluateExactly(const Expression &e, const Environment &env) {
+  llvm::SaveAndRestore exact(mayWrap, false);
+  return evaluate(e, env);
+}
+
+/// FSP has Java's arithmetic of 32 bits. Unless `isExact`, the number is what that makes of a shift that is too long.
+std::optional<Value> Evaluator::wrapped(int64_t number, const Expression &e, bool isExact) {
+  if (mayWrap || (isExact && number == static_cast<int32_t>(number)))
+    return Value(static_cast<int32_t>(number));
+  diagnostics.error(e.range, "this does not fit into 32 bits, with which it is computed here")
+      .note("only a constant of FSP, as in `const N = …`, wraps around");
+  return std::nullopt;
+}
+
 std::optional<Value> Evaluator::evaluate(const Expression &e, const Environment &env) {
   switch (e.op) {
   case ExprOp::Constant:
-    return e.constant;
+    if (!e.typed || e.constant.isNumber())
+      return e.constant;
+    diagnostics
+        .error(e.range,
+               "this constant is " + table.text(e.constant.label()) + ", and only an integer of 32 bits can stand here")
+        .note("the code of a component, and a condition, can compute with it");
+    return std::nullopt;
   case ExprOp::Variable:
     return env[e.slot];
   case ExprOp::Label: {
@@ -77,7 +98,7 @@ std::optional<Value> Evaluator::evaluate(const Expression &e, const Environment 
     if (e.op == ExprOp::Plus)
       return Value(*operand);
     if (e.op == ExprOp::Minus)
-      return Value(static_cast<int32_t>(0u - static_cast<uint32_t>(*operand)));
+      return wrapped(-int64_t(*operand), e);
     return Value(options.ltsa ? *operand <= 0 : *operand == 0);
   }
   default:
@@ -102,13 +123,8 @@ std::optional<Value> Evaluator::evaluateSetElement(const Expression &e, const En
   return Value::ofLabel(labels[*position], table);
 }
 
-/// Java's int arithmetic: wraps around.
-static int32_t wrap(uint32_t bits) {
-  return static_cast<int32_t>(bits);
-}
-
-static int32_t applyOperator(ExprOp op, int32_t a, int32_t b) {
-  auto ua = static_cast<uint32_t>(a), ub = static_cast<uint32_t>(b);
+/// The operands have 32 bits, so nothing overflows.
+static int64_t applyOperator(ExprOp op, int64_t a, int64_t b) {
   switch (op) {
   case ExprOp::Or:
     return a != 0 || b != 0;
@@ -129,19 +145,19 @@ static int32_t applyOperator(ExprOp op, int32_t a, int32_t b) {
   case ExprOp::GreaterEqual:
     return a >= b;
   case ExprOp::ShiftLeft:
-    return wrap(ua << (ub & 31));
+    return a * (int64_t(1) << (b & 31));
   case ExprOp::ShiftRight:
-    return a >> (ub & 31);
+    return a >> (b & 31);
   case ExprOp::Add:
-    return wrap(ua + ub);
+    return a + b;
   case ExprOp::Subtract:
-    return wrap(ua - ub);
+    return a - b;
   case ExprOp::Multiply:
-    return wrap(ua * ub);
+    return a * b;
   case ExprOp::Divide:
-    return wrap(static_cast<uint32_t>(static_cast<int64_t>(a) / b));
+    return a / b;
   case ExprOp::Remainder:
-    return static_cast<int32_t>(static_cast<int64_t>(a) % b);
+    return a % b;
   default:
     llvm_unreachable("all binary operators on numbers are covered");
   }
@@ -161,7 +177,8 @@ std::optional<Value> Evaluator::evaluateBinary(const Expression &e, const Enviro
     diagnostics.error(e.range, "division by zero");
     return std::nullopt;
   }
-  return Value(applyOperator(e.op, *a, *b));
+  bool shifts = e.op == ExprOp::ShiftLeft || e.op == ExprOp::ShiftRight;
+  return wrapped(applyOperator(e.op, *a, *b), e, !shifts || *b == (*b & 31));
 }
 
 //===----------------------------------------------------------------------===//

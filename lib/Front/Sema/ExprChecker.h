@@ -101,6 +101,8 @@ public:
   DataSymbol referenceFor(const ast::Formal &formal, ir::ExprRef argument);
   /// The place that an argument by reference names.
   ir::ExprRef lend(const ast::Expr &argument, bool isChanged);
+  /// The same place with the position of each `last` as an index, so that it stays where it is when its list changes.
+  ir::ExprRef withLastAsIndex(const ir::ExprRef &place) const;
   /// Reports a change of something that is no variable, or that a condition must leave alone.
   bool allowsChange(const ast::Identifier &name);
 

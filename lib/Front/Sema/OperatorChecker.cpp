@@ -25,6 +25,16 @@ static bool isNumberType(DataType type) {
   return isIntegerType(type) || type.is(DataType::Kind::Real);
 }
 
+/// A constant of the file as its number, and any other value as it is.
+static ExprRef asFileNumber(const ExprRef &e) {
+  return e->mayBeNumber ? ir::number(e->number(), e->range) : e;
+}
+
+/// Whether its values are no numbers, and yet ascend. Records and unions do so as in a set.
+static bool isOrderedType(DataType type) {
+  return type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record);
+}
+
 ExprRef OperatorChecker::reject(SMRange where, const Twine &message, const Twine &note) const {
   Diagnostic &error = diagnostics.error(where, message);
   if (!note.str().empty())
@@ -47,6 +57,8 @@ ExprRef OperatorChecker::convert(const ExprRef &e, DataType wanted, const Twine 
                   what + (isNeeded ? " has to be" : " is") + " of type " + wanted.name() + ", which has no `none`",
                   "the type `" + wanted.name() + "?` has it");
   if (ExprRef result = e ? converted(e, wanted) : nullptr; result || !e)
+    return result;
+  if (ExprRef result = converted(asFileNumber(e), wanted))
     return result;
   if (const ir::Expr *misfit = misfitNumber(e, wanted))
     return reject(misfit->range, "the value " + printInteger(misfit->number()) + " does not fit into " + wanted.name() +
@@ -96,6 +108,8 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
                  op == ast::UnaryOperator::Not ? convert(operand, DataType::boolean(), "a condition", /*isNeeded=*/true)
                                                : unwrapped(operand),
                  range);
+  if (operand->mayBeNumber && type == DataType::boolean() && op != ast::UnaryOperator::Not)
+    return unary(op, asFileNumber(operand), range);
   auto needs = [&](StringRef what, StringRef note = {}) {
     return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
                   "'" + Twine(*range.Start.getPointer()) + "' needs " + what + ", and this is of type " + type.name(),
@@ -137,6 +151,10 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
     return (a = convert(a, right, "")) != nullptr;
   if (converted(b, left) || misfitNumber(b, left))
     return (b = convert(b, left, "")) != nullptr;
+  if (ExprRef &ofFile = a->mayBeNumber ? a : b; ofFile->mayBeNumber) {
+    ofFile = asFileNumber(ofFile);
+    return unify(where, spelling, a, b);
+  }
   std::string note;
   if (isBitsType(left) && isBitsType(right))
     note = "`" + left.name() + "(…)` converts the other";
@@ -205,7 +223,7 @@ ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, co
   };
   if (op <= Op::BitAnd && !isIntegerType(type) && type != DataType::boolean())
     return refuse("needs ints, bits or bools");
-  if (op >= Op::Less && !isNumberType(type) && !type.isEnum())
+  if (op >= Op::Less && !isNumberType(type) && !isOrderedType(type))
     return refuse(isComparison(op) ? "compares numbers" : "needs numbers");
   if (op == Op::Remainder && !isIntegerType(type))
     return reject(where, "'%' needs ints or bits, and these are reals");
@@ -222,15 +240,18 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
     return nullptr;
   SMRange range = a->range.isValid() && b->range.isValid() ? SMRange(a->range.Start, b->range.End) : where;
   bool isEquality = op == Op::Equal || op == Op::NotEqual;
+  for (ExprRef *operand : {&a, &b})
+    if (op > Op::NotEqual && (*operand)->type == DataType::boolean())
+      *operand = asFileNumber(*operand);
   if (!isComparison(op))
     std::tie(a, b) = std::pair(unwrapped(a), unwrapped(b));
   DataType named = unwrapped(unwrapped(a)->type.innermost().isNumeric() ? b : a)->type;
   ExprRef result;
   if ((a->type.isContainer() || b->type.isContainer()) && !isEquality) {
     result = onContainers(op, where, unwrapped(a), unwrapped(b));
-  } else if (!named.innermost().isNumeric() && !isEquality && !(named.isEnum() && isComparison(op))) {
-    reject(where,
-           "values of type " + named.name() + " can only be compared" + (named.isEnum() ? "" : ", with `==` and `!=`"));
+  } else if (!named.innermost().isNumeric() && !isEquality && !(isOrderedType(named) && isComparison(op))) {
+    reject(where, "values of type " + named.name() + " can only be compared" +
+                      (isOrderedType(named) ? "" : ", with `==` and `!=`"));
   } else if (op <= Op::And) {
     if (const ExprRef &wrong = a->type == DataType::boolean() ? b : a; wrong->type != DataType::boolean())
       return reject(wrong->range,

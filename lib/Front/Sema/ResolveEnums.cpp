@@ -30,7 +30,8 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
     ast::Identifier name = nameOfMember(*member);
     unsigned errors = diagnostics.errorCount();
-    if (const Expression *value = written ? resolve(*written) : nullptr; value && diagnostics.errorCount() == errors)
+    if (const Expression *value = written ? resolve(*written) : nullptr;
+        value && diagnostics.errorCount() == errors && evaluator.evaluateExactly(*value, environment))
       next = evaluator.evaluateNumber(*value, environment).value_or(0);
     if (next > INT32_MAX)
       diagnostics.error(name.range, "the value of '" + name.name + "' is too large: the largest is 2147483647");
@@ -46,6 +47,11 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   range.valid = true;
   range.low = *llvm::min_element(numbers);
   range.high = *llvm::max_element(numbers);
+  range.type = DataType::numbered(std::vector<DynamicAPInt>(numbers.begin(), numbers.end()));
+  std::vector<LabelId> labels;
+  for (const DynamicAPInt &number : range.type.numbers())
+    labels.push_back(model->labels->intern(std::to_string(static_cast<int64_t>(number))));
+  range.labels = model->copy(ArrayRef<LabelId>(labels));
 }
 
 bool Analyzer::isEnumOfC(DataType type) const {

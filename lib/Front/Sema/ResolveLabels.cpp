@@ -18,7 +18,7 @@ static bool isUpper(StringRef name) {
 // Expressions
 //===----------------------------------------------------------------------===//
 
-const Expression *Analyzer::constantExpression(const Value &value, SMRange range) {
+Expression *Analyzer::constantExpression(const Value &value, SMRange range) {
   auto *e = model->create<Expression>();
   e->range = range;
   e->constant = value;
@@ -158,8 +158,11 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
     reportUndefinedVariable(expr.name, expr.range);
     return constantExpression(Recovery, expr.range);
   }
-  if (const Entry *entry = lookup(constants, expr.name))
-    return constantExpression(entry->constant, expr.range);
+  if (const Entry *entry = lookup(constants, expr.name)) {
+    Expression *e = constantExpression(entry->constant, expr.range);
+    e->typed = entry->typed.get();
+    return e;
+  }
   if (lookup(ranges, expr.name) || lookup(sets, expr.name))
     diagnostics.error(expr.range, "'" + expr.name + "' is a " + (lookup(ranges, expr.name) ? "range" : "set") +
                                       ", not a value; declare a variable over it: [i:" + expr.name + "]");
@@ -236,13 +239,16 @@ Slot Analyzer::declareVariable(const ast::Identifier &variable) {
 
 /// The look-up order is LTSA's: set, range, parameter, constant.
 void Analyzer::resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern) {
-  if (const Entry *set = lookup(sets, name.name)) {
+  const Entry *set = lookup(sets, name.name), *range = lookup(ranges, name.name);
+  if (!set && range && range->type.hasGaps())
+    set = range;
+  if (set) {
     auto *constant = model->create<SetPattern>();
     constant->range = name.range;
     constant->constant = set->labels;
     pattern.kind = IndexPattern::Kind::Set;
     pattern.set = constant;
-  } else if (const Entry *range = lookup(ranges, name.name)) {
+  } else if (range) {
     pattern.kind = IndexPattern::Kind::Range;
     pattern.low = constantExpression(range->low, name.range);
     pattern.high = constantExpression(range->high, name.range);

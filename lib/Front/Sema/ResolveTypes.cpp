@@ -56,7 +56,7 @@ std::optional<DataType> Analyzer::valuesNamed(const ast::Expr &e) const {
   if (Slot slot; !name || lookup(constants, name->name) || scope.find(name->name, slot))
     return std::nullopt;
   if (const Entry *range = lookup(ranges, name->name); range && range->low <= range->high)
-    return DataType::range(DynamicAPInt(range->low), DynamicAPInt(range->high));
+    return range->type;
   const Entry *set = lookup(sets, name->name);
   return set ? enumerationOf(name->name, *set) : std::nullopt;
 }
@@ -66,7 +66,7 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
   if (Slot slot; scope.find(name, slot))
     value = slot < environment.size() ? environment[slot] : value;
   else if (const Entry *entry = lookup(constants, name))
-    value = entry->constant;
+    value = entry->typed ? value : entry->constant;
   else if (!mayBeConstant(name))
     return !shared->contains(name) || isInSomeSet(name) ? std::optional(name) : std::nullopt;
   return value.isLabel() ? std::optional(model->labels->text(value.label())) : std::nullopt;
@@ -77,16 +77,20 @@ ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
   if (const Entry *set = lookup(sets, name))
     return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
   if (std::optional<DataType> values = valuesNamed(ast::NameExpr(size.set->name)))
-    return ir::number(values->valueCount(), size.range);
+    return ir::number(values->hasGaps() ? DynamicAPInt(std::ssize(values->numbers())) : values->valueCount(),
+                      size.range);
   diagnostics.error(size.range, "no set named '" + name + "' is defined before this");
   return nullptr;
 }
 
 ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
   std::optional<Value> value;
+  const Entry *entry = lookup(constants, name.name);
   if (Slot slot; scope.find(name.name, slot))
     value = slot < environment.size() ? environment[slot] : Value(0);
-  else if (const Entry *entry = lookup(constants, name.name))
+  else if ((found = entry && entry->typed))
+    return placed(entry->typed, name.range);
+  else if (entry)
     value = entry->constant;
   found = value || mayBeConstant(name.name);
   if (value && !value->isLabel())
@@ -125,7 +129,8 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
     if (diagnostics.errorCount() != errors || !evaluator.expandSet(*set, environment, labels))
       return std::nullopt;
   } else if (const Entry *range = lookup(ranges, name)) {
-    return IndexDomain{binary(ir::Op::Span, ir::number(range->low), ir::number(range->high))};
+    return IndexDomain{range->type.hasGaps() ? ir::arbitraryValuesOf(range->type)
+                                             : binary(ir::Op::Span, ir::number(range->low), ir::number(range->high))};
   } else if (const Entry *set = lookup(sets, name)) {
     if (std::optional<DataType> type = enumerationOf(name, *set))
       return IndexDomain{ir::make({ir::Op::Every, *type})};
@@ -133,7 +138,8 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   } else if (const Entry *record = lookup(records, name)) {
     if (!checkEnumerable(record->type, index.low->range, "an index", diagnostics))
       return std::nullopt;
-    return IndexDomain{ir::make({ir::Op::Every, record->type})};
+    return IndexDomain{record->type.hasGaps() ? ir::arbitraryValuesOf(record->type)
+                                              : ir::make({ir::Op::Every, record->type})};
   } else if (Slot slot; lookup(constants, name) || scope.find(name, slot)) {
     diagnostics.error(index.low->range, "'" + name + "' is one value, not a range or a set")
         .note("a range is written `0.." + name + "-1`");
@@ -155,7 +161,7 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
   StringRef name = type.name.name;
   if (const Entry *range = lookup(ranges, name)) {
     if (range->low <= range->high)
-      return DataType::range(DynamicAPInt(range->low), DynamicAPInt(range->high));
+      return range->type;
     diagnostics.error(type.range, "the range '" + name + "' is empty").note(range->range, "it is defined here");
   } else if (const Entry *record = lookup(records, name)) {
     return record->type;
@@ -279,6 +285,8 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
   DataType type = *element;
   for (const ast::Expr *written : reverse(sizes)) {
     std::optional<DataType> index = valuesNamed(*written);
+    if (index && index->hasGaps()) // The array has elements for the gaps too.
+      index = DataType::range(index->low(), index->high());
     std::optional<uint64_t> size =
         index ? std::optional<uint64_t>(int64_t(index->valueCount()))
               : std::optional<uint64_t>(resolveCount(*written, "the size of an array", MaxScalars, checker));

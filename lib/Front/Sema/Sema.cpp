@@ -363,26 +363,6 @@ void Analyzer::copyValues(NamedValues &values) const {
         labels.push_back(model->labels->text(label).str());
 }
 
-void Analyzer::defineConst(const ast::ConstDefinition &definition) {
-  Entry &entry = constants[definition.name.name];
-  if (entry.order != order)
-    return;
-  unsigned errors = diagnostics.errorCount();
-  const Expression *value =
-      definition.type || definition.isDirective ? resolveTyped(*definition.value) : resolve(*definition.value);
-  std::optional<Value> constant = overrideValue(definition.name.name, definition.name.range);
-  if (!constant && diagnostics.errorCount() == errors)
-    constant = evaluator.evaluate(*value, environment);
-  if (constant && definition.type)
-    withConstants([&](ExprChecker &checker) {
-      std::optional<DataType> type = resolveType(*definition.type, checker);
-      ir::ExprRef typed = type ? asConstantOf(*type, *constant, definition.name) : nullptr;
-      constant = typed ? std::optional(valueOfConstant(*typed)) : std::nullopt;
-    });
-  entry.valid = constant.has_value();
-  entry.constant = constant.value_or(0);
-}
-
 void Analyzer::defineRange(const ast::RangeDefinition &definition) {
   Entry &entry = ranges[definition.name.name];
   if (entry.order != order)
@@ -396,6 +376,8 @@ void Analyzer::defineRange(const ast::RangeDefinition &definition) {
   entry.valid = lowValue && highValue;
   entry.low = lowValue.value_or(0);
   entry.high = highValue.value_or(0);
+  if (entry.low <= entry.high)
+    entry.type = DataType::range(DynamicAPInt(entry.low), DynamicAPInt(entry.high));
 }
 
 void Analyzer::defineSet(const ast::SetDefinition &definition) {

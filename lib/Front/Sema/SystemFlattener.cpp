@@ -2,6 +2,8 @@
 
 #include "SystemFlattener.h"
 
+#include "InitialValues.h"
+
 #include "tenon/Front/Sema/DefaultSystem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -112,7 +114,7 @@ std::optional<SystemModel> flattenToProcesses(StringRef name, const Model &model
 std::optional<SystemModel> flattenAlone(StringRef name, ArrayRef<Value> arguments, const Model &model,
                                         Evaluator &evaluator, const FlatteningOptions &options) {
   SystemModel system;
-  system.isAlone = true;
+  system.isAlone = system.isPart = true;
   SystemFlattener flattener(model, evaluator, system, options);
   DefinitionRef definition = *model.findDefinition(name);
   if (definition.kind == DefinitionKind::Composite && !options.staysWhole(model.composites[definition.index]))
@@ -183,6 +185,7 @@ void SystemFlattener::nameLeaves() {
   }
   addBuffers();
   addProviders(system);
+  restrictInitialValues(system, diagnostics);
   hideWholeChannels();
 }
 

@@ -183,14 +183,18 @@ private:
 
 } // namespace
 
-void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics) {
+std::vector<SMLoc> localsWithoutInitializer(const ComponentModel &component) {
   std::vector<SMLoc> declarations;
   auto note = [&](const ir::Stmt &s) {
     if (s.kind == ir::Stmt::Kind::Declare && s.operands.empty() && s.target->variable->storage == ir::Storage::Local)
       declarations.push_back(s.range.Start);
   };
   walk(*component.checked, {.statement = note, .entersCalls = true});
-  UnsetLocals(component, declarations, diagnostics).run();
+  return declarations;
+}
+
+void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics) {
+  UnsetLocals(component, localsWithoutInitializer(component), diagnostics).run();
 }
 
 } // namespace tenon

@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// Where the names of these variables of blocks and functions begin.
+std::vector<llvm::SMLoc> localsWithoutInitializer(const ComponentModel &component);
+
 /// Warns of each local variable that some path reads before setting it. It takes one pass over the statements.
 void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics);
 

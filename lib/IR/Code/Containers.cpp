@@ -99,6 +99,40 @@ ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange r
   return make({Op::Aggregate, type, std::move(fields), range});
 }
 
+static ExprRef scalarAt(const ExprRef &value, uint64_t scalar) {
+  DataType type = value->type;
+  if (type.isScalar())
+    return value;
+  auto part = static_cast<uint32_t>(type.hasFields() ? type.partCount() - 1 : scalar / type.part(0).scalarCount());
+  while (type.offsetOf(part) > scalar)
+    --part;
+  return scalarAt(partOf(value, part), scalar - type.offsetOf(part));
+}
+
+ExprRef avoidsGaps(const ExprRef &value, DataType type) {
+  std::vector<ExprRef> tests{truth(true)};
+  for (const Gap &gap : gapsOf(type)) {
+    ExprRef isInGap = truth(true);
+    for (const auto &[scalar, low, high] : gap)
+      isInGap = bothOf(isInGap, isWithin(ordinalOf(scalarAt(value, scalar)), DataType::range(low, high)));
+    tests.push_back(negation(isInGap));
+  }
+  return joinAll(tests, bothOf);
+}
+
+ExprRef arbitraryValuesOf(DataType type) {
+  std::vector<Rational> scalars;
+  if (!type.isEnumerable()) {
+    scalars.emplace_back(DynamicAPInt(std::ssize(type.numbers())));
+    append_range(scalars, type.numbers());
+    return literal(DataType::sortedSet(type, type.numbers().size()), std::move(scalars));
+  }
+  std::vector<Gap> gaps = gapsOf(type);
+  for (DynamicAPInt position(0), count = type.valueCount(); position < count; ++position)
+    scalars.emplace_back(DynamicAPInt(gaps.empty() || !liesInGap(type.valueAt(position), gaps)));
+  return literal(DataType::set(type), std::move(scalars));
+}
+
 ExprRef withValue(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> use) {
   if (value->op == Op::Constant)
     return use(value);

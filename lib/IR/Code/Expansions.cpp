@@ -16,11 +16,12 @@ bool needsExpansion(const Expr &e) {
     return e.mayBeAbsent;
   case Op::Element:
   case Op::Size:
+    return e.operand(0).type.hasVariants();
   case Op::Less:
   case Op::LessEqual:
   case Op::Greater:
   case Op::GreaterEqual:
-    return e.operand(0).type.hasVariants();
+    return e.operand(0).type.hasFields();
   case Op::In:
     return e.operand(1).type.isSequence();
   case Op::SetOf:
@@ -111,7 +112,7 @@ static Expansion expandConversion(const Expr &e, const ExprRef &sorts) {
 
 /// `a < b` or `a <= b`
 static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
-  if (a->type.isOption())
+  if (!a->type.isSequence())
     return isStrict ? isBefore(a, b) : negation(isBefore(b, a));
   return bothOf(
       binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)), forAllPlaces(a, [&](uint32_t place) {

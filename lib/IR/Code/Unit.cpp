@@ -19,7 +19,7 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
     model.isLocal = model.isScratch || variable.storage == Storage::Local;
     model.written = {model.isScratch ? name : variable.name, column.steps,      variable.isMutex, variable.type,
                      static_cast<uint32_t>(all.size() - 1),  variable.isChosen, variable.isCond};
-    if (column.isInVariant) // Most rows of scalars are no value of such a type.
+    if (column.isInVariant && !variable.isOpen) // Without an initializer, such a part starts as `{}`.
       model.initial = column.type.leastValue();
     model.isScratch |= variable.isCond || variable.isCursor || variable.linksThreads;
     model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;

@@ -14,6 +14,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Rewriter.h"
 
 using namespace llvm;
@@ -125,13 +126,31 @@ ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   return isShared ? reading.finish({reading.returns(write)}) : write;
 }
 
-ExprRef anyOf(const ExprRef &domain, SMRange range) {
+/// The value whose largest enumerable parts are the members of the record `row`, from `next` on.
+static ExprRef fromRow(const ExprRef &row, DataType type, uint32_t &next) {
+  if (type.isEnumerable())
+    return memberOf(row, next++);
+  std::vector<ExprRef> parts(type.partCount());
+  for (auto [number, part] : enumerate(parts))
+    part = fromRow(row, type.part(number), next);
+  return make({Op::Aggregate, type, std::move(parts)});
+}
+
+ExprRef anyOf(const ExprRef &domain, DataType type, SMRange range) {
   CallBuilder call("any", range);
   std::vector<ExprRef> bounds;
   for (const ExprRef &bound : domain->operands)
     bounds.push_back(call.value(bound));
   ExprRef chosen = use(newVariable("any", memberType(*domain), Storage::Bound, range), range);
-  StmtRef choice = make(Stmt{Kind::Choose, range, {call.returns(chosen)}, {withOperands(domain, bounds)}, chosen});
+  uint32_t next = 0;
+  bool isRow = chosen->type != type.valueType();
+  ExprRef value = isRow ? fromRow(chosen, type, next) : chosen;
+  StmtRef body = call.returns(value);
+  if (type.hasGaps())
+    body = block(range, {assume(avoidsGaps(value, type)), body});
+  if (isRow && type.isPadded())
+    body = block(range, {assume(isWellFormed(value)), body});
+  StmtRef choice = make(Stmt{Kind::Choose, range, {body}, {withOperands(domain, bounds)}, chosen});
   return call.finish({atomic(range, {choice})});
 }
 

@@ -22,6 +22,10 @@ bool hasMembersInOrder(DataType type) {
   return type.sortedCapacity() > 1;
 }
 
+bool dropsPaddedResult(const Stmt &s) {
+  return s.kind == Kind::Invoke && !s.target && s.signature->result.value_or(DataType()).isPadded();
+}
+
 /// The same value, with the mark that the order within its sets matters.
 ExprRef inOrder(const ExprRef &value) {
   return hasMembersInOrder(value->type) && !value->constant
@@ -29,8 +33,8 @@ ExprRef inOrder(const ExprRef &value) {
              : value;
 }
 
-/// Marks the sets of which a certain position is read, as `first` and `for` do, and those that become a part of a
-/// label.
+/// Marks the sets of which a certain position is read, as `first` and `for` do, those within records that are
+/// ordered, and those that become a part of a label.
 class OrderMarking final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -42,6 +46,8 @@ public:
     if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
         !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
       result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
+    if (isComparison(e->op) && e->op > Op::NotEqual && !e->operand(0).type.isContainer())
+      result = withOperands(result, {inOrder(result->operands[0]), inOrder(result->operands[1])});
     done[e.get()] = {e, result};
     return result;
   }
@@ -72,26 +78,42 @@ public:
   }
 
   StmtRef statement(const StmtRef &s) override {
-    if (!s->target || s->kind == Kind::Declare)
-      return rewriteParts(s);
     Stmt own = *s;
+    if (dropsPaddedResult(*s)) // The result still is a part of the label.
+      own.target = temporary("result", s->signature->result.value_or(DataType()), s->range);
+    if (!own.target || s->kind == Kind::Declare)
+      return rewriteParts(s);
     ExprRef exists = truth(true), isValue = truth(true);
-    own.target = plainPlace(s->target, exists);
+    own.target = plainPlace(own.target, exists);
     if ((s->kind == Kind::Insert || s->kind == Kind::Remove) && s->target->type.isSequence())
       own = *assign(own.target, withMember(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
-    // The environment could send any row of scalars.
-    if (s->kind == Kind::Receive)
+    std::vector<StmtRef> parts;
+    // The environment could send or answer any row of scalars.
+    if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
-        isValue = bothOf(isValue, isWellFormed(part));
+        if (part->type.isPadded())
+          isValue = bothOf(isValue, isWellFormed(withLastingIndices(part, parts)));
     StmtRef result = rewriteParts(make(std::move(own)));
     if (exists->constant && isValue->constant)
       return result;
-    return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range,
-                    {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
-                     isValue->constant ? nullptr : assume(expression(surely(isValue)))});
+    parts.insert(parts.end(),
+                 {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
+                  isValue->constant ? nullptr : assume(expression(surely(isValue)))});
+    return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range, std::move(parts));
   }
 
 private:
+  /// The place as it can be named after a store to it. That needs some `stores` before, if its indices read it.
+  ExprRef withLastingIndices(const ExprRef &place, std::vector<StmtRef> &stores) {
+    return mapIndices(place, [&](const ExprRef &index, DataType) {
+      if (!mentions(*index, [&](const Variable &variable) { return &variable == rootOf(*place); }))
+        return index;
+      ExprRef kept = temporary("index", DataType(), index->range);
+      stores.push_back(simple(Kind::Store, {}, kept, expression(surely(index))));
+      return kept;
+    });
+  }
+
   static ExprRef testOf(const Expansion &expansion) {
     return expansion.requirement
                ? choiceOf(surely(expansion.requirement), truth(true), failure(DataType::boolean(), expansion.problem))
@@ -147,8 +169,8 @@ private:
 
 bool lowerContainers(Unit &unit, const PassContext &) {
   bool hasAny = false;
-  walk(unit,
-       {.expression = [&](const Expr &e) { hasAny |= e.type.isPadded() || e.op == Op::Collect || needsExpansion(e); }});
+  walk(unit, {[&](const Stmt &s) { hasAny |= dropsPaddedResult(s); },
+              [&](const Expr &e) { hasAny |= e.type.isPadded() || e.op == Op::Collect || needsExpansion(e); }});
   if (hasAny) {
     OrderMarking().run(unit);
     ContainerLowering().run(unit);

@@ -244,15 +244,17 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
   Stmt result{call.name ? Kind::Invoke : Kind::Call, call.name ? written : shown};
   result.name = mapIndices(call.name, evaluate);
   result.function = call.function;
-  // The arguments of a function are used at once, unless one of them has an access. Its prefix is used later.
-  auto isPrefix = [](const VariableRef &parameter) { return parameter->storage == Storage::Prefix; };
-  size_t early = call.name ? call.operands.size() : count_if(call.function->parameters, isPrefix);
-  if (countWithAccesses(ArrayRef(call.operands).drop_front(early)) != 0)
-    early = call.operands.size();
-  for (const ExprRef &argument : ArrayRef(call.operands).take_front(early))
-    result.operands.push_back(evaluate(argument));
-  for (const ExprRef &argument : drop_begin(call.operands, early)) {
-    SaveAndRestore immediate(isSplit, false);
+  // The values for a function are used at once, unless there is an access from the first of them on. Its prefix, and
+  // the indices of its references, are used later.
+  auto isValue = [&](size_t i) { return !call.name && call.function->parameters[i]->storage != Storage::Prefix; };
+  size_t firstValue = 0;
+  while (firstValue < call.operands.size() && !isValue(firstValue))
+    ++firstValue;
+  bool areUsedAtOnce = countWithAccesses(ArrayRef(call.operands).drop_front(firstValue)) == 0;
+  for (auto [i, argument] : enumerate(call.operands)) {
+    std::optional<SaveAndRestore<bool>> immediate;
+    if (areUsedAtOnce && isValue(i))
+      immediate.emplace(isSplit, false);
     result.operands.push_back(evaluate(argument));
   }
   if (call.name) {

@@ -29,7 +29,7 @@ static Use useOfCall(const Stmt &s) {
     return Use::Access;
   if (function->form() != Function::Form::Steps)
     return Use::Local;
-  bool hasPrefix = !function->parameters.empty() && function->parameters.front()->storage == Storage::Prefix;
+  bool hasPrefix = any_of(function->parameters, [](const VariableRef &one) { return one->storage == Storage::Prefix; });
   return s.target || hasPrefix ? Use::Call : Use::Arguments;
 }
 

@@ -1,13 +1,14 @@
 //===- Restart.cpp - The values after a restart ---------------------------===//
 //
 // A variable that is not durable gets its initial value again. Without one, it gets any value if it is the component's
-// own, and otherwise the value nearest to zero.
+// own, and otherwise the value nearest to zero. Its parts with variants are `{}` in either case, as at the start.
 //
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 
 using namespace llvm;
 
@@ -15,12 +16,18 @@ namespace tenon::ir {
 
 static void pickAnyValue(const ExprRef &place, std::vector<StmtRef> &parts) {
   DataType type = storedType(*place);
+  if (type.hasVariants())
+    return parts.push_back(simple(Kind::Reset, {}, place));
   for (uint32_t part = 0; part < type.partCount(); ++part)
     pickAnyValue(partOf(place, part), parts);
   if (type.isScalar())
     parts.push_back(simple(Kind::Pick, {}, place,
                            place->type == DataType() ? binary(Op::Span, number(type.low()), number(type.high()))
                                                      : make({Op::Every, type})));
+}
+
+static bool startsInFinitelyManyWays(DataType type) {
+  return all_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isFinite(); });
 }
 
 bool completeRestart(Unit &unit, const PassContext &context) {
@@ -34,8 +41,10 @@ bool completeRestart(Unit &unit, const PassContext &context) {
       parts.push_back(simple(Kind::Store, {}, use(variable), literal(variable->type, *variable->initial)));
     } else if (variable->storage != Storage::Own) {
       parts.push_back(simple(Kind::Reset, {}, use(variable)));
-    } else if (variable->type.isFinite()) {
+    } else if (startsInFinitelyManyWays(variable->type)) {
       pickAnyValue(use(variable), parts);
+      if (variable->type.hasGaps())
+        parts.push_back(assume(avoidsGaps(use(variable), variable->type)));
     } else {
       context.diagnostics
           .error(variable->range, "'" + variable->name + "' has no initializer, so '" + unit.name +

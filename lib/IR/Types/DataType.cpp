@@ -27,6 +27,7 @@ struct DataType::Node {
   std::optional<DataType> index = {}; ///< Unless it is the positions from 0.
   std::vector<DataType> alternatives = {};
   std::vector<std::vector<uint32_t>> fieldsByTag = {};
+  std::vector<DynamicAPInt> numbers = {};
 
   // These follow from the others.
   size_t number = 0;
@@ -59,6 +60,8 @@ DataType::DataType(Node described) {
   std::string key = described.name + ":" + join(described.members, ",");
   for (DataType field : concat<DataType>(described.fields, described.alternatives))
     key += ":" + std::to_string(field.node->number);
+  for (const DynamicAPInt &member : described.numbers)
+    key += "," + printInteger(member);
   for (const std::optional<DataType> &inner : {described.element, described.index})
     if (inner)
       key += ":" + std::to_string(inner->node->number);
@@ -95,6 +98,16 @@ DataType DataType::bits(unsigned width) {
 DataType DataType::range(const DynamicAPInt &low, const DynamicAPInt &high) {
   assert(low <= high && "a type has values");
   return DataType({Kind::Range, printInteger(low) + ".." + printInteger(high), 0, low, high});
+}
+
+DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
+  llvm::sort(numbers);
+  numbers.erase(llvm::unique(numbers), numbers.end());
+  DataType all = range(numbers.front(), numbers.back());
+  if (all.valueCount() == std::ssize(numbers))
+    return all;
+  return DataType(
+      {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
 }
 
 DataType DataType::positions(uint64_t count) {
@@ -213,6 +226,10 @@ const DynamicAPInt &DataType::high() const {
   return node->high;
 }
 
+ArrayRef<DynamicAPInt> DataType::numbers() const {
+  return node->numbers;
+}
+
 DataType DataType::element() const {
   assert(node->element && "the type is a container");
   return node->element.value_or(*this);
@@ -252,6 +269,12 @@ uint32_t DataType::sortedCapacity() const {
 
 bool DataType::isPadded() const {
   return any_of(columns(), std::mem_fn(&Column::isInVariant));
+}
+
+bool DataType::hasGaps() const {
+  if (isScalar())
+    return !numbers().empty();
+  return hasFields() ? any_of(node->fields, std::mem_fn(&DataType::hasGaps)) : element().hasGaps();
 }
 
 QueueTraits DataType::traits() const {

@@ -61,6 +61,7 @@ struct Source {
   std::vector<const ast::Definition *> definitions;
   /// A value is a path. A number is one word.
   llvm::StringMap<Words> constants;
+  llvm::StringSet<> overridden;                 ///< The constants whose values come from -D.
   llvm::DenseMap<const char *, Words> defaults; ///< By where the name of the parameter begins.
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<std::vector<Words>> sets;

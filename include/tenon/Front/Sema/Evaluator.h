@@ -31,6 +31,8 @@ public:
       : table(table), diagnostics(diagnostics), options(options) {}
 
   std::optional<Value> evaluate(const Expression &e, const Environment &env);
+  /// As evaluate(), but it is a problem if a number wraps around.
+  std::optional<Value> evaluateExactly(const Expression &e, const Environment &env);
   std::optional<int32_t> evaluateNumber(const Expression &e, const Environment &env);
   /// Any non-zero number is true.
   std::optional<bool> evaluateCondition(const Expression &e, const Environment &env);
@@ -69,6 +71,9 @@ private:
   std::optional<Value> evaluateBinary(const Expression &e, const Environment &env);
   std::optional<Value> evaluateSetElement(const Expression &e, const Environment &env);
 
+  std::optional<Value> wrapped(int64_t number, const Expression &e, bool isExact = true);
+
+  bool mayWrap = true;
   LabelTable &table;
   DiagnosticEngine &diagnostics;
   const LanguageOptions &options;

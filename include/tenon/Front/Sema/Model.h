@@ -86,6 +86,7 @@ struct Expression {
   const SetPattern *set = nullptr;     ///< SetSize, SetElement
   const Expression *lhs = nullptr;     ///< Operand of unary operators; position of SetElement
   const Expression *rhs = nullptr;
+  const ir::Expr *typed = nullptr; ///< Constant: what components see of it, unless that is the same int.
   /// Conditional: the condition, which chooses `lhs` or `rhs`. Call: the first of the `slot` variables of the body
   /// `lhs`.
   llvm::ArrayRef<const Expression *> arguments;
@@ -463,6 +464,7 @@ struct ModelSource {
   /// are all such words, with the types of the arguments once a step has the name.
   llvm::StringMap<std::shared_ptr<const MessageType>> spelledSteps;
   llvm::StringMap<Value> constants;
+  llvm::StringSet<> overridden; ///< The constants whose values come from -D.
   llvm::StringMap<std::pair<int32_t, int32_t>> ranges;
   llvm::StringMap<llvm::ArrayRef<LabelId>> sets;
   std::map<std::string, std::vector<Value>> defaults; ///< Of the parameters of properties and observers with data.

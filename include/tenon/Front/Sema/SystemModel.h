@@ -86,6 +86,7 @@ struct SystemLeaf {
 
 /// `initially e;` or `bound e;`, over the variables of one system.
 struct Restriction {
+  /// It is null for one that only keeps a variable from starting with scalars that are no arbitrary value of its type.
   const ast::RestrictionDefinition *written = nullptr;
   llvm::SMRange range;
   bool isBound = false;
@@ -98,6 +99,7 @@ struct SystemModel {
   std::vector<SystemLeaf> leaves = {}; ///< In textual order, `forall` and prefixes expanded in order of their values.
 
   bool isAlone = false;                       ///< It is a definition by itself, whose operations the environment calls.
+  bool isPart = false;                        ///< Its environment stands for other components, as in a contract.
   bool isPending = false;                     ///< It has not been taken apart yet; see Model::systems.
   bool isFlat = false;                        ///< It has operations or buffers.
   uint32_t scopes = 0;                        ///< How many uses of composites hide something.

@@ -56,6 +56,10 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
 /// The condition that the scalars of a value are those of some value of its type.
 ExprRef isWellFormed(const ExprRef &value);
+/// The condition that a value lies in none of the gapsOf() a type.
+ExprRef avoidsGaps(const ExprRef &value, DataType type);
+/// The constant set of the arbitrary values of a type, which is enumerable or a range with gaps.
+ExprRef arbitraryValuesOf(DataType type);
 
 } // namespace tenon::ir
 

@@ -43,6 +43,7 @@ struct Variable {
   bool isCursor = false;                 ///< A `for` over an index keeps its position or its values in it.
   bool isAnyPosition = false;            ///< A quantifier or a `choose` gives it each position in a container.
   bool isChosen = false;                 ///< A `choose` keeps the value of its index in it.
+  bool isOpen = false;                   ///< It is a parameter without an argument, so even its variants are arbitrary.
   bool linksThreads = false;             ///< The pass `threads` has made it.
   VariableRef waiters = {};              ///< A mutex has this condition variable of its own.
   std::vector<DataType> indexTypes = {}; ///< A shared channel declares the types of its indices.
@@ -101,7 +102,7 @@ enum class Op : uint8_t {
   BitAnd,
   Equal,
   NotEqual,
-  Less, ///< This and the next three compare sets by inclusion, and lists as prefixes.
+  Less, ///< This and the next three compare sets by inclusion, lists as prefixes, and records member by member.
   LessEqual,
   Greater,
   GreaterEqual,
@@ -198,6 +199,7 @@ struct Expr {
   bool isLazy = false;
   bool mayBeAbsent = false; ///< This Member fails unless the variant of a has it.
   bool isFromEnd = false;   ///< This Element is the last one of a list.
+  bool mayBeNumber = false; ///< This Constant is one of the file, which is an int where its own type does not fit.
   /// Passes/AccessSites.h gives one to a Variable or a Touch. The node then counts as one that may fail, so that the
   /// passes evaluate it exactly where the source does.
   std::shared_ptr<const AccessSite> site = {};

@@ -34,8 +34,8 @@ ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprR
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
 /// `x++` and `++x`, with Add or Subtract. A shared x is read in one step, and written in another.
 ExprRef countOne(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
-/// Any value of a Span or of Every.
-ExprRef anyOf(const ExprRef &domain, llvm::SMRange range);
+/// Any value of a Span or of Every that avoids the gaps of `type`.
+ExprRef anyOf(const ExprRef &domain, DataType type, llvm::SMRange range);
 
 /// If `cond` is null, it is that of the mutex.
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);

@@ -44,6 +44,9 @@ public:
   static DataType boolean();
   static DataType bits(unsigned width);
   static DataType range(const llvm::DynamicAPInt &low, const llvm::DynamicAPInt &high);
+  /// The range from the least to the greatest of the numbers of an `enum`. Those between them that are no members are
+  /// its *gaps*. As in C, a variable can hold them, but no arbitrary value and no index lies in one.
+  static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
   /// The range `0..count-1`.
   static DataType positions(uint64_t count);
   static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
@@ -78,6 +81,8 @@ public:
   bool hasFields() const { return is(Kind::Record) || kind() >= Kind::Queue; }
   /// Whether it or a part of it has variants.
   bool isPadded() const;
+  /// Whether it, or what it holds, is a range with gaps.
+  bool hasGaps() const;
   /// The greatest capacity of a sorted set within it, or 0.
   uint32_t sortedCapacity() const;
   /// Whether a term can have it: a scalar, or an array of scalars.
@@ -93,6 +98,8 @@ public:
   /// The least and the greatest number of a finite scalar. Both are 0 for other types.
   const llvm::DynamicAPInt &low() const;
   const llvm::DynamicAPInt &high() const;
+  /// The members of a range with gaps, in ascending order. Other types have none.
+  llvm::ArrayRef<llvm::DynamicAPInt> numbers() const;
   /// What an array, a container, a queue or an option holds, and how many of these it can hold. The size of other types
   /// is 0.
   DataType element() const;
@@ -173,6 +180,18 @@ struct Column {
 
 /// For each column of a type, the positions of its elements among the scalars of a value.
 std::vector<std::vector<uint32_t>> scalarsByColumn(DataType type);
+
+/// One scalar of a value lies between two numbers.
+struct ScalarBounds {
+  uint64_t scalar = 0;
+  llvm::DynamicAPInt low, high;
+};
+/// A value lies in the gap if all of these bounds hold.
+using Gap = std::vector<ScalarBounds>;
+
+/// All ways in which a value of the type can hold a number that its `enum` lacks. Unused slots do not count.
+std::vector<Gap> gapsOf(DataType type);
+bool liesInGap(llvm::ArrayRef<Rational> value, llvm::ArrayRef<Gap> gaps);
 
 inline std::string toString(DataType type) {
   return type.name();

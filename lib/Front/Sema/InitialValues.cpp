@@ -1,0 +1,42 @@
+//===- InitialValues.cpp - The arbitrary values with which variables start -===//
+
+#include "InitialValues.h"
+
+#include "ConditionChecker.h"
+#include "UnsetLocals.h"
+
+#include "tenon/IR/Code/Containers.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The condition on the variable whose first column has this number. It is null if every row of scalars will do.
+static ir::ExprRef isArbitraryValue(const ComponentModel &component, uint32_t leaf, uint32_t number) {
+  const VariableModel &first = component.variables[number];
+  DataType type = first.written.type;
+  bool hasOpenVariants = false, hasOpenGaps = false;
+  for (auto [column, model] : zip(type.columns(), drop_begin(component.variables, number))) {
+    hasOpenVariants |= !model.initial && column.isInVariant;
+    hasOpenGaps |= !model.initial && column.item.hasGaps();
+  }
+  if ((!hasOpenVariants && !hasOpenGaps) ||
+      (first.isLocal && !is_contained(localsWithoutInitializer(component), first.range.Start)))
+    return nullptr;
+  std::shared_ptr<ir::Variable> variable =
+      ir::newVariable(first.written.root, type, ir::Storage::Observed, first.range);
+  variable->number = number;
+  variable->leaf = leaf;
+  ir::ExprRef value = use(variable, first.range);
+  return bothOf(isWellFormed(value), avoidsGaps(value, type));
+}
+
+void restrictInitialValues(SystemModel &system, DiagnosticEngine &diagnostics) {
+  for (auto [leaf, part] : enumerate(system.leaves))
+    for (uint32_t number = 0; part.component && number < part.component->variables.size(); ++number)
+      if (const VariableModel &column = part.component->variables[number]; column.declared)
+        if (ir::ExprRef condition = compileCondition(isArbitraryValue(*part.component, leaf, number), diagnostics))
+          system.restrictions.push_back({.range = column.range, .condition = condition});
+}
+
+} // namespace tenon
