@@ -153,8 +153,9 @@ private:
                    T::AmpAmp, T::BarBar, T::Implies, T::If, T::LeftBracket}) ||
         text(i - 1) == "return")
       return true;
-    return is(i - 1, {T::LeftBrace, T::Colon, T::Else}) &&
-           !is_contained({"atomic", "do", "select", "synchronized", "idle", "unfair", "or", "weak", "strong"}, text(i));
+    bool beginsStatement = is_contained(
+        {"atomic", "do", "select", "synchronized", "idle", "unfair", "or", "weak", "strong", "return"}, text(i));
+    return is(i - 1, {T::LeftBrace, T::Colon, T::Else}) && !beginsStatement;
   }
 
   void markTag(size_t i) {

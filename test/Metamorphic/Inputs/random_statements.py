@@ -173,6 +173,8 @@ class StatementWriter:
         index, either = self.model.name("index"), self.model.spot("choose_for_select")
         guard = f"when ({self.condition()}) " if self.dice.chance(0.25) else ""
         chosen = f"choose [{index}:{variable.type.text}] {variable.text} = {index};"
+        if guard:  # `when` guards a `choose` only through a `select`.
+            chosen = f"select {{ {chosen} }}"
         return self.validated(variable, guard + either(select_value(variable), chosen))
 
     def from_environment(self, wanted, form):
