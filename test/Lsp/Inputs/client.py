@@ -155,6 +155,10 @@ class Client:
     def messages_of(self, method):
         return [n["params"] for n in self.notifications if n["method"] == method]
 
+    def ends_of_progress(self):
+        """The kinds of all notes on progress but the reports, whose number depends on the speed of the machine."""
+        return [note["value"]["kind"] for note in self.messages_of("$/progress") if note["value"]["kind"] != "report"]
+
     def at(self, method, uri, position, **more):
         return self.call("textDocument/" + method, {"textDocument": {"uri": uri}, "position": position, **more})
 

@@ -93,7 +93,7 @@ verdict = [d for d in client.diagnostics(URI) if d.get("code") == "verdict"]
 expect(len(verdict) == 1 and verdict[0]["severity"] == 1 and verdict[0]["range"]["start"]["line"] == line, verdict)
 expect("Encrypts" in client.messages_of("window/showMessage")[-1]["message"])
 expect(any(q["method"] == "workspace/codeLens/refresh" for q in client.questions))
-expect([n["value"]["kind"] for n in client.messages_of("$/progress")] == ["begin", "end"])
+expect(client.ends_of_progress() == ["begin", "end"])
 execute(client, found[4])
 expect(lenses(client, URI)[4][1] == "check: ✓ holds" and lenses(client, URI)[0][1].startswith("check: ✗"))
 

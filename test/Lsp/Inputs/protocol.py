@@ -169,7 +169,6 @@ expect(client.server["capabilities"]["positionEncoding"] == "utf-8")
 client.open(slow, ENDLESS)
 result = client.call("workspace/executeCommand", check)["results"][0]
 expect(result["verdict"] == "unknown" and not result["wanted"], result)
-notes = client.messages_of("$/progress")
-expect([n["value"]["kind"] for n in notes] == ["begin", "end"], notes)
+expect(client.ends_of_progress() == ["begin", "end"], client.messages_of("$/progress"))
 client.finish()
 print("passed")
