@@ -58,7 +58,8 @@ Lasso TruncatedFormula::withinBound(Lasso run) const {
   auto cut = static_cast<size_t>(find(labels, beyond) - labels.begin());
   if (cut == labels.size())
     return run;
-  size_t length = *partition_point(seq_inclusive<size_t>(0, cut), [&](size_t steps) {
+  SmallVector<size_t> lengths = to_vector(seq_inclusive<size_t>(0, cut));
+  size_t length = *partition_point(lengths, [&](size_t steps) {
     return steps < cut && satisfies(model, *root, ArrayRef(labels).take_front(steps), beyond);
   });
   run.prefix.steps.resize(length);
